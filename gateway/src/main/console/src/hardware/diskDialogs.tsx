@@ -60,22 +60,10 @@ export function ReplaceDisk({ disk, node, single, ...closing }: Closing & { disk
       onSubmit={replace}
     >
       {!disk.placeholder && <DataEffect disks={[current]} />}
-      <ol className="hardware-steps">
-        <li>
-          {single ? t.stopServer : t.stopNode(node.label, node.location)}
-          <Systemctl verb="stop" single={single} />
-        </li>
-        <li>
-          {t.mountNew(disk.path)}
-          <Snippet label={t.withSystemd} text={shell("chown coffer:", disk.path)} />
-        </li>
-        {onlyDisk && <li>{t.declareStep}</li>}
-        <li>
-          {t.startAgain}
-          <Systemctl verb="start" single={single} />
-        </li>
-        {!onlyDisk && <li>{t.declareStep}</li>}
-      </ol>
+      <Text size="sm">{t.replaceOnHost}</Text>
+      <Snippet label={t.asRoot} text={shell("coffer disk add --format SERIAL --replace", disk.path)} />
+      <Text size="sm">{t.serialHint}</Text>
+      <Text size="sm">{t.replaceByHand(disk.path)}</Text>
     </FormDialog>
   );
 }
@@ -122,12 +110,10 @@ export function AddDisk({ single, onClose }: Closing & { single: boolean }) {
   return (
     <Dialog title={t.addDisk} size="lg" onClose={onClose}>
       <Text size="sm">{t.addDiskText}</Text>
-      <ol className="hardware-steps">
-        <li>{t.mountEmpty}</li>
-        <li>{single ? t.listDirectory : t.listDisk}</li>
-        <li>{t.restartIfNeeded}</li>
-        <li>{t.diskAppears}</li>
-      </ol>
+      <Snippet label={t.asRoot} text="coffer disk add --format SERIAL" />
+      <Text size="sm">{t.serialHint}</Text>
+      <Text size="sm">{t.addByHand(settingOf(single))}</Text>
+      <Text size="sm">{t.diskAppears}</Text>
     </Dialog>
   );
 }

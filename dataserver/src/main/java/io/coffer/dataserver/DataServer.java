@@ -42,9 +42,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -55,12 +58,22 @@ import org.slf4j.LoggerFactory;
 public final class DataServer implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(DataServer.class);
 
+    private static final String NOT_OPENED = "it has not been opened yet";
+
     private final MetricSet metrics = new MetricSet();
 
-    /** Grows when a disk is mounted later. */
+    /** Changes when a disk is mounted later, or is released. */
     private final List<ChunkDisk> disks;
 
+    /** Changed under its own lock once the server is open. */
     private final List<Unavailable> unavailable;
+
+    /** The paths whose directory could not be opened. Another attempt costs only a few calls, so they are tried again. */
+    private final Set<String> retried = ConcurrentHashMap.newKeySet();
+
+    /** The configured paths that never came this far, with their causes. */
+    private volatile Map<String, String> refused = Map.of();
+
     private final Opener opener;
     private final IndexMemory indexMemory;
     private final LocalChunkStore store;
@@ -93,6 +106,7 @@ public final class DataServer implements AutoCloseable, Measured {
         this.threads = surroundings.threads();
         this.maintenance = new Maintenance(options.maintenance(), ticker, clock, threads);
         store.reportRepair(() -> report(0, surroundings.corruptions(), List.of(), 0));
+        store.reportUnusable(this::unusable);
         metrics.gauge("coffer.index.memory.bytes", "Memory of the disks' indexes", indexMemory::usedBytes);
         metrics.gauge("coffer.chunk.buffer.bytes", "Memory allocated for chunks in transit", memory::allocatedBytes);
         metrics.gauge(
@@ -205,6 +219,7 @@ public final class DataServer implements AutoCloseable, Measured {
         List<Unavailable> unavailable = new ArrayList<>();
         List<DiskDirectory> directories = new ArrayList<>();
         DiskOpenings openings = new DiskOpenings(surroundings.threads());
+        List<String> unopened = new ArrayList<>();
         boolean refused = true;
         try {
             for (DiskConfig config : configs) {
@@ -215,11 +230,13 @@ public final class DataServer implements AutoCloseable, Measured {
                     LOG.warn("{}. Nothing is written there meanwhile", e.getMessage());
                     unavailable.add(new Unavailable(config.path(), String.valueOf(e.getMessage()), true));
                 } catch (IOException e) {
+                    unopened.add(config.path());
                     unavailable.add(unavailable(config.path(), e));
                 } catch (DiskRefusedException e) {
                     if (!leavesOut) {
                         throw e;
                     }
+                    unopened.add(config.path());
                     unavailable.add(unavailable(config.path(), e));
                 }
             }
@@ -255,13 +272,15 @@ public final class DataServer implements AutoCloseable, Measured {
                 unavailable.add(unavailable(opening.path(), e));
             }
         }
-        return new DataServer(
+        DataServer server = new DataServer(
                 disks,
                 unavailable,
                 indexMemory,
                 memory,
                 options,
                 new Opener(cluster, node, shared, surroundings, openings));
+        server.retried.addAll(unopened);
+        return server;
     }
 
     private DataServer startUpkeep(boolean unregistered) {
@@ -337,22 +356,69 @@ public final class DataServer implements AutoCloseable, Measured {
 
     /** Looks for a disk at a path that was left out at the start, as for one that was missing. */
     public void lookFor(String path) {
-        unavailable.add(new Unavailable(path, "it has not been opened yet", true));
+        synchronized (unavailable) {
+            unavailable.add(new Unavailable(path, NOT_OPENED, true));
+        }
         MissingDisks begun = search;
         if (begun != null) {
             begun.start();
         }
     }
 
-    /** Whether a path may still get its disk. */
-    boolean awaitsDisks() {
-        return unavailable.stream().anyMatch(Unavailable::missing);
+    /** Notes the configured paths that the process keeps from this server, each with the cause, so that they raise an alarm. */
+    public void noteRefused(Map<String, String> paths) {
+        refused = Map.copyOf(paths);
     }
 
-    /** The paths at which there was nothing at the start, a disk of another node, or a disk that hung and has answered since. */
+    private Map<String, String> unusable() {
+        Map<String, String> causes = new HashMap<>(refused);
+        unavailable.stream()
+                .filter(one -> !one.reason().equals(NOT_OPENED))
+                .forEach(one -> causes.put(one.path(), one.reason()));
+        return causes;
+    }
+
+    /**
+     * Gives up a path that has left the configuration, and closes its disk in the background.
+     *
+     * @param unneeded tells whether the cluster can do without a disk that still works
+     * @return false if the disk is kept
+     */
+    public boolean release(String path, Predicate<DiskId> unneeded) {
+        for (ChunkDisk disk : List.copyOf(disks)) {
+            if (disk.path().equals(path)) {
+                if (disk.status().state() != Disk.State.FAILED && !unneeded.test(disk.id())) {
+                    return false;
+                }
+                store.remove(disk.id());
+                disks.remove(disk);
+                maintenance.release(disk);
+            }
+        }
+        forget(path);
+        return true;
+    }
+
+    private void forget(String path) {
+        synchronized (unavailable) {
+            unavailable.removeIf(one -> one.path().equals(path));
+            retried.remove(path);
+        }
+    }
+
+    private boolean isAwaited(Unavailable one) {
+        return one.missing() || retried.contains(one.path());
+    }
+
+    /** Whether a path may still get its disk. */
+    boolean awaitsDisks() {
+        return unavailable.stream().anyMatch(this::isAwaited);
+    }
+
+    /** The paths at which there was nothing at the start, a directory that could not be opened, or a disk that hung and has answered since. */
     List<String> missing() {
         return unavailable.stream()
-                .filter(Unavailable::missing)
+                .filter(this::isAwaited)
                 .map(Unavailable::path)
                 .filter(path -> !opener.openings().hangs(path))
                 .toList();
@@ -365,10 +431,14 @@ public final class DataServer implements AutoCloseable, Measured {
             directory =
                     Opener.directory(config, opener.cluster(), opener.node(), opener.surroundings(), opener.openings());
         } catch (DiskMissingException e) {
+            note(config.path(), e, () -> new Unavailable(config.path(), String.valueOf(e.getMessage()), true));
             return Optional.empty();
         } catch (DiskRefusedException | IOException e) {
-            return giveUp(config.path(), e);
+            retried.add(config.path());
+            note(config.path(), e, () -> unavailable(config.path(), e));
+            return Optional.empty();
         }
+        retried.remove(config.path());
         DiskId id = directory.identity().disk();
         if (disks.stream().anyMatch(disk -> disk.id().equals(id))) {
             closeQuietly(directory);
@@ -379,20 +449,26 @@ public final class DataServer implements AutoCloseable, Measured {
                     .disks(List.of(directory), opener.shared())
                     .getFirst()
                     .get();
-            unavailable.removeIf(one -> one.path().equals(config.path()));
+            forget(config.path());
             return Optional.of(disk);
         } catch (IOException | RuntimeException e) {
             return giveUp(config.path(), e);
         }
     }
 
-    /** The directory can't be used until the next start, or until its disk is given to this node. Each reason is logged once. */
+    /** The disk can't be used until the next start, unless it has only hung. */
     private Optional<ChunkDisk> giveUp(String path, Exception why) {
-        if (!unavailable.contains(new Unavailable(path, String.valueOf(why.getMessage()), true))) {
-            unavailable.removeIf(one -> one.path().equals(path));
-            unavailable.add(unavailable(path, why));
-        }
+        note(path, why, () -> unavailable(path, why));
         return Optional.empty();
+    }
+
+    /** Replaces the entry of a path if its cause has changed, so that each cause is logged once. A path that was released stays forgotten. */
+    private void note(String path, Exception why, Supplier<Unavailable> entry) {
+        String cause = String.valueOf(why.getMessage());
+        synchronized (unavailable) {
+            unavailable.replaceAll(
+                    one -> one.path().equals(path) && !one.reason().equals(cause) ? entry.get() : one);
+        }
     }
 
     /** Serves a disk that was missing. */
@@ -413,11 +489,10 @@ public final class DataServer implements AutoCloseable, Measured {
     }
 
     private void measureDisks(MetricSet now) {
-        List<DiskStatus> states = store.disks();
-        for (int i = 0; i < states.size(); i++) {
-            DiskStatus status = states.get(i);
+        for (ChunkDisk open : disks) {
+            DiskStatus status = open.status();
             MetricSet disk = now.labelled("disk", status.disk().toString(), "path", status.path());
-            disk.include(disks.get(i).counters());
+            disk.include(open.counters());
             disk.gauge("coffer.disk.total.bytes", "Size of the disk", status::totalBytes);
             disk.gauge("coffer.disk.free.bytes", "Free space for chunks", status::freeBytes);
             disk.gauge("coffer.disk.live.bytes", "Bytes of chunks that can be read", status::liveBytes);

@@ -133,6 +133,37 @@ final class MissingDisksTest {
     }
 
     @Test
+    void aPathThatCannotBeUsedIsReportedAndTriedAgain() throws Exception {
+        server = open();
+        FileSystem third = new CrashableFileSystem();
+        third.replace("stray", new byte[1]);
+        mounted.put("/c", third);
+        server.lookFor("/c");
+        assertThat(server.chunkStore().hardware().unusable()).isEmpty();
+
+        missing().look();
+        assertThat(server.chunkStore().hardware().unusable().get("/c")).contains("it has stray");
+
+        third.delete("stray");
+        missing().look();
+        assertThat(served()).hasSize(3);
+        assertThat(server.chunkStore().hardware().unusable()).isEmpty();
+    }
+
+    @Test
+    void aWorkingDiskIsReleasedOnlyIfItIsNotNeeded() throws Exception {
+        server = open();
+        assertThat(server.release("/b", _ -> false)).isFalse();
+        assertThat(served()).contains(lost);
+
+        assertThat(server.release("/b", lost::equals)).isTrue();
+        assertThat(served()).hasSize(1).doesNotContain(lost);
+        server.close();
+        server = open();
+        assertThat(served()).as("its lock was given back").contains(lost);
+    }
+
+    @Test
     void aCopyOfADiskThatIsThereIsNotServed() throws Exception {
         mounted.put("/b", new CrashableFileSystem());
         server = open();

@@ -9,6 +9,7 @@ import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.bench.BenchCommand;
 import io.coffer.deploy.cli.cluster.ClusterCommand;
 import io.coffer.deploy.cli.pod.PodCommand;
+import io.coffer.deploy.cli.setup.DiskCommand;
 import io.coffer.deploy.cli.setup.JoinCommand;
 import io.coffer.deploy.cli.setup.SetupCommand;
 import io.coffer.deploy.cli.setup.ShareCommand;
@@ -40,6 +41,7 @@ public final class Coffer implements Callable<Integer> {
     private static final List<Class<?>> SUBCOMMANDS = List.of(
             SetupCommand.class,
             JoinCommand.class,
+            DiskCommand.class,
             ServerCommand.class,
             RoleCommands.Combined.class,
             RoleCommands.Gateway.class,

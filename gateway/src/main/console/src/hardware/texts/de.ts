@@ -180,16 +180,13 @@ export const de: typeof en = {
     "Manche Volumes sind von den anderen Platten nicht vollständig lesbar. Bringen Sie die fehlenden Platten zurück, wenn möglich. Sonst können Objekte endgültig verloren sein; „coffer admin verify“ listet sie auf.",
   withSystemd: "Der Befehl mit systemd",
   replace: "Ersetzen",
-  replaceEffect: "Setzt eine neue, leere Platte an diesen Pfad und baut die Daten wieder auf.",
+  replaceEffect: "Zeigt den Befehl, der eine neue Platte an ihre Stelle setzt und die Daten wieder aufbaut.",
   replaceTitle: (name) => `${name} ersetzen`,
-  stopServer:
-    "Stoppen Sie den Server. Speicher und Konsole sind bis zum Start nicht verfügbar, aber Sie können diese Seite offen lassen.",
-  stopNode: (name, location) => `Stoppen Sie ${name} in ${location}. Lassen Sie solange alle anderen Knoten laufen.`,
-  mountNew: (path) =>
-    `Hängen Sie die neue, leere Platte unter ${path} ein, und machen Sie sie für den Server beschreibbar.`,
-  startAgain: "Starten Sie den Server wieder.",
-  declareStep:
-    "Geben Sie die alte Platte mit der Schaltfläche unten auf. Bis dahin wird an ihrem Pfad nichts geschrieben, weil eine neue Platte wie ein fehlender Mount aussieht.",
+  asRoot: "Als root auf dem Host der Platte",
+  serialHint: "SERIAL ist die Seriennummer des neuen Laufwerks. „coffer disk add“ ohne Optionen listet die Laufwerke.",
+  replaceOnHost: "Dieser Befehl formatiert das neue Laufwerk, gibt diese Platte auf und startet den Wiederaufbau.",
+  replaceByHand: (path) =>
+    `Ohne das Paket hängen Sie die neue, leere Platte unter ${path} ein, starten ihren Server neu und wählen die Schaltfläche unten.`,
   declareLost: "Alte Platte aufgeben",
   replacedNotice: "Die alte Platte wurde aufgegeben. Die neue erscheint binnen Sekunden, wenn ihr Server läuft.",
   replacedStartNotice: (name) => `Die alte Platte wurde aufgegeben. Starten Sie jetzt ${name}.`,
@@ -217,12 +214,8 @@ export const de: typeof en = {
   addDisk: "Platte hinzufügen",
   addDiskText:
     "Eine Platte wird auf ihrem Host hinzugefügt. Soll sie eine defekte ersetzen, öffnen Sie diese und wählen Sie „Ersetzen“.",
-  mountEmpty:
-    "Hängen Sie ein leeres Dateisystem über /etc/fstab ein, und machen Sie es für den Benutzer „coffer“ beschreibbar. Außerhalb von /disks braucht die systemd-Unit den Pfad in ReadWritePaths.",
-  listDirectory: "Tragen Sie den Pfad in der Konfigurationsdatei unter „directories“ ein.",
-  restartIfNeeded:
-    "Warten Sie einige Sekunden. Ein Neustart ist nur nötig, wenn die Pfade aus der Befehlszeile oder einer Variablen stammen.",
-  listDisk: "Tragen Sie den Pfad in der Konfiguration des Dataservers unter „disks“ ein.",
+  addByHand: (setting) =>
+    `Ohne das Paket hängen Sie ein leeres, für den Server beschreibbares Dateisystem ein und tragen den Pfad unter „${setting}“ ein.`,
   diskAppears:
     "Die Platte erscheint auf dieser Seite und erhält neue Volumes. Vorhandene Daten werden auf sie verschoben, bis die Platten gleichmäßig gefüllt sind.",
 

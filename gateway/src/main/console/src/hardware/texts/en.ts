@@ -174,15 +174,13 @@ export const en = {
     "Some volumes cannot be read completely from the other disks. Bring the missing disks back if you can. Otherwise their objects may be lost for good; “coffer admin verify” lists them.",
   withSystemd: "The command with systemd",
   replace: "Replace",
-  replaceEffect: "Puts a new, empty disk at this path, and rebuilds the data.",
+  replaceEffect: "Shows the command that puts a new disk in its place and rebuilds the data.",
   replaceTitle: (name: string) => `Replace ${name}`,
-  stopServer:
-    "Stop the server. The store and this console are unavailable until it runs again, but you can leave this page open.",
-  stopNode: (name: string, location: string) => `Stop ${name} at ${location}. Leave all other nodes running meanwhile.`,
-  mountNew: (path: string) => `Mount the new, empty disk at ${path}, and make it writable for the server.`,
-  startAgain: "Start the server again.",
-  declareStep:
-    "Declare the old disk lost with the button below. Until then nothing is written to its path, because a new disk looks like a missing mount.",
+  asRoot: "As root on the disk's host",
+  serialHint: "SERIAL is the serial number of the new drive. “coffer disk add” without options lists the drives.",
+  replaceOnHost: "This command formats the new drive, declares this disk lost and starts the rebuild.",
+  replaceByHand: (path: string) =>
+    `Without the package, mount the new, empty disk at ${path}, restart its server, and use the button below.`,
   declareLost: "Declare the old disk lost",
   replacedNotice: "The old disk was declared lost. The new one appears within seconds while its server runs.",
   replacedStartNotice: (name: string) => `The old disk was declared lost. Now start ${name}.`,
@@ -209,11 +207,8 @@ export const en = {
   addDisk: "Add a disk",
   addDiskText:
     "A disk is added on its host. To put one in the place of a failed disk, open that disk and choose Replace.",
-  mountEmpty:
-    "Mount an empty file system through /etc/fstab, and make it writable for the user “coffer”. Outside /disks, the systemd unit also needs the path in ReadWritePaths.",
-  listDirectory: "Add its path to “directories” in the configuration file.",
-  restartIfNeeded: "Wait some seconds. A restart is needed only if the paths come from the command line or a variable.",
-  listDisk: "Add its path to “disks” in the dataserver's configuration.",
+  addByHand: (setting: string) =>
+    `Without the package, mount an empty file system that the server can write to, and add its path to “${setting}”.`,
   diskAppears:
     "The disk appears on this page and gets new volumes. Existing data move to it until the disks are evenly filled.",
 

@@ -175,14 +175,13 @@ export const ko: typeof en = {
     "일부 볼륨은 다른 디스크만으로 완전히 읽을 수 없습니다. 가능하면 누락된 디스크를 되돌려 놓으세요. 그러지 않으면 객체가 영구히 손실될 수 있으며 “coffer admin verify”로 목록을 볼 수 있습니다.",
   withSystemd: "systemd 명령",
   replace: "교체",
-  replaceEffect: "이 경로에 새 빈 디스크를 넣고 데이터를 재구축합니다.",
+  replaceEffect: "새 디스크로 교체하고 데이터를 재구축하는 명령을 보여 줍니다.",
   replaceTitle: (name) => `${name} 교체`,
-  stopServer: "서버를 중지하세요. 다시 실행될 때까지 저장소와 콘솔을 쓸 수 없지만 이 페이지는 열어 두어도 됩니다.",
-  stopNode: (name, location) => `${location}의 ${name}을(를) 중지하세요. 그동안 나머지 노드는 모두 실행해 두세요.`,
-  mountNew: (path) => `새 빈 디스크를 ${path}에 마운트하고 서버가 쓸 수 있게 하세요.`,
-  startAgain: "서버를 다시 시작하세요.",
-  declareStep:
-    "아래 버튼으로 이전 디스크의 손실을 선언하세요. 새 디스크는 마운트 누락과 구별되지 않으므로 그 전에는 경로에 아무것도 쓰지 않습니다.",
+  asRoot: "디스크의 호스트에서 root로 실행",
+  serialHint: "SERIAL은 새 드라이브의 일련번호입니다. 옵션 없이 “coffer disk add”를 실행하면 목록이 나옵니다.",
+  replaceOnHost: "이 명령은 새 드라이브를 포맷하고 이 디스크의 손실을 선언한 뒤 재구축을 시작합니다.",
+  replaceByHand: (path) =>
+    `패키지를 쓰지 않는다면 새 빈 디스크를 ${path}에 마운트하고 서버를 다시 시작한 뒤 아래 버튼을 누르세요.`,
   declareLost: "이전 디스크 손실 선언",
   replacedNotice: "이전 디스크의 손실을 선언했습니다. 서버가 실행 중이면 몇 초 안에 새 디스크가 나타납니다.",
   replacedStartNotice: (name) => `이전 디스크의 손실을 선언했습니다. 이제 ${name}을(를) 시작하세요.`,
@@ -207,11 +206,8 @@ export const ko: typeof en = {
   retireFinish: "여기에서 디스크를 열고 제거를 선택하세요. 제거될 때까지 디스크를 보관하세요.",
   addDisk: "디스크 추가",
   addDiskText: "디스크는 해당 호스트에서 추가합니다. 고장 난 디스크를 대신하려면 그 디스크를 열고 교체를 선택하세요.",
-  mountEmpty:
-    "/etc/fstab으로 빈 파일 시스템을 마운트하고 “coffer” 사용자가 쓸 수 있게 하세요. /disks 밖의 경로는 systemd 유닛의 ReadWritePaths에도 넣어야 합니다.",
-  listDirectory: "설정 파일의 “directories”에 경로를 추가하세요.",
-  restartIfNeeded: "몇 초 기다리세요. 경로를 명령줄이나 환경 변수로 지정한 경우에만 다시 시작해야 합니다.",
-  listDisk: "데이터 서버 설정의 “disks”에 경로를 추가하세요.",
+  addByHand: (setting) =>
+    `패키지를 쓰지 않는다면 서버가 쓸 수 있는 빈 파일 시스템을 마운트하고 “${setting}”에 경로를 추가하세요.`,
   diskAppears:
     "디스크가 이 페이지에 나타나고 새 볼륨을 받습니다. 디스크 사용률이 고르게 될 때까지 기존 데이터가 이 디스크로 이동합니다.",
 

@@ -36,6 +36,7 @@ export const de: typeof en = {
     DRAIN_BLOCKED: "Leeren blockiert",
     DISK_FAILED: "Platte ausgefallen",
     DISK_MISSING: "Platte fehlt",
+    DISK_UNUSABLE: "Platte nicht nutzbar",
     DISK_READ_ONLY: "Platte schreibgeschützt",
     DISK_FAILING: "Laufwerk droht auszufallen",
     CHASSIS_FAULT: "Störung im Gehäuse",

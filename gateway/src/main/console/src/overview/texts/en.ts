@@ -35,6 +35,7 @@ export const en = {
     DRAIN_BLOCKED: "Drain blocked",
     DISK_FAILED: "Disk failed",
     DISK_MISSING: "Disk missing",
+    DISK_UNUSABLE: "Disk cannot be used",
     DISK_READ_ONLY: "Disk read-only",
     DISK_FAILING: "Drive failing",
     CHASSIS_FAULT: "Chassis fault",

@@ -35,6 +35,7 @@ export const ko: typeof en = {
     DRAIN_BLOCKED: "비우기 차단됨",
     DISK_FAILED: "디스크 장애",
     DISK_MISSING: "디스크 없음",
+    DISK_UNUSABLE: "디스크 사용 불가",
     DISK_READ_ONLY: "디스크 읽기 전용",
     DISK_FAILING: "드라이브 고장 징후",
     CHASSIS_FAULT: "섀시 장애",

@@ -5,11 +5,13 @@ import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.DiskId;
 import io.coffer.proto.rpc.HardwareMessages;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The hardware of one host. See docs/internals/formats/hardware.md.
@@ -18,9 +20,15 @@ import java.util.Optional;
  * @param disks the drive under each disk of the dataserver, which is known without an agent
  * @param drives all drives of the host, also those without a disk of the store
  * @param problem the reason why expected readings are missing, as a clause; empty if none are
+ * @param unusable the configured paths that the dataserver cannot use, each with the cause
  */
 public record HardwareReport(
-        long millis, Map<DiskId, Drive> disks, List<DriveHealth> drives, List<Sensor> sensors, String problem) {
+        long millis,
+        Map<DiskId, Drive> disks,
+        List<DriveHealth> drives,
+        List<Sensor> sensors,
+        String problem,
+        Map<String, String> unusable) {
     public static final HardwareReport NONE = new HardwareReport(0, Map.of(), List.of(), List.of(), "");
 
     /** The bound of the drives and of the sensors, which keeps a report within one frame. */
@@ -31,10 +39,23 @@ public record HardwareReport(
         drives = drives.stream().limit(MAX_ITEMS).toList();
         sensors = sensors.stream().limit(MAX_ITEMS).toList();
         problem = DeviceText.of(problem, DeviceText.SENTENCE_CHARS);
+        Map<String, String> causes = new TreeMap<>();
+        unusable.forEach((path, cause) -> causes.put(path, DeviceText.of(cause, DeviceText.SENTENCE_CHARS)));
+        unusable = Collections.unmodifiableMap(causes);
+    }
+
+    /** The readings of a hardware agent, which knows no configured paths. */
+    public HardwareReport(
+            long millis, Map<DiskId, Drive> disks, List<DriveHealth> drives, List<Sensor> sensors, String problem) {
+        this(millis, disks, drives, sensors, problem, Map.of());
+    }
+
+    public HardwareReport withUnusable(Map<String, String> other) {
+        return new HardwareReport(millis, disks, drives, sensors, problem, other);
     }
 
     public HardwareReport withDisks(Map<DiskId, Drive> other) {
-        return new HardwareReport(millis, other, drives, sensors, problem);
+        return new HardwareReport(millis, other, drives, sensors, problem, unusable);
     }
 
     public Optional<DriveHealth> healthOf(Drive drive) {
@@ -51,12 +72,15 @@ public record HardwareReport(
                         .setDrive(disk.getValue().toMessage())));
         drives.forEach(drive -> m.addDrives(drive.toMessage()));
         sensors.forEach(sensor -> m.addSensors(sensor.toMessage()));
+        unusable.forEach((path, cause) -> m.addUnusableBuilder().setPath(path).setCause(cause));
         return m.build();
     }
 
     public static HardwareReport fromMessage(HardwareMessages.HardwareReport m) {
         Map<DiskId, Drive> disks = new HashMap<>();
         m.getDisksList().forEach(disk -> disks.put(IdCodec.disk(disk.getDisk()), Drive.fromMessage(disk.getDrive())));
+        Map<String, String> unusable = new HashMap<>();
+        m.getUnusableList().forEach(one -> unusable.put(one.getPath(), one.getCause()));
         return new HardwareReport(
                 m.getMillis(),
                 disks,
@@ -64,7 +88,8 @@ public record HardwareReport(
                 m.getSensorsList().stream()
                         .flatMap(sensor -> Sensor.fromMessage(sensor).stream())
                         .toList(),
-                m.getProblem());
+                m.getProblem(),
+                unusable);
     }
 
     public ByteBuffer encode() {

@@ -8,6 +8,8 @@ import io.coffer.dataserver.chunk.ChunkDisk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -34,6 +36,9 @@ public final class Maintenance implements AutoCloseable {
 
     /** One for each disk, with the thread that closes it. */
     private volatile List<Upkeep> ends = List.of();
+
+    /** The disks that {@link #release} has begun to close, with the threads that do it. */
+    private final Map<ChunkDisk, Upkeep> released = new ConcurrentHashMap<>();
 
     private final Signal closeBegun = new Signal();
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -62,6 +67,16 @@ public final class Maintenance implements AutoCloseable {
         thread.start();
     }
 
+    /** Closes one disk in the background, because it may hang. */
+    public void release(ChunkDisk disk) {
+        for (Upkeep upkeep : running) {
+            if (upkeep.disk().equals(disk)) {
+                released.put(disk, beginClosing(upkeep));
+                closeBegun.raise();
+            }
+        }
+    }
+
     private void run(ChunkDisk disk, DiskMaintenance maintenance) {
         Semaphore news = new Semaphore(0);
         Runnable wake = () -> {
@@ -75,6 +90,9 @@ public final class Maintenance implements AutoCloseable {
             boolean paused = false;
             while (pause(closing, paused ? Duration.ZERO : PAUSE)) {
                 news.drainPermits();
+                if (released.containsKey(disk)) {
+                    return;
+                }
                 long now = ticker.nanos();
                 maintenance.step(now - before);
                 before = now;
@@ -113,7 +131,10 @@ public final class Maintenance implements AutoCloseable {
         closing.countDown();
         closeBegun.raise();
         try {
-            ends = running.stream().map(this::beginClosing).toList();
+            ends = running.stream()
+                    .map(upkeep ->
+                            released.containsKey(upkeep.disk()) ? released.get(upkeep.disk()) : beginClosing(upkeep))
+                    .toList();
             for (Upkeep end : ends) {
                 awaitEnd(end);
             }

@@ -41,13 +41,14 @@ import org.jspecify.annotations.Nullable;
 public final class LocalChunkStore implements OwnChunks {
     private volatile HostHardware host = HostHardware.NONE;
 
-    /** Replaced as a whole when a disk joins. */
+    /** Replaced as a whole when a disk joins or leaves. */
     private volatile Map<DiskId, ChunkDisk> disks = Map.of();
 
     private final Map<VolumeId, Long> epochs = new ConcurrentHashMap<>();
 
     private final CorruptionListener corruptions;
     private volatile Supplier<RepairReport> repair = () -> RepairReport.IDLE;
+    private volatile Supplier<Map<String, String>> unusable = Map::of;
     private volatile boolean refusesChanges;
     private final LongAdder clientBytes = new LongAdder();
 
@@ -69,6 +70,13 @@ public final class LocalChunkStore implements OwnChunks {
         disk.compaction().pauseWhile(() -> refusesChanges);
         disk.epochs().forEach(this::learnEpoch);
         disks = more;
+    }
+
+    /** Serves a disk no longer. The caller closes it. */
+    public synchronized void remove(DiskId disk) {
+        Map<DiskId, ChunkDisk> fewer = new LinkedHashMap<>(disks);
+        fewer.remove(disk);
+        disks = fewer;
     }
 
     /** The disks that it serves now. */
@@ -307,9 +315,14 @@ public final class LocalChunkStore implements OwnChunks {
         host = hardware;
     }
 
+    /** From now on, {@link #hardware} also names the configured paths that cannot be used, with their causes. */
+    public void reportUnusable(Supplier<Map<String, String>> paths) {
+        unusable = paths;
+    }
+
     @Override
     public HardwareReport hardware() {
-        return host.report();
+        return host.report().withUnusable(unusable.get());
     }
 
     @Override

@@ -3,17 +3,20 @@ package io.coffer.deploy.cli;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.IsolatedCalls;
+import io.coffer.deploy.role.ConfiguredDisks;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the directories that an operator adds to the configuration file of a running process. Used by one thread. */
+/** Finds the directories that an operator adds to the configuration file of a running process, or removes from it. Used by one thread. */
 final class AddedDisks {
     /** The time between two calls of {@link #look}. */
     static final Duration PERIOD = Duration.ofSeconds(1);
@@ -21,6 +24,7 @@ final class AddedDisks {
     /** The same in {@link #follow}, whose thread wakes for nothing else. */
     private static final Duration FOLLOW_EVERY = Duration.ofSeconds(3);
 
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(AddedDisks.class);
 
     /** Reads the directories from the configuration as it is now. */
@@ -29,16 +33,11 @@ final class AddedDisks {
         List<String> read() throws ConfigException;
     }
 
-    /** The process that uses the directories. */
-    @FunctionalInterface
-    interface Target {
-        void add(String directory) throws IOException;
-    }
-
     private final File file;
     private final Source source;
     private final List<String> used;
-    private final IsolatedCalls calls = new IsolatedCalls("added-disks", Duration.ofSeconds(2));
+    private final Map<String, String> canonical = new HashMap<>();
+    private final IsolatedCalls calls = new IsolatedCalls("added-disks", PATIENCE);
 
     private long modified = -1;
     private List<String> listed = List.of();
@@ -53,7 +52,7 @@ final class AddedDisks {
     }
 
     /** Looks now and then, until the thread is interrupted. */
-    void follow(Target target) throws InterruptedException {
+    void follow(ConfiguredDisks target) throws InterruptedException {
         while (true) {
             Thread.sleep(FOLLOW_EVERY);
             look(target);
@@ -61,8 +60,9 @@ final class AddedDisks {
     }
 
     /** Hands each new directory to the process. One that cannot be used yet is tried again at the next call. */
-    void look(Target target) {
+    void look(ConfiguredDisks target) {
         Set<String> found = new HashSet<>();
+        Map<String, String> refused = new HashMap<>();
         try {
             long now = calls.call(file::lastModified);
             if (now != modified) {
@@ -73,15 +73,30 @@ final class AddedDisks {
         } catch (IOException e) {
             found.add("new disks cannot be read from " + file + ": " + e.getMessage());
         }
+        // The list is empty while the file cannot be read.
+        if (!listed.isEmpty()) {
+            used.removeIf(path -> !listed.contains(path) && release(path, target));
+        }
         for (String path : listed) {
             try {
                 addIfNew(path, target);
             } catch (IOException e) {
                 found.add(path + " is not added: " + e.getMessage());
+                refused.put(path, String.valueOf(e.getMessage()));
             }
         }
+        target.noteRefused(refused);
         found.stream().filter(problem -> !problems.contains(problem)).forEach(problem -> LOG.warn("{}", problem));
         problems = found;
+    }
+
+    private boolean release(String path, ConfiguredDisks target) {
+        boolean released = target.release(path);
+        if (released) {
+            canonical.remove(path);
+            LOG.info("{} was removed from the configuration, and is not used any more", path);
+        }
+        return released;
     }
 
     private List<String> read() throws IOException {
@@ -92,13 +107,24 @@ final class AddedDisks {
         }
     }
 
-    private void addIfNew(String path, Target target) throws IOException {
+    private void addIfNew(String path, ConfiguredDisks target) throws IOException {
         if (!used.contains(path)) {
-            List<String> others = List.copyOf(used);
+            List<String> others = used.stream()
+                    .map(other -> canonical.computeIfAbsent(other, AddedDisks::withoutLinks))
+                    .toList();
             calls.run(() -> requireOwnDirectory(path, others));
             target.add(path);
             used.add(path);
             LOG.info("{} was added to the configuration", path);
+        }
+    }
+
+    /** A disk that hangs must not keep its replacement out. */
+    private static String withoutLinks(String path) {
+        try {
+            return new IsolatedCalls("added-disks", PATIENCE).call(() -> DirectoryNames.canonical(path));
+        } catch (IOException e) {
+            return new File(path).getAbsolutePath();
         }
     }
 
@@ -109,7 +135,7 @@ final class AddedDisks {
         }
         String canonical = DirectoryNames.canonical(path) + '/';
         for (String other : others) {
-            String taken = DirectoryNames.canonical(other) + '/';
+            String taken = other + '/';
             if (canonical.startsWith(taken) || taken.startsWith(canonical)) {
                 throw new IOException("it overlaps with " + other);
             }

@@ -145,7 +145,7 @@ public final class RoleCommands {
                             file,
                             started.dataserver().disks(),
                             () -> load().dataserver().disks())
-                    .follow(process::add);
+                    .follow(process);
         }
     }
 
@@ -184,7 +184,7 @@ public final class RoleCommands {
 
         @Override
         void follow(String file, DataserverConfig started, DataserverProcess process) throws InterruptedException {
-            new AddedDisks(file, started.disks(), () -> load().disks()).follow(process::add);
+            new AddedDisks(file, started.disks(), () -> load().disks()).follow(process);
         }
     }
 

@@ -150,7 +150,7 @@ public final class ServerCommand implements Callable<Integer> {
         while (true) {
             Thread.sleep(AddedDisks.PERIOD);
             if (added.isPresent()) {
-                added.get().look(server::add);
+                added.get().look(server);
             }
             server.takeBackHung();
             if (closeIfHung(server) || closeIfFailed(server)) {

@@ -6,6 +6,7 @@ import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.RolesConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.TraceSender;
+import io.coffer.deploy.role.ConfiguredDisks;
 import io.coffer.deploy.role.GatewayEndpoints;
 import io.coffer.deploy.role.Ports;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * The process {@code coffer node}, which runs several roles of a cluster. Each keeps its own identity, directory and ports, so the cluster cannot tell
  * them from separate processes. They start side by side, because each may have to wait for other hosts. A role that is removed from the cluster ends alone.
  */
-public final class CombinedProcess implements RoleProcess {
+public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
     /** Requests in flight still need the roles after theirs. */
     private static final List<Node.Role> CLOSING_ORDER =
             List.of(Node.Role.GATEWAY, Node.Role.DATASERVER, Node.Role.METASERVER);
@@ -175,15 +176,28 @@ public final class CombinedProcess implements RoleProcess {
         return parts.stream().flatMap(part -> Stream.ofNullable(part.process)).toList();
     }
 
-    /** Makes a directory a disk of the dataserver. */
+    private Optional<ConfiguredDisks> dataserver() {
+        return running().stream()
+                .filter(DataserverProcess.class::isInstance)
+                .map(ConfiguredDisks.class::cast)
+                .findFirst();
+    }
+
+    @Override
     public void add(String disk) throws IOException {
-        for (RoleProcess process : running()) {
-            if (process instanceof DataserverProcess dataserver) {
-                dataserver.add(disk);
-                return;
-            }
-        }
-        throw new IOException("this process runs no dataserver");
+        dataserver()
+                .orElseThrow(() -> new IOException("this process runs no dataserver"))
+                .add(disk);
+    }
+
+    @Override
+    public boolean release(String disk) {
+        return dataserver().map(disks -> disks.release(disk)).orElse(true);
+    }
+
+    @Override
+    public void noteRefused(Map<String, String> causes) {
+        dataserver().ifPresent(disks -> disks.noteRefused(causes));
     }
 
     @Override

@@ -30,6 +30,7 @@ import io.coffer.deploy.observe.OwnProcess;
 import io.coffer.deploy.observe.ShownSettings;
 import io.coffer.deploy.observe.TraceSender;
 import io.coffer.deploy.role.CloseStack;
+import io.coffer.deploy.role.ConfiguredDisks;
 import io.coffer.deploy.role.DataserverRole;
 import io.coffer.deploy.role.DirectoryProbe;
 import io.coffer.deploy.role.Endpoints;
@@ -44,13 +45,15 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The process {@code coffer dataserver}, which joins a cluster, runs the dataserver role and serves its chunks over the network. */
-public final class DataserverProcess implements RoleProcess {
+public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
     private static final Logger LOG = LoggerFactory.getLogger(DataserverProcess.class);
 
     /** Writes and reads under way may take so long to end. */
@@ -62,6 +65,10 @@ public final class DataserverProcess implements RoleProcess {
     private final CloseStack resources = new CloseStack();
     private final String reachedAt;
     private final DataServer data;
+    private final Supplier<ClusterMap> map;
+
+    /** The path without links of each configured one, since a disk that has failed may hang when it is asked again. */
+    private final Map<String, String> canonical = new ConcurrentHashMap<>();
 
     private DataserverProcess(DataserverConfig config, ProcessEnvironment environment)
             throws StartException, IOException, InterruptedException {
@@ -79,7 +86,7 @@ public final class DataserverProcess implements RoleProcess {
             node.follow(metadata.watch());
             ClusterVersion.requireKnown(metadata);
             ClusterClock clock = node.clock();
-            Supplier<ClusterMap> map = metadata.watch()::current;
+            this.map = metadata.watch()::current;
             RoleContext context = node.context(metadata, clock, random, new Scheduler(Ticker.SYSTEM, clock), resources);
             DataserverRole role = new DataserverRole(context);
             Node self = node.node(reachedAt, "");
@@ -154,32 +161,54 @@ public final class DataserverProcess implements RoleProcess {
     }
 
     /** Opens the disks without waiting for those that hang. */
-    private static DataServer open(DataserverConfig config, DataserverRole role, Node self)
+    private DataServer open(DataserverConfig config, DataserverRole role, Node self)
             throws StartException, IOException, InterruptedException {
         List<DirectoryProbe> hanging = DirectoryProbe.hanging(config.disks(), List.of());
         List<String> paths = new ArrayList<>();
         for (String disk : config.disks()) {
             if (hanging.stream().noneMatch(probe -> probe.path().equals(disk))) {
                 paths.add(DirectoryNames.canonical(disk));
+                canonical.put(disk, paths.getLast());
             }
         }
         ClusterMap known = adopt(role.adoption(paths, self));
         DataServer data = role.open(new DataserverRole.Disks(paths, known, false), config.scrubPeriod());
+        hanging.forEach(probe -> canonical.put(probe.path(), probe.path()));
         hanging.forEach(probe -> probe.whenAnswered(() -> lookFor(data, probe.path())));
         return data;
     }
 
-    private static void lookFor(DataServer data, String disk) {
+    private void lookFor(DataServer data, String disk) {
         try {
-            data.lookFor(DirectoryNames.canonical(disk));
+            String path = DirectoryNames.canonical(disk);
+            if (canonical.replace(disk, path) != null) {
+                data.lookFor(path);
+            }
         } catch (IOException e) {
             LOG.error("{} answers again, but cannot be used: {}", disk, e.getMessage());
         }
     }
 
-    /** Makes a directory a disk. A directory that cannot be used is logged. */
+    @Override
     public void add(String disk) throws IOException {
-        data.lookFor(DirectoryNames.canonical(disk));
+        String path = DirectoryNames.canonical(disk);
+        canonical.put(disk, path);
+        data.lookFor(path);
+    }
+
+    @Override
+    public boolean release(String disk) {
+        boolean released = data.release(
+                canonical.getOrDefault(disk, disk), id -> !map.get().disks().containsKey(id));
+        if (released) {
+            canonical.remove(disk);
+        }
+        return released;
+    }
+
+    @Override
+    public void noteRefused(Map<String, String> causes) {
+        data.noteRefused(causes);
     }
 
     /** Returns the map that says which disks are this node's, and where they were. */

@@ -20,6 +20,7 @@ import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.TraceSender;
 import io.coffer.deploy.role.CloseStack;
+import io.coffer.deploy.role.ConfiguredDisks;
 import io.coffer.deploy.role.DataserverRole;
 import io.coffer.deploy.role.DeclaredStart;
 import io.coffer.deploy.role.EncryptionRoots;
@@ -55,7 +56,7 @@ import org.slf4j.LoggerFactory;
  * The process {@code coffer server}: a single-node deployment that runs all three roles, connected by direct calls. {@link #start} opens them from
  * the disks up, and {@link #close} closes them in reverse order.
  */
-public final class CofferServer implements AutoCloseable {
+public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     private static final Logger LOG = LoggerFactory.getLogger(CofferServer.class);
 
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
@@ -290,9 +291,21 @@ public final class CofferServer implements AutoCloseable {
     }
 
     /** Makes an empty directory a disk, and gives it a copy of the metadata. */
+    @Override
     public void add(String path) throws IOException {
         use(directories.add(path));
         paths.add(path);
+    }
+
+    /** A directory also has a copy of the metadata, so it stays until the next start. */
+    @Override
+    public boolean release(String path) {
+        return false;
+    }
+
+    @Override
+    public void noteRefused(Map<String, String> causes) {
+        data.noteRefused(causes);
     }
 
     private void use(StoreDirectory directory) {

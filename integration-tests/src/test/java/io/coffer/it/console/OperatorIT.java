@@ -78,7 +78,8 @@ class OperatorIT {
         console.assertAccessible();
 
         console.button("Replace").click();
-        assertThat(console.text("Mount the new, empty disk at " + dead)).isVisible();
+        assertThat(console.text("coffer disk add --format SERIAL --replace " + dead))
+                .isVisible();
         console.assertAccessible();
         assertThat(dead).isEmptyDirectory();
         console.button("Declare the old disk lost").click();

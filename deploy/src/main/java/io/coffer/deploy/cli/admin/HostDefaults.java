@@ -28,7 +28,7 @@ public record HostDefaults(String address, String ca, String keyDirectory) {
     private static final int MAX_BYTES = 1 << 16;
 
     /** Empty if the directory has no such file that the caller may read. */
-    static Optional<HostDefaults> read(File directory) {
+    public static Optional<HostDefaults> read(File directory) {
         if (!new File(directory, FILE).canRead()) {
             return Optional.empty();
         }
@@ -58,7 +58,7 @@ public record HostDefaults(String address, String ca, String keyDirectory) {
     }
 
     /** The key of this host, or else the root account's pair. Empty if the host has neither, or if the caller may not read them. */
-    Optional<RootCredentials> key() throws AdminFailure {
+    public Optional<RootCredentials> key() throws AdminFailure {
         File keys = new File(keyDirectory, RootCredentials.KEYS);
         try {
             Optional<RootCredentials> own = new File(keys, RootCredentials.HOST_FILE).canRead()

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +42,11 @@ final class DiskFormatter {
     }
 
     private String uuid(BlockDevice device) throws IOException {
-        String source = machine.read("/etc/machine-id").strip() + " " + device.serial();
+        return uuid(device.serial());
+    }
+
+    private String uuid(String serial) throws IOException {
+        String source = machine.read("/etc/machine-id").strip() + " " + serial;
         return UUID.nameUUIDFromBytes(source.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
@@ -52,12 +57,34 @@ final class DiskFormatter {
     private record Entry(String source, Path mountPoint) {}
 
     private List<Entry> fstab() throws IOException {
-        return machine.read(FSTAB)
-                .lines()
-                .map(line -> line.strip().split("\\s+", -1))
-                .filter(fields -> fields.length > 1 && !fields[0].startsWith("#"))
-                .map(fields -> new Entry(fields[0].replace("\"", ""), Path.of(fields[1])))
-                .toList();
+        return machine.read(FSTAB).lines().flatMap(DiskFormatter::entryOf).toList();
+    }
+
+    private static Stream<Entry> entryOf(String line) {
+        String[] fields = line.strip().split("\\s+", -1);
+        return fields.length > 1 && !fields[0].startsWith("#")
+                ? Stream.of(new Entry(fields[0].replace("\"", ""), Path.of(fields[1])))
+                : Stream.empty();
+    }
+
+    /** The mount point that fstab has for a disk that this class has formatted, even if the disk is gone. */
+    Optional<Path> mountPointOf(String serial) throws IOException {
+        String source = "UUID=" + uuid(serial);
+        return fstab().stream()
+                .filter(entry -> entry.source.equals(source))
+                .map(Entry::mountPoint)
+                .findFirst();
+    }
+
+    /** Removes the lines of a mount point from fstab, and leaves all others as they are. */
+    void unlist(Path mountPoint) throws IOException {
+        String before = machine.read(FSTAB);
+        String after = Stream.of(before.split("(?<=\n)", -1))
+                .filter(line -> entryOf(line).noneMatch(entry -> entry.mountPoint.equals(mountPoint)))
+                .collect(Collectors.joining());
+        if (!after.equals(before)) {
+            HostFiles.rewrite(machine.path(FSTAB), after);
+        }
     }
 
     /** The mount point that fstab has for the disk, or else the first free one. */
@@ -129,7 +156,8 @@ final class DiskFormatter {
         }
         HostFiles.createDirectory(machine.path(MOUNTS));
         HostFiles.createDirectory(directory);
-        if (fstab().stream().noneMatch(entry -> entry.source.equals("UUID=" + uuid))) {
+        boolean listed = mountPointOf(serial).isPresent();
+        if (!listed) {
             String before = machine.read(FSTAB);
             Files.writeString(
                     machine.path(FSTAB),
@@ -142,6 +170,11 @@ final class DiskFormatter {
         programs.run("mount", "-o", "noatime", device.path(), directory.toString());
         Optional<String> obstacle = DiskSurvey.obstacle(directory);
         if (obstacle.isPresent()) {
+            if (!listed) {
+                // A disk that was replaced earlier has our file system too, and must stay free for --wipe.
+                programs.run("umount", directory.toString());
+                unlist(directory);
+            }
             throw new SetupException("can't use the disk " + serial + " at " + directory + ": " + obstacle.get());
         }
     }

@@ -49,10 +49,25 @@ final class DiskSurvey {
     private final DiskFormatter formatter;
     private final List<BlockDevice> devices;
 
-    DiskSurvey(Machine machine, DiskFormatter formatter) throws SetupException, InterruptedException {
+    /** The directories of a running service, which are never looked into, because one may hang. Empty on a new host. */
+    private final Set<Path> inUse;
+
+    DiskSurvey(Machine machine, DiskFormatter formatter, Set<Path> inUse) throws SetupException, InterruptedException {
+        this.inUse = inUse;
         this.machine = machine;
         this.formatter = formatter;
         this.devices = BlockDevice.list(machine.programs());
+    }
+
+    /** The mount points of the disk with a serial number, or the one that fstab has for it. */
+    List<Path> placesOf(String serial) throws IOException {
+        return Stream.concat(
+                        devices.stream()
+                                .filter(device -> device.serial().equals(serial))
+                                .flatMap(device -> device.allMountPoints().stream())
+                                .map(Path::of),
+                        formatter.mountPointOf(serial).stream())
+                .toList();
     }
 
     /** @throws SetupException if a named directory or disk cannot be used */
@@ -65,6 +80,7 @@ final class DiskSurvey {
         }
         List<Path> directories = new ArrayList<>(named.isEmpty() ? conventional() : resolve(named));
         Set<Path> occupied = new HashSet<>(named.isEmpty() ? List.of() : directories);
+        occupied.addAll(inUse);
         devices.forEach(device -> device.allMountPoints().forEach(mount -> occupied.add(Path.of(mount))));
         List<Verdict> verdicts = new ArrayList<>();
         for (BlockDevice device : devices) {
@@ -72,7 +88,15 @@ final class DiskSurvey {
                     .filter(directory -> device.allMountPoints().contains(directory.toString()))
                     .toList();
             directories.removeAll(own);
-            if (serials.contains(device.serial())) {
+            Optional<Path> used = device.allMountPoints().stream()
+                    .map(Path::of)
+                    .filter(inUse::contains)
+                    .findFirst();
+            if (used.isPresent() && own.isEmpty()) {
+                Action action = serials.contains(device.serial()) ? Action.TAKE : Action.LEAVE;
+                verdicts.add(
+                        new Verdict(Optional.of(device), used, device.bytes(), action, "it is a disk of this host"));
+            } else if (serials.contains(device.serial())) {
                 verdicts.add(ofSerial(device, wipe.contains(device.serial()), occupied));
             } else if (own.isEmpty() || (named.isEmpty() && isSystem(device))) {
                 verdicts.add(new Verdict(
@@ -117,9 +141,7 @@ final class DiskSurvey {
         List<String> serials = new ArrayList<>(format);
         serials.removeIf(ALL::equals);
         for (BlockDevice device : devices) {
-            if (!device.serial().isEmpty()
-                    && !device.readOnly()
-                    && (device.isBlank() || formatter.hasFormatted(device))) {
+            if (!device.serial().isEmpty() && !device.readOnly() && (device.isBlank() || isUnfinished(device))) {
                 serials.add(device.serial());
             }
         }
@@ -129,9 +151,19 @@ final class DiskSurvey {
         return serials;
     }
 
+    /** On a running host, a disk with our file system may also be in use or retired. */
+    private boolean isUnfinished(BlockDevice device) throws IOException {
+        return formatter.hasFormatted(device)
+                && (inUse.isEmpty()
+                        || formatter
+                                .mountPointOf(device.serial())
+                                .filter(path -> !inUse.contains(path))
+                                .isPresent());
+    }
+
     private List<Path> conventional() throws IOException {
         Path parent = machine.path(DiskFormatter.MOUNTS);
-        if (!Files.isDirectory(parent)) {
+        if (!inUse.isEmpty() || !Files.isDirectory(parent)) {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(parent)) {

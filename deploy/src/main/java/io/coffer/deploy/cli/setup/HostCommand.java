@@ -150,7 +150,7 @@ abstract class HostCommand implements Callable<Integer> {
                 json,
                 yes || json || answerFile != null ? Optional.empty() : machine.terminal());
         dialogue.document().put("dryRun", dryRun);
-        try (FileSystem.Lock _ = lock()) {
+        try (FileSystem.Lock _ = lock(machine, dryRun)) {
             run(dialogue);
             return ExitCode.OK;
         } catch (ConfigException | IllegalArgumentException e) {
@@ -171,7 +171,7 @@ abstract class HostCommand implements Callable<Integer> {
         return exitCode;
     }
 
-    private FileSystem.Lock lock() throws SetupException, IOException {
+    static FileSystem.Lock lock(Machine machine, boolean dryRun) throws SetupException, IOException {
         if (dryRun) {
             return () -> {};
         }
@@ -181,7 +181,8 @@ abstract class HostCommand implements Callable<Integer> {
         try {
             return RealFileSystem.at(machine.path("/run")).lock("coffer-setup.lock");
         } catch (AlreadyLockedException e) {
-            throw new SetupException("another 'coffer setup' or 'coffer join' is running on this host");
+            throw new SetupException(
+                    "another 'coffer setup', 'coffer join' or 'coffer disk add' is running on this host");
         }
     }
 
@@ -328,7 +329,7 @@ abstract class HostCommand implements Callable<Integer> {
             }
             return plan;
         }
-        DiskSurvey survey = new DiskSurvey(machine, new DiskFormatter(machine));
+        DiskSurvey survey = new DiskSurvey(machine, new DiskFormatter(machine), Set.of());
         List<DiskSurvey.Verdict> verdicts = survey.decide(answers.disks(), answers.format(), answers.wipe());
         dialogue.disks(verdicts);
         if (!serials
@@ -383,6 +384,11 @@ abstract class HostCommand implements Callable<Integer> {
 
     /** Returns false in a dry run. */
     final boolean confirm(Dialogue dialogue) throws SetupException {
+        return confirm(dialogue, dryRun, yes, machine.terminal().filter(_ -> !json));
+    }
+
+    static boolean confirm(Dialogue dialogue, boolean dryRun, boolean yes, Optional<Machine.Terminal> person)
+            throws SetupException {
         dialogue.say("");
         if (dryRun) {
             dialogue.change("This was a dry run, so the plan is not carried out.");
@@ -391,10 +397,8 @@ abstract class HostCommand implements Callable<Integer> {
         if (yes) {
             return true;
         }
-        Machine.Terminal terminal = machine.terminal()
-                .filter(_ -> !json)
-                .orElseThrow(() ->
-                        new SetupException("nothing was changed: add --yes to carry out the plan without a question"));
+        Machine.Terminal terminal = person.orElseThrow(
+                () -> new SetupException("nothing was changed: add --yes to carry out the plan without a question"));
         String reply =
                 String.valueOf(terminal.ask("Carry out this plan? [y/N]: ")).strip();
         if (!reply.equalsIgnoreCase("y") && !reply.equalsIgnoreCase("yes")) {

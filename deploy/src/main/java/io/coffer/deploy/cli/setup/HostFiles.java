@@ -153,12 +153,8 @@ final class HostFiles {
 
     /** The unit may write only where it is told, and must not start before its disks are mounted. */
     private static String unitSection(List<Path> disks) {
-        String mounts = disks.stream()
-                .map(disk -> "After="
-                        + disk.toString().substring(1).replace("-", "\\x2d").replace('/', '-') + ".mount\n")
-                .collect(Collectors.joining());
-        String paths =
-                disks.stream().map(disk -> "ReadWritePaths=-" + disk + "\n").collect(Collectors.joining());
+        String mounts = disks.stream().map(DiskUnit::after).collect(Collectors.joining());
+        String paths = disks.stream().map(DiskUnit::writable).collect(Collectors.joining());
         return "# The disks that this host was set up with.\n[Unit]\n" + mounts + "\n[Service]\n" + paths;
     }
 
@@ -237,6 +233,20 @@ final class HostFiles {
             Files.setPosixFilePermissions(
                     Files.createDirectories(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
         }
+    }
+
+    /** Replaces the content of an operator's file at once, and keeps its owner, its permissions and the links to it. */
+    static void rewrite(Path file, String text) throws IOException {
+        Path real = file.toRealPath();
+        Path draft = real.resolveSibling("." + real.getFileName() + ".coffer");
+        try {
+            Files.copy(real, draft, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+            Files.writeString(draft, text, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
+            Files.move(draft, real, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        RealFileSystem.at(real.resolveSibling(".").normalize()).syncDirectory("");
     }
 
     /** The file appears whole and with its permissions, whatever the umask. */

@@ -21,6 +21,7 @@ public enum AlarmKind {
     NODE_IN_MAINTENANCE(Severity.WARNING),
     DISK_FAILED(Severity.WARNING),
     DISK_MISSING(Severity.WARNING),
+    DISK_UNUSABLE(Severity.WARNING),
     DISK_READ_ONLY(Severity.WARNING),
     DISK_SLOW(Severity.WARNING),
     DISK_FAILING(Severity.WARNING),

@@ -67,6 +67,7 @@ public record Findings(
         return Stream.of(
                         HardwareAlarms.of(this),
                         HostAlarms.of(this),
+                        UnusablePathAlarms.of(map, hardware),
                         DrainAlarms.of(map, dataservers),
                         RedundancyAlarms.of(this),
                         UpkeepAlarms.of(this))

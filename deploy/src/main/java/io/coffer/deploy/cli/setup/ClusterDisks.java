@@ -1,0 +1,246 @@
+package io.coffer.deploy.cli.setup;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.RepairStatus;
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.HostPort;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.deploy.cli.admin.AdminClient;
+import io.coffer.deploy.cli.admin.AdminFailure;
+import io.coffer.deploy.cli.admin.HostDefaults;
+import io.coffer.deploy.config.NodeConfig;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.node.DataserverVoice;
+import io.coffer.gateway.core.http.TlsIdentity;
+import io.coffer.gateway.core.outbound.Trust;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The cluster's view of this host's disks. It uses the admin API if the host has a key, so that the audit log has the changes. Otherwise it has only
+ * the rights of the host's dataserver, which may declare its own disks lost.
+ */
+sealed interface ClusterDisks extends AutoCloseable {
+    /**
+     * A disk that has not been declared lost.
+     *
+     * @param serial empty if it is unknown
+     * @param volumes the number of volumes that need it
+     * @param unreadable the number of those that cannot be read completely now
+     */
+    record Known(String id, Path path, String serial, Disk.State state, boolean draining, int volumes, int unreadable) {
+        boolean hasFailed() {
+            return state == Disk.State.FAILED;
+        }
+    }
+
+    List<Known> list() throws SetupException, InterruptedException;
+
+    void declareLost(Known disk) throws SetupException, InterruptedException;
+
+    void drain(Known disk) throws SetupException;
+
+    /** Removes a disk that is drained empty. */
+    void remove(Known disk) throws SetupException;
+
+    @Override
+    void close();
+
+    static ClusterDisks open(DiskUnit unit)
+            throws SetupException, ConfigException, StartException, IOException, GeneralSecurityException {
+        if (unit.isSingle()) {
+            return ofSingleNode(unit);
+        }
+        NodeConfig config = unit.dataserver().node();
+        NodeIdentity identity = NodeIdentity.load(config.keys())
+                .orElseThrow(() -> new SetupException("this host has no dataserver that has joined a cluster"));
+        return withHostKey(unit.machine(), identity.node())
+                .orElseGet(
+                        () -> new AsDataserver(new DataserverVoice(identity, config.metaservers()), identity.node()));
+    }
+
+    /** Empty also if the admin API is down with the service, or refuses the key. */
+    private static Optional<ClusterDisks> withHostKey(Machine machine, NodeId node) throws IOException {
+        Optional<HostDefaults> host =
+                HostDefaults.read(machine.path(HostDefaults.DIRECTORY).toFile());
+        try {
+            Optional<RootCredentials> key = host.isPresent() ? host.get().key() : Optional.empty();
+            if (key.isEmpty()) {
+                return Optional.empty();
+            }
+            String ca = host.orElseThrow().ca();
+            Trust trust = ca.isEmpty() ? Trust.SYSTEM : Trust.ofFile(ca);
+            ByAdmin admin =
+                    new ByAdmin(client(machine, host.orElseThrow().address(), key.get(), trust), node.toString());
+            try {
+                admin.list();
+                return Optional.of(admin);
+            } catch (SetupException e) {
+                admin.close();
+                return Optional.empty();
+            }
+        } catch (AdminFailure e) {
+            return Optional.empty();
+        }
+    }
+
+    private static ClusterDisks ofSingleNode(DiskUnit unit)
+            throws SetupException, ConfigException, StartException, IOException, GeneralSecurityException {
+        ServerConfig config = unit.server();
+        Optional<RootCredentials> key = RootCredentials.own(unit.machine().environment());
+        key = key.isPresent() ? key : RootCredentials.own(unit.variables());
+        Trust trust = Trust.SYSTEM;
+        String certificate = config.tls().certificate();
+        for (String directory : config.directories()) {
+            Path keys = Path.of(directory, RootCredentials.KEYS);
+            if (DiskPaths.answers(keys)) {
+                key = key.isPresent() ? key : RootCredentials.keptIn(directory);
+                certificate = certificate.isEmpty()
+                        ? keys.resolve(TlsIdentity.CERTIFICATE_FILE).toString()
+                        : certificate;
+                break;
+            }
+        }
+        key = key.isPresent() ? key : RootCredentials.given(unit.variables());
+        if (config.tls().enabled() && Files.isRegularFile(Path.of(certificate))) {
+            trust = Trust.ofPemAndSystem(Files.readAllBytes(Path.of(certificate)));
+        }
+        HostPort bound = config.admin().address();
+        String address = (config.tls().enabled() ? "https://" : "http://")
+                + (List.of("0.0.0.0", "::").contains(bound.host()) ? HostPlan.loopback(bound.port()) : bound);
+        RootCredentials root = key.orElseThrow(() -> new SetupException("the root key pair was not found: set "
+                + RootCredentials.ACCESS_VARIABLE + " and " + RootCredentials.SECRET_VARIABLE));
+        return new ByAdmin(
+                client(unit.machine(), unit.machine().environment().getOrDefault("COFFER_ADMIN", address), root, trust),
+                "");
+    }
+
+    private static AdminClient client(Machine machine, String address, RootCredentials key, Trust trust) {
+        return new AdminClient(URI.create(address), key.accessKey(), key.secretKey(), trust, machine.clock()::now);
+    }
+
+    /** @param node the id of this host's dataserver; empty in a single-node deployment */
+    record ByAdmin(AdminClient admin, String node) implements ClusterDisks {
+        @Override
+        public List<Known> list() throws SetupException {
+            try {
+                return admin.list(Map.of(), "disks")
+                        .valueStream()
+                        .filter(disk ->
+                                node.isEmpty() || disk.path("nodeId").asString().equals(node))
+                        .filter(disk -> !disk.path("path").asString().isEmpty())
+                        .map(disk -> new Known(
+                                disk.path("diskId").asString(),
+                                directory(disk.path("path").asString()),
+                                disk.path("serial").asString(""),
+                                Disk.State.valueOf(disk.path("state").asString()),
+                                disk.path("draining").asBoolean(),
+                                disk.path("volumes").asInt(),
+                                disk.path("unreadableVolumes").asInt()))
+                        .toList();
+            } catch (AdminFailure e) {
+                throw new SetupException(String.valueOf(e.getMessage()));
+            }
+        }
+
+        /** A single-node deployment keeps its chunks in a subdirectory of the configured path. */
+        private Path directory(String listed) {
+            return Path.of(node.isEmpty() ? listed.replaceFirst("/disk$", "") : listed);
+        }
+
+        @Override
+        public void declareLost(Known disk) throws SetupException {
+            tell("POST", "disks", disk.id, "replace");
+        }
+
+        @Override
+        public void drain(Known disk) throws SetupException {
+            tell("POST", "disks", disk.id, "drain");
+        }
+
+        @Override
+        public void remove(Known disk) throws SetupException {
+            tell("DELETE", "disks", disk.id);
+        }
+
+        private void tell(String method, String... path) throws SetupException {
+            try {
+                admin.tell(method, path);
+            } catch (AdminFailure e) {
+                throw new SetupException(String.valueOf(e.getMessage()));
+            }
+        }
+
+        @Override
+        public void close() {
+            admin.close();
+        }
+    }
+
+    /** A dataserver may neither drain nor remove a disk. */
+    record AsDataserver(DataserverVoice voice, NodeId node) implements ClusterDisks {
+        @Override
+        public List<Known> list() throws SetupException, InterruptedException {
+            try {
+                ClusterMap map = voice.map();
+                return map.disks().values().stream()
+                        .filter(disk -> disk.node().equals(node) && !disk.path().isEmpty())
+                        .map(disk -> new Known(
+                                disk.id().toString(),
+                                Path.of(disk.path()),
+                                "",
+                                disk.state(),
+                                map.isDraining(disk.id()),
+                                map.volumesOn(disk.id()).size(),
+                                (int) map.volumesOn(disk.id()).stream()
+                                        .filter(volume -> !RepairStatus.isReadable(map, volume))
+                                        .count()))
+                        .toList();
+            } catch (IOException e) {
+                throw new SetupException(String.valueOf(e.getMessage()));
+            }
+        }
+
+        @Override
+        public void declareLost(Known disk) throws SetupException, InterruptedException {
+            try {
+                voice.declareLost(new DiskId(UUID.fromString(disk.id)));
+            } catch (IOException e) {
+                throw new SetupException(String.valueOf(e.getMessage()));
+            }
+        }
+
+        @Override
+        public void drain(Known disk) throws SetupException {
+            throw needsKey("drain", disk);
+        }
+
+        @Override
+        public void remove(Known disk) throws SetupException {
+            throw needsKey("remove", disk);
+        }
+
+        private static SetupException needsKey(String verb, Known disk) {
+            return new SetupException(
+                    "%s still works, and this host has no admin key: run 'coffer admin disk %s %s' on a host with a metaserver, and then this command again"
+                            .formatted(disk.path, verb, disk.id));
+        }
+
+        @Override
+        public void close() {
+            voice.close();
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package io.coffer.deploy.cli.setup;
+
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
+import io.coffer.deploy.cli.admin.HostDefaults;
+import io.coffer.deploy.config.CombinedConfig;
+import io.coffer.deploy.config.DataserverConfig;
+import io.coffer.deploy.config.ServerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The systemd service that uses the disks of this host, with its files.
+ *
+ * @param role {@code node}, {@code dataserver} or {@code server}
+ */
+record DiskUnit(Machine machine, String role) {
+    /** A dataserver whose only disk has failed is restarted again and again, until it gets another. */
+    private static final List<String> RUNNING = List.of("running", "start", "auto-restart");
+
+    private static final Pattern VARIABLE = Pattern.compile("(?m)^\\s*(\\w+)=[\"']?(.*?)[\"']?\\s*$");
+
+    static DiskUnit find(Machine machine) throws SetupException, IOException, InterruptedException {
+        for (String role : List.of("node", "dataserver", "server")) {
+            DiskUnit unit = new DiskUnit(machine, role);
+            if (Files.exists(unit.configuration()) && RUNNING.contains(unit.property("SubState"))) {
+                String variable = unit.isSingle() ? "COFFER_DIRECTORIES" : "COFFER_DISKS";
+                if (unit.variables().containsKey(variable)) {
+                    throw new SetupException("%s gets its disks from %s: move them into %s first"
+                            .formatted(unit.name(), variable, unit.configuration()));
+                }
+                return unit;
+            }
+        }
+        throw new SetupException(
+                "none of the services coffer-node, coffer-dataserver and coffer-server runs on this host: start it first");
+    }
+
+    String name() {
+        return "coffer-" + role + ".service";
+    }
+
+    /** Whether it is a single-node deployment. */
+    boolean isSingle() {
+        return role.equals("server");
+    }
+
+    Path configuration() {
+        return machine.path(HostDefaults.DIRECTORY + "/" + role + ".yaml");
+    }
+
+    private String property(String property) throws SetupException, InterruptedException {
+        return machine.programs().run("systemctl", "show", "--property=" + property, "--value", name());
+    }
+
+    /** The variables in the service's file. Only root may be able to read it. */
+    Map<String, String> variables() throws IOException {
+        String file = HostDefaults.DIRECTORY + "/" + role + ".env";
+        Map<String, String> variables = new HashMap<>();
+        if (Files.isReadable(machine.path(file))) {
+            VARIABLE.matcher(machine.read(file)).results().forEach(line -> variables.put(line.group(1), line.group(2)));
+        }
+        return variables;
+    }
+
+    ServerConfig server() throws ConfigException {
+        return ConfigLoader.load(ServerConfig.class, source(configuration()));
+    }
+
+    DataserverConfig dataserver() throws ConfigException {
+        return dataserver(configuration());
+    }
+
+    private DataserverConfig dataserver(Path file) throws ConfigException {
+        return role.equals("node")
+                ? CombinedConfig.load(source(file)).dataserver()
+                : ConfigLoader.load(DataserverConfig.class, source(file));
+    }
+
+    private static ConfigSource source(Path file) throws ConfigException {
+        return ConfigSource.ofFile(file.toString(), Map.of(), Set.of());
+    }
+
+    /** The disks as the configuration writes them. */
+    List<String> paths() throws ConfigException {
+        return paths(configuration());
+    }
+
+    private List<String> paths(Path file) throws ConfigException {
+        return isSingle()
+                ? ConfigLoader.load(ServerConfig.class, source(file)).directories()
+                : dataserver(file).disks();
+    }
+
+    /**
+     * The text of the configuration with more and fewer disks. It changes nothing.
+     *
+     * @throws SetupException if that text would not have exactly those disks
+     */
+    String edited(List<String> added, List<String> removed) throws SetupException, ConfigException, IOException {
+        List<String> wanted = new ArrayList<>(paths());
+        DiskList list = new DiskList(isSingle() ? "directories" : "disks", Files.readString(configuration()));
+        for (String path : added) {
+            if (!wanted.contains(path)) {
+                wanted.add(path);
+                list = list.with(path);
+            }
+        }
+        for (String path : removed) {
+            wanted.remove(path);
+            list = list.without(path);
+        }
+        if (wanted.isEmpty()) {
+            throw new SetupException("this is the last disk of the host, so name a new one too");
+        }
+        if (!isReadAs(list.text(), wanted)) {
+            throw new SetupException("can't edit '%s' in %s: write it as a list, such as %s: %s"
+                    .formatted(list.key(), configuration(), list.key(), paths()));
+        }
+        return list.text();
+    }
+
+    private boolean isReadAs(String text, List<String> wanted) throws IOException {
+        Path draft = Files.createTempFile("coffer-", ".yaml");
+        try {
+            return paths(Files.writeString(draft, text)).equals(wanted);
+        } catch (ConfigException | IllegalArgumentException e) {
+            return false;
+        } finally {
+            Files.delete(draft);
+        }
+    }
+
+    /** Returns whether the file has changed. The service notices it within seconds. */
+    boolean edit(List<String> added, List<String> removed) throws SetupException, ConfigException, IOException {
+        String text = edited(added, removed);
+        boolean changes = !text.equals(Files.readString(configuration()));
+        if (changes) {
+            HostFiles.rewrite(configuration(), text);
+        }
+        return changes;
+    }
+
+    static String after(Path disk) {
+        return "After=" + disk.toString().substring(1).replace("-", "\\x2d").replace('/', '-') + ".mount\n";
+    }
+
+    static String writable(Path disk) {
+        return "ReadWritePaths=-" + disk + "\n";
+    }
+
+    private Path dropIn() {
+        return machine.path("/etc/systemd/system/" + name() + ".d/disks.conf");
+    }
+
+    /** Makes the next start wait for a disk, and lets the service write to it. */
+    void allow(Path disk) throws SetupException, IOException, InterruptedException {
+        String text = Files.exists(dropIn()) ? Files.readString(dropIn()) : "";
+        writeDropIn(withLine(withLine(text, "[Unit]\n", after(disk)), "[Service]\n", writable(disk)));
+    }
+
+    private static String withLine(String text, String section, String line) {
+        if (text.contains(line)) {
+            return text;
+        }
+        return text.contains(section) ? text.replace(section, section + line) : text + "\n" + section + line;
+    }
+
+    void disallow(Path disk) throws SetupException, IOException, InterruptedException {
+        if (Files.exists(dropIn())) {
+            writeDropIn(Files.readString(dropIn()).replace(after(disk), "").replace(writable(disk), ""));
+        }
+    }
+
+    private void writeDropIn(String text) throws SetupException, IOException, InterruptedException {
+        HostFiles.write(dropIn(), text, "rw-r--r--");
+        machine.programs().run("systemctl", "daemon-reload");
+    }
+
+    /**
+     * Looks at a directory from the service's own mount namespace. New mounts reach it, but one that was there at its start is read-only unless the
+     * unit named it then.
+     */
+    void requireInReach(Path directory) throws SetupException, IOException, InterruptedException {
+        Path root = machine.path("/proc/" + property("MainPID") + "/root");
+        Path seen = root.resolve(directory.toString().substring(1));
+        if (Files.isDirectory(root)
+                && !(Files.isWritable(seen)
+                        && Files.getAttribute(seen, "unix:dev").equals(Files.getAttribute(directory, "unix:dev")))) {
+            throw new SetupException(
+                    "the sandbox of the running service cannot write to %s. Its unit allows that now: run 'systemctl restart %s' when the store can do without this host, and then this command again"
+                            .formatted(directory, name()));
+        }
+    }
+
+    void restart() throws SetupException, InterruptedException {
+        machine.programs().run("systemctl", "restart", name());
+    }
+
+    /** The service's last message about a path. */
+    Optional<String> lastWordOn(Path path) throws InterruptedException {
+        Pattern named = Pattern.compile(Pattern.quote(path.toString()) + "\\b");
+        return machine.programs()
+                .attempt(List.of("journalctl", "--unit", name(), "--lines", "2000", "--output", "cat", "--no-pager"))
+                .output()
+                .lines()
+                .filter(named.asPredicate())
+                .reduce((_, later) -> later);
+    }
+}

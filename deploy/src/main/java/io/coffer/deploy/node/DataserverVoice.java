@@ -1,0 +1,63 @@
+package io.coffer.deploy.node;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.config.HostPort;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.rpc.ClusterTls;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
+import io.coffer.dataserver.background.SystemGroup;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.List;
+
+/** Lets a command on a dataserver's host call the metaservers with that node's certificate, and so with no more than its rights. Used by one thread. */
+public final class DataserverVoice implements AutoCloseable {
+    private final NodeId node;
+    private final RemoteMetadataClient client;
+    private final SystemGroup group;
+
+    public DataserverVoice(NodeIdentity identity, List<HostPort> metaservers) {
+        this.node = identity.node();
+        this.client = new RemoteMetadataClient(
+                JoinedNode.connector(new ClusterTls(() -> identity)),
+                metaservers.stream().map(HostPort::toString).toList(),
+                RemoteMetadataClient.Settings.DEFAULT,
+                Ticker.SYSTEM);
+        this.group = new SystemGroup(client, WallClock.SYSTEM, new SecureRandom());
+    }
+
+    public ClusterMap map() throws IOException, InterruptedException {
+        try {
+            return group.map();
+        } catch (MetadataUnavailableException | RefusedException e) {
+            throw new IOException("the metaservers gave no cluster map: " + e.getMessage(), e);
+        }
+    }
+
+    /** Takes the path from one of the node's failed disks, as the admin API does for a disk that an operator declares lost. */
+    public void declareLost(DiskId id) throws IOException, InterruptedException {
+        Disk disk = map().disks().get(id);
+        if (disk == null || disk.state() != Disk.State.FAILED) {
+            throw new IOException("the disk " + id + " has not failed");
+        }
+        try {
+            group.tell(new NodeCommand.RegisterDisk(
+                    new Disk(id, node, "", Disk.State.FAILED, disk.totalBytes(), disk.freeBytes()), 0));
+        } catch (MetadataUnavailableException | RefusedException e) {
+            throw new IOException("the metaservers did not take the loss: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}
