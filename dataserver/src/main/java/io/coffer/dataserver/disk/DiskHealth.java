@@ -105,6 +105,11 @@ public final class DiskHealth {
         worsen(Condition.FAILED, reason);
     }
 
+    /** The disk counts as failed, but its chunks may still be read. */
+    public void unwritable(String reason) {
+        worsen(Condition.WRITES_FAILED, reason);
+    }
+
     public void readOnly(String reason) {
         worsen(Condition.READ_ONLY, reason);
     }

@@ -15,6 +15,9 @@ import java.util.function.LongSupplier;
  * space is polled, so a disk recovers without a restart.
  */
 final class DiskSpace {
+    /** The checks that must fail in a row, some ten seconds apart, before the disk counts as failed. */
+    private static final int MAX_FAILED_CHECKS = 3;
+
     private final FileSystem files;
     private final String path;
     private final DiskHealth health;
@@ -28,6 +31,7 @@ final class DiskSpace {
 
     private long refusedBytes;
     private int checksSinceRefusal;
+    private int failedChecks;
 
     DiskSpace(FileSystem files, String path, DiskHealth health, DiskOptions options, LongSupplier liveBytes)
             throws IOException {
@@ -106,7 +110,7 @@ final class DiskSpace {
     void check() throws ChunkException {
         allocating.lock();
         try {
-            long usable = sample().usableBytes();
+            long usable = sampleOrGiveUp().usableBytes();
             if (++checksSinceRefusal > DataserverLimits.CHECKS_AFTER_REFUSAL) {
                 refusedBytes = 0;
             }
@@ -117,6 +121,20 @@ final class DiskSpace {
             }
         } finally {
             allocating.unlock();
+        }
+    }
+
+    /** An idle disk that is pulled, or whose file system has shut down, has no write that would reveal it. */
+    private FileSystem.Space sampleOrGiveUp() throws ChunkException {
+        try {
+            FileSystem.Space now = sample();
+            failedChecks = 0;
+            return now;
+        } catch (ChunkException e) {
+            if (++failedChecks >= MAX_FAILED_CHECKS) {
+                health.unwritable("its file system answers with errors: " + e.getMessage());
+            }
+            throw e;
         }
     }
 

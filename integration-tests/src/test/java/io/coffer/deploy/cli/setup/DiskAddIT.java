@@ -37,6 +37,7 @@ final class DiskAddIT {
 
     private final Set<Integer> ports = new HashSet<>();
     private final List<LoopHost> hosts = new ArrayList<>();
+    private String url = "";
     private Map<String, String> environment = Map.of();
 
     @BeforeEach
@@ -78,7 +79,7 @@ final class DiskAddIT {
         Files.writeString(configuration, "# The operator's.\n", StandardOpenOption.APPEND);
         byte[] content = new byte[1 << 20];
         new Random(1).nextBytes(content);
-        String url = "https://127.0.0.1:" + s3 + "/photos";
+        url = "https://127.0.0.1:" + s3 + "/photos";
         curl(host, "-X", "PUT", url);
         curl(host, "-T", Files.write(host.path("sent"), content).toString(), url + "/one");
         host.plug("C", "D");
@@ -207,21 +208,31 @@ final class DiskAddIT {
         assertThat(host.starts).isEqualTo(2);
     }
 
-    /** The key of the host signs S3 requests too. */
     private static void curl(LoopHost host, String... words) throws Exception {
+        List<String> command = curlCommand(host, words);
+        command.addAll(List.of("--retry", "5"));
+        LoopHost.REAL.run(command.toArray(String[]::new));
+    }
+
+    /** The key of the host signs S3 requests too. */
+    private static List<String> curlCommand(LoopHost host, String... words) throws IOException {
         RootCredentials key = RootCredentials.ofHost(RealFileSystem.at(host.path("var/lib/coffer/metaserver/keys")))
                 .orElseThrow();
-        List<String> command =
-                new ArrayList<>(List.of("curl", "-fsS", "--retry", "5", "--aws-sigv4", "aws:amz:us-east-1:s3"));
+        List<String> command = new ArrayList<>(List.of("curl", "-fsS", "--aws-sigv4", "aws:amz:us-east-1:s3"));
         command.addAll(List.of("--cacert", host.path("etc/coffer/ca.pem").toString()));
         command.addAll(List.of("--user", key.accessKey() + ":" + key.secretKey()));
         command.addAll(List.of("-H", "x-amz-content-sha256:UNSIGNED-PAYLOAD"));
         command.addAll(List.of(words));
-        LoopHost.REAL.run(command.toArray(String[]::new));
+        return command;
     }
 
     private void fail(LoopHost host, String disk) throws Exception {
         LoopHost.REAL.run("xfs_io", "-x", "-c", "shutdown", host.path(disk).toString());
+        if (!url.isEmpty()) {
+            // A write reveals the failure at once, and may fail with it. The single node stays idle instead.
+            LoopHost.REAL.attempt(
+                    curlCommand(host, "--max-time", "3", "-T", host.path("sent").toString(), url + "/two"));
+        }
         patiently()
                 .ignoreExceptions()
                 .untilAsserted(
@@ -250,7 +261,7 @@ final class DiskAddIT {
     }
 
     private static ConditionFactory patiently() {
-        return await().atMost(Duration.ofSeconds(90)).pollInterval(Duration.ofSeconds(1));
+        return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofSeconds(1));
     }
 
     private static String succeed(LoopHost.Run run) {

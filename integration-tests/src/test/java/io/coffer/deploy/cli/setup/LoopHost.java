@@ -82,7 +82,9 @@ final class LoopHost {
     }
 
     Run add(String... options) {
-        return run(new CommandLine(new DiskAddCommand(machine())), options);
+        Run run = run(new CommandLine(new DiskAddCommand(machine())), options);
+        System.out.println("coffer disk add " + String.join(" ", options) + "\n" + run.out + run.err);
+        return run;
     }
 
     JsonNode admin(Map<String, String> environment, String... words) {
@@ -101,7 +103,6 @@ final class LoopHost {
         int exitCode = command.setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err, true))
                 .execute(words);
-        System.out.println(out + "" + err);
         return new Run(exitCode, out.toString(), err.toString());
     }
 
