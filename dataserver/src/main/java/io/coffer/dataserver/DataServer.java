@@ -428,6 +428,9 @@ public final class DataServer implements AutoCloseable, Measured {
     Optional<ChunkDisk> openMissing(DiskConfig config) {
         DiskDirectory directory;
         try {
+            if (maintenance.isReleasing(config.path())) {
+                throw new IOException("the former disk at this path hangs; use another path, or restart the server");
+            }
             directory =
                     Opener.directory(config, opener.cluster(), opener.node(), opener.surroundings(), opener.openings());
         } catch (DiskMissingException e) {

@@ -77,6 +77,13 @@ public final class Maintenance implements AutoCloseable {
         }
     }
 
+    /** Whether a released disk may still write to a path. */
+    public boolean isReleasing(String path) {
+        return released.values().stream()
+                .anyMatch(closer ->
+                        closer.disk().path().equals(path) && closer.thread().isAlive());
+    }
+
     private void run(ChunkDisk disk, DiskMaintenance maintenance) {
         Semaphore news = new Semaphore(0);
         Runnable wake = () -> {
