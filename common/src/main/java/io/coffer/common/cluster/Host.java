@@ -50,6 +50,20 @@ public record Host(String name, String location, List<Node> nodes, List<Disk> di
         }));
     }
 
+    /** Whether it runs a gateway, and no other host runs one that clients can rely on. */
+    public boolean hasLastGateway(ClusterMap map) {
+        return nodes.stream().anyMatch(Host::servesClients)
+                && map.nodes().values().stream()
+                        .noneMatch(node -> servesClients(node)
+                                && !nodes.contains(node)
+                                && !node.isInMaintenance()
+                                && node.departure() != Node.Departure.LEAVING);
+    }
+
+    private static boolean servesClients(Node node) {
+        return node.role() == Node.Role.GATEWAY && node.state() == Node.State.UP;
+    }
+
     /** The location of the host that runs a node. */
     public static String locationOf(Node node) {
         return FailureDomains.name(FailureDomain.HOST, node);

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  * @param state its liveness, as last seen by the leader of the system group
  * @param draining whether an operator is emptying it: it gets no new volumes, and its members move away
  * @param maintenanceUntilMillis the end of the time in which it may be down without being declared lost; 0 if it is not in maintenance
+ * @param departure whether its host is being replaced or removed
  */
 public record Node(
         NodeId id,
@@ -26,9 +27,13 @@ public record Node(
         String peerAddress,
         State state,
         boolean draining,
-        long maintenanceUntilMillis) {
+        long maintenanceUntilMillis,
+        Departure departure) {
     /** The names that fit into host names, labels of metrics and file names. */
     public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,62}");
+
+    /** Ends the name and the location of a node whose successor has taken them. No configuration can contain it. */
+    public static final String SUPERSEDED = "~old";
 
     /** The service that a node provides. */
     public enum Role {
@@ -81,7 +86,33 @@ public record Node(
         }
     }
 
-    /** A node that is not in maintenance. */
+    /** The steps by which a node's host leaves the cluster. */
+    public enum Departure {
+        STAYING,
+        /** It leaves when a new host joins. */
+        AWAITING_SUCCESSOR,
+        /** It is emptied, and removed when nothing needs its host any more. */
+        LEAVING;
+
+        public ValueMessages.Departure toMessage() {
+            return switch (this) {
+                case STAYING -> ValueMessages.Departure.STAYING;
+                case AWAITING_SUCCESSOR -> ValueMessages.Departure.AWAITING_SUCCESSOR;
+                case LEAVING -> ValueMessages.Departure.LEAVING;
+            };
+        }
+
+        public static Departure fromMessage(ValueMessages.Departure m) {
+            return switch (m) {
+                case STAYING -> Departure.STAYING;
+                case AWAITING_SUCCESSOR -> Departure.AWAITING_SUCCESSOR;
+                case LEAVING -> Departure.LEAVING;
+                case UNRECOGNIZED -> throw new IllegalArgumentException("unknown departure of a node");
+            };
+        }
+    }
+
+    /** A node that stays, and is not in maintenance. */
     public Node(
             NodeId id,
             Role role,
@@ -91,7 +122,7 @@ public record Node(
             String peerAddress,
             State state,
             boolean draining) {
-        this(id, role, name, location, address, peerAddress, state, draining, 0);
+        this(id, role, name, location, address, peerAddress, state, draining, 0, Departure.STAYING);
     }
 
     /** A dataserver that is up and has no name. */
@@ -100,15 +131,48 @@ public record Node(
     }
 
     public Node withState(State other) {
-        return new Node(id, role, name, location, address, peerAddress, other, draining, maintenanceUntilMillis);
+        return new Node(
+                id, role, name, location, address, peerAddress, other, draining, maintenanceUntilMillis, departure);
     }
 
     public Node withDraining(boolean other) {
-        return new Node(id, role, name, location, address, peerAddress, state, other, maintenanceUntilMillis);
+        return new Node(
+                id, role, name, location, address, peerAddress, state, other, maintenanceUntilMillis, departure);
     }
 
     public Node withMaintenanceUntil(long millis) {
-        return new Node(id, role, name, location, address, peerAddress, state, draining, millis);
+        return new Node(id, role, name, location, address, peerAddress, state, draining, millis, departure);
+    }
+
+    public Node withDeparture(Departure other) {
+        return new Node(id, role, name, location, address, peerAddress, state, draining, maintenanceUntilMillis, other);
+    }
+
+    public Node renamed(String newName, String newLocation) {
+        return new Node(
+                id,
+                role,
+                newName,
+                newLocation,
+                address,
+                peerAddress,
+                state,
+                draining,
+                maintenanceUntilMillis,
+                departure);
+    }
+
+    public boolean isDeparting() {
+        return departure != Departure.STAYING;
+    }
+
+    /** Whether a new node may take its name. */
+    public boolean yieldsName() {
+        return isDeparting() && state != State.UP;
+    }
+
+    public boolean isSuperseded() {
+        return isDeparting() && location.contains(SUPERSEDED);
     }
 
     /** True until the leader of the system group has ended the maintenance, so that only one clock decides. */
@@ -132,6 +196,7 @@ public record Node(
                 .setState(state.toMessage())
                 .setDraining(draining)
                 .setMaintenanceUntilMillis(maintenanceUntilMillis)
+                .setDeparture(departure.toMessage())
                 .build();
     }
 
@@ -145,6 +210,7 @@ public record Node(
                 m.getPeerAddress(),
                 State.fromMessage(m.getState()),
                 m.getDraining(),
-                m.getMaintenanceUntilMillis());
+                m.getMaintenanceUntilMillis(),
+                Departure.fromMessage(m.getDeparture()));
     }
 }

@@ -64,11 +64,13 @@ final class JoinedNode implements AutoCloseable {
     private final ClusterClock clock;
     private final ClusterTls tls;
     private final Metaservers metaservers;
+    private final StoredSeeds stored;
     private final Signal mapChanged = new Signal();
 
     private JoinedNode(
             NodeConfig config,
             List<String> hosts,
+            StoredSeeds stored,
             Metaservers metaservers,
             FileSystem directory,
             FileSystem.Lock lock,
@@ -76,6 +78,7 @@ final class JoinedNode implements AutoCloseable {
             ClusterClock clock) {
         this.config = config;
         this.hosts = hosts;
+        this.stored = stored;
         this.metaservers = metaservers;
         this.directory = directory;
         this.lock = lock;
@@ -171,12 +174,13 @@ final class JoinedNode implements AutoCloseable {
             directory.createDirectories(KEYS);
             lock = directory.lock(LOCK);
             NodeIdentity identity = entry.enter(directory.subdirectory(KEYS));
-            Metaservers metaservers = new Metaservers(config.metaservers());
+            StoredSeeds stored = new StoredSeeds(directory);
+            Metaservers metaservers = new Metaservers(stored.after(config.metaservers()));
             ClusterClock clock = new ClusterClock(own);
             CertificateRenewal renewal = new CertificateRenewal(
                     identity, directory.subdirectory(KEYS), () -> hosts, metaservers::all, clock, random);
             opened = true;
-            return new JoinedNode(config, hosts, metaservers, directory, lock, renewal, clock);
+            return new JoinedNode(config, hosts, stored, metaservers, directory, lock, renewal, clock);
         } catch (IOException e) {
             throw new StartException("can't use " + config.directory() + ": " + e.getMessage(), e);
         } finally {
@@ -203,6 +207,8 @@ final class JoinedNode implements AutoCloseable {
     void follow(ClusterMapWatch watch) {
         metaservers.follow(watch::current);
         watch.listen(_ -> mapChanged.raise());
+        watch.listen(stored::update);
+        stored.update(watch.current());
         renewal.start();
     }
 
@@ -291,7 +297,11 @@ final class JoinedNode implements AutoCloseable {
 
     /** The metaservers to begin with. */
     List<String> seeds() {
-        return config.metaservers().stream().map(HostPort::toString).toList();
+        return seedAddresses().stream().map(HostPort::toString).toList();
+    }
+
+    List<HostPort> seedAddresses() {
+        return stored.after(config.metaservers());
     }
 
     /** As it puts itself on the map. */

@@ -95,14 +95,9 @@ public final class MetaserverProcess implements RoleProcess {
             checkRaftAddress(meta, node.identity().node(), raft);
             ClusterKey key = node.clusterKey();
             node.renewBy(storedAuthority(meta, key, random), random);
-            StoredSeeds stored = new StoredSeeds(node.directory());
-            List<HostPort> seeds = stored.after(config.node().metaservers());
-            requireStillMember(node, meta, seeds);
+            requireStillMember(node, meta, node.seedAddresses());
             meta.joinCluster(
-                    new ClusterConfig(
-                            node.node(reachedAt, raft),
-                            seeds.stream().map(HostPort::toString).toList(),
-                            background()),
+                    new ClusterConfig(node.node(reachedAt, raft), node.seeds(), background()),
                     node.connector(),
                     server(node),
                     client -> admission(
@@ -110,8 +105,6 @@ public final class MetaserverProcess implements RoleProcess {
                     environment.removal()::tell,
                     random);
             node.follow(meta.watch());
-            meta.watch().listen(stored::update);
-            stored.update(meta.watch().current());
 
             Supplier<ClusterMap> map = meta.watch()::current;
             resources.add(environment.local().offer(meta));

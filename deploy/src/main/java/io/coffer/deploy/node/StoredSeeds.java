@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the addresses of all metaservers for a metaserver's next start. The system group may have left the configured ones by then, and only its
- * members store the map. See docs/internals/formats/raft-storage.md. Thread-safe.
+ * Keeps the addresses of all metaservers for a node's next start. The configured ones may have been replaced by then, and only the members of the
+ * system group store the map. See docs/internals/formats/raft-storage.md. Thread-safe.
  */
 final class StoredSeeds {
     static final String FILE_NAME = "metaservers";

@@ -10,6 +10,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.NodeCommand.RemoveNode;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroup;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroupBehind;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroupLoad;
@@ -45,6 +46,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A change may take minutes, because a new member receives the group's entire state. Groups therefore change in parallel, and a slow group
  * gets its next change when it has finished the present one.
+ *
+ * <p>It also removes the {@link LeavingHosts}, because only it knows when their metaservers have lost their votes.
  */
 final class GroupMembership implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMembership.class);
@@ -167,6 +170,10 @@ final class GroupMembership implements Step {
             begun.add(movesOf(group).next(group, look));
         }
         note(look);
+        for (Node node : LeavingHosts.removable(look)) {
+            calls.tell(GroupId.SYSTEM, new RemoveNode(node.id()));
+            LOG.info("{} has left the cluster with its host", node.label());
+        }
         if (storesMoves) {
             noteLoads(look);
             discardCancelledForks(look);
@@ -180,7 +187,8 @@ final class GroupMembership implements Step {
         long members = map.groups().values().stream()
                 .flatMap(group -> group.members().stream())
                 .map(map.nodes()::get)
-                .filter(node -> node != null && node.draining())
+                .filter(node ->
+                        node != null && node.draining() && node.departure() != Node.Departure.AWAITING_SUCCESSOR)
                 .count();
         Drain seen = drain;
         if (members == 0 || members != seen.members()) {

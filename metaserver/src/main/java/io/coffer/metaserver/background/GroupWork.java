@@ -82,6 +82,9 @@ final class GroupWork {
         }
         for (NodeId wanted : group.members()) {
             if (!current.contains(wanted)) {
+                if (!look.isThere(wanted) && require(look, wanted).draining()) {
+                    continue;
+                }
                 return look.isThere(wanted)
                         && takeIn(
                                 group, look, leader.get(), wanted, leader.get().members());
@@ -147,6 +150,13 @@ final class GroupWork {
 
     private boolean takeIn(MetadataGroup group, HostedGroups look, MemberStatus leader, NodeId node, List<Peer> staying)
             throws MetadataUnavailableException, InterruptedException {
+        String address = require(look, node).peerAddress();
+        for (Peer peer : leader.members()) {
+            // The new member would also answer the appends for its predecessor at this address, and so count twice.
+            if (peer.address().equals(address) && !peer.node().equals(node)) {
+                return letGo(group, look, leader, peer.node());
+            }
+        }
         if (look.isDamaged(node, group.id())) {
             if (look.isDamaged(leader.leader().orElseThrow(), group.id())) {
                 // The leader's files are no better, and these may be intact where the leader's are not.
@@ -157,7 +167,7 @@ final class GroupWork {
         LOG.info("metadata group {} takes {} in", group.id().value(), node);
         host(look, node).host(group.id(), false);
         List<Peer> members = new ArrayList<>(staying);
-        members.add(new Peer(node, require(look, node).peerAddress()));
+        members.add(new Peer(node, address));
         host(look, leader.leader().orElseThrow()).setMembers(group.id(), members);
         return true;
     }

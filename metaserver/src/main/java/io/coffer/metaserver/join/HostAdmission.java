@@ -110,11 +110,12 @@ public final class HostAdmission {
 
     private static void requireFreeName(ClusterMap map, String name) {
         for (Node node : map.nodes().values()) {
-            if (node.name().equals(name + "-" + node.role().name().toLowerCase(Locale.ROOT))) {
+            if (node.name().equals(name + "-" + node.role().name().toLowerCase(Locale.ROOT)) && !node.yieldsName()) {
                 throw NodeAdmission.refused(
                         Refusal.INVALID_ARGUMENT,
                         "the cluster already has a node called '" + node.name()
-                                + "': give this host another --name, or remove that node");
+                                + "': give this host another --name. To reuse the name, that host must be down, and"
+                                + " 'coffer admin host replace " + name + "' must have been run");
             }
         }
     }

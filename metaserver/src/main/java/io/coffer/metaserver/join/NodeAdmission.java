@@ -170,7 +170,7 @@ public final class NodeAdmission {
             if (same && node.role() != applicant.role()) {
                 throw refused(Refusal.INVALID_ARGUMENT, "node " + node.id() + " has another role");
             }
-            if (!same && !applicant.name().isEmpty() && node.name().equals(applicant.name())) {
+            if (!same && !applicant.name().isEmpty() && node.name().equals(applicant.name()) && !node.yieldsName()) {
                 throw refused(Refusal.INVALID_ARGUMENT, "there is another node called '" + node.name() + "'");
             }
         }

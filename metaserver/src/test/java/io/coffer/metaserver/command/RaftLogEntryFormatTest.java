@@ -484,12 +484,14 @@ class RaftLogEntryFormatTest {
     }
 
     @Test
-    void drainsOfDisksAndMaintenanceHaveTheirBytes() {
+    void drainsMaintenanceAndDeparturesHaveTheirBytes() {
         Map.of(
                         new NodeCommand.SetDiskDraining(new DiskId(new UUID(1, 2)), true),
                         "b213160a120901000000000000001102000000000000001001",
                         new NodeCommand.SetNodeMaintenance(new NodeId(new UUID(3, 4)), 7, List.of(5L, 6L)),
-                        "ba131a0a1209030000000000000011040000000000000010071a020506")
+                        "ba131a0a1209030000000000000011040000000000000010071a020506",
+                        new NodeCommand.SetDeparture(List.of(new NodeId(new UUID(3, 4))), Node.Departure.LEAVING),
+                        "c213160a120903000000000000001104000000000000001002")
                 .forEach((command, golden) -> assertThat(
                                 HEX.formatHex(MetadataCodec.encode(command).toByteArray()))
                         .isEqualTo(golden));
@@ -510,7 +512,7 @@ class RaftLogEntryFormatTest {
                                 + "180 put_entity, 181 delete_entity, 182 replace_access_key, 183 note_key_uses, 184 put_tenant, 185 delete_tenant, 186 set_account_tenant, "
                                 + "230 delete_volume, "
                                 + "340 convert_bucket, 341 note_conversion, "
-                                + "310 set_disk_draining, 311 set_node_maintenance, "
+                                + "310 set_disk_draining, 311 set_node_maintenance, 312 set_departure, "
                                 + "101 open_partition, 102 close_partition, 10"
                                 + "3 reopen_partition, 104 put_object, 105 delete_object, 106 delete_objects, 107 create_upload, 108 "
                                 + "put_part, 109 complete_upload, 110 abort_upload, 111 forget_extents, 112 release_parts, 113 apply_settings, 114 change_version, 120 append_object, 121 compose_object, 122 rename_object, 123 purge_partition, 124 renew_seals, 140 raise_group_version, 150 replace_stand_in, 231 fence_volumes, 470 postpone_extents"

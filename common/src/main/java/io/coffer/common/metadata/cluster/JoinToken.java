@@ -58,8 +58,8 @@ public record JoinToken(
     public static boolean needsMetaserver(
             Collection<Node> nodes, List<JoinToken> tokens, String own, Predicate<NodeId> removed, long nowMillis) {
         long present = nodes.stream()
-                .filter(node ->
-                        node.role() == Node.Role.METASERVER && !node.draining() && node.state() != Node.State.LOST)
+                .filter(node -> node.role() == Node.Role.METASERVER && node.state() != Node.State.LOST)
+                .filter(node -> !node.draining() && !node.isDeparting())
                 .count();
         long joining = tokens.stream()
                 .filter(token -> !token.parent.isEmpty() && !token.id.equals(own))

@@ -16,8 +16,8 @@ import java.util.List;
 /** Commands that change the nodes, disks and metadata groups on the cluster map. */
 public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<R> {
     /**
-     * Adds a node, or takes over its new addresses at its start: it is UP then, and keeps its drain and its maintenance. INVALID_ARGUMENT when
-     * another node has the name, or when the node had another role.
+     * Adds a node, or takes over its new addresses at its start: it is UP then, and keeps its drain, maintenance and departure. INVALID_ARGUMENT when
+     * another node has the name and does not yield it, or when the node had another role.
      */
     record RegisterNode(Node node) implements NodeCommand<Reply.Done> {}
 
@@ -129,4 +129,11 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
 
     /** Records the size and traffic of a metadata group. */
     record SetGroupLoad(GroupId group, GroupLoad load) implements NodeCommand<Reply.Done> {}
+
+    /** Begins or cancels the replacement or removal of a host's nodes. NO_SUCH_NODE; INVALID_ARGUMENT if a superseded node would stay. */
+    record SetDeparture(List<NodeId> nodes, Node.Departure departure) implements NodeCommand<Reply.Done> {
+        public SetDeparture {
+            nodes = List.copyOf(nodes);
+        }
+    }
 }

@@ -55,6 +55,7 @@ public final class AdminCommand implements Callable<Integer> {
                     SupportCommand.class),
             CommandGroup.of(
                     "Manage hosts and disks",
+                    HostsCommand.class,
                     NodeCommand.Disks.class,
                     NodeCommand.Nodes.class,
                     NodeCommand.Metaservers.class,

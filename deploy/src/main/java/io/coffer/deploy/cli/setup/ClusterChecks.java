@@ -22,6 +22,9 @@ final class ClusterChecks {
     /** The metaserver has connected before it answers, so its connection is already waiting. */
     private static final Duration ACCEPT_TIMEOUT = Duration.ofSeconds(2);
 
+    /** If this host takes over the address of a failed one, every node of the cluster is trying to connect to it. */
+    private static final int BACKLOG = 4096;
+
     private ClusterChecks() {}
 
     /** @param cluster an answer that has just arrived */
@@ -56,7 +59,7 @@ final class ClusterChecks {
             for (int port : plan.nodePorts()) {
                 ServerSocket listener = new ServerSocket();
                 listeners.add(listener);
-                listener.bind(plan.bound(port).resolve());
+                listener.bind(plan.bound(port).resolve(), BACKLOG);
                 listener.setSoTimeout((int) ACCEPT_TIMEOUT.toMillis());
             }
             List<String> problems =

@@ -52,6 +52,10 @@ final class FakeHost implements AutoCloseable {
     /** Whether wipefs and mkfs really run. They only ever get files of this host. */
     boolean formatsImages;
 
+    /** Whether the node is a process of its own, which {@link #close} kills. */
+    boolean runsProcess;
+
+    private @Nullable NodeProcess separate;
     private final String name;
     private final ArrayNode devices = JSON.createArrayNode();
     private boolean enabled;
@@ -228,12 +232,32 @@ final class FakeHost implements AutoCloseable {
         enabled |= verb.equals("enable");
         if (verb.equals("restart")) {
             close();
-            state = "start";
-            starter = Thread.ofPlatform().start(this::runNode);
+            start();
+        }
+        if (separate != null && !separate.isAlive()) {
+            journal = log();
+            state = "failed";
         }
         return line.contains("LoadState")
                 ? "loaded"
                 : line.contains("UnitFileState") ? (enabled ? "enabled" : "disabled") : state;
+    }
+
+    void start() {
+        state = "start";
+        if (runsProcess) {
+            separate = new NodeProcess(root.resolve("etc/coffer/node.yaml"), root.resolve("log"));
+        } else {
+            starter = Thread.ofPlatform().start(this::runNode);
+        }
+    }
+
+    int awaitExit() {
+        return separate.awaitExit();
+    }
+
+    String log() {
+        return separate == null ? "" : separate.lastLines();
     }
 
     private void runNode() {
@@ -251,6 +275,9 @@ final class FakeHost implements AutoCloseable {
 
     @Override
     public void close() {
+        if (separate != null) {
+            separate.kill();
+        }
         try {
             if (starter != null) {
                 starter.interrupt();

@@ -339,6 +339,14 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET lost-volumes
             FO        POST lost-volumes/objects {}
             F         POST volumes/7/give-up {}
+            FOR       GET hosts
+            FOR       GET hosts/h
+            FO        POST hosts/h/maintain
+            FO        POST hosts/h/resume
+            FO        POST hosts/h/drain
+            FO        POST hosts/h/undrain
+            F         POST hosts/h/replace
+            FO        POST hosts/h/remove
             FOR       GET nodes
             FO        POST nodes/n/drain
             FO        POST nodes/n/undrain

@@ -49,6 +49,7 @@ public final class NodeRules {
             case NodeCommand.SetNodeState c -> setState(tx, c);
             case NodeCommand.SetNodeDraining c -> setDraining(tx, c);
             case NodeCommand.SetNodeMaintenance c -> setMaintenance(tx, c);
+            case NodeCommand.SetDeparture c -> DepartureRules.set(tx, c);
             case NodeCommand.SetDiskDraining c -> setDraining(tx, c);
             case NodeCommand.RemoveNode c -> removeNode(tx, stamp, c);
             case NodeCommand.RegisterDisk c -> registerDisk(tx, map, stamp, c);
@@ -70,12 +71,23 @@ public final class NodeRules {
         if (existing != null && existing.role() != wanted.role()) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the node was a " + existing.role());
         }
+        if (existing == null) {
+            DepartureRules.succeed(tx, wanted);
+        } else if (existing.isSuperseded()) {
+            wanted = wanted.renamed(existing.name(), existing.location());
+        }
         if (!wanted.name().isEmpty() && isNameTaken(tx, wanted)) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "another node is called " + wanted.name());
         }
         boolean draining = existing != null && existing.draining();
         long maintenance = existing == null ? 0 : existing.maintenanceUntilMillis();
-        put(tx, wanted.withState(Node.State.UP).withDraining(draining).withMaintenanceUntil(maintenance));
+        Node.Departure departure = existing == null ? Node.Departure.STAYING : existing.departure();
+        put(
+                tx,
+                wanted.withState(Node.State.UP)
+                        .withDraining(draining)
+                        .withMaintenanceUntil(maintenance)
+                        .withDeparture(departure));
         return Reply.DONE;
     }
 
@@ -99,7 +111,13 @@ public final class NodeRules {
     }
 
     static Reply setDraining(Transaction tx, SetNodeDraining c) throws RefusedException {
-        put(tx, require(tx, c.node()).withDraining(c.draining()));
+        Node node = require(tx, c.node());
+        if (!c.draining() && node.departure() == Node.Departure.LEAVING) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT,
+                    node.label() + " is leaving with its host; 'coffer admin host undrain' cancels that");
+        }
+        put(tx, node.withDraining(c.draining()));
         return Reply.DONE;
     }
 
@@ -299,8 +317,8 @@ public final class NodeRules {
         MapRows.put(tx, ClusterRows.GROUPS, ClusterRows.group(group.id()), group);
     }
 
-    private static void put(Transaction tx, Node node) {
-        MapRows.put(tx, ClusterRows.NODES, ClusterRows.node(node.id()), node);
+    static void put(Transaction tx, Node node) {
+        MapRows.put(tx, ClusterRows.NODES, ClusterRows.node(node.id()), DepartureRules.drainedIfLeaving(node));
     }
 
     static void put(Transaction tx, Disk disk) {

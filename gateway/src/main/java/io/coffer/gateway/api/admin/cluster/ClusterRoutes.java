@@ -54,11 +54,13 @@ public final class ClusterRoutes {
         DrainOperations drains = new DrainOperations(parts, own.copied(), names);
         DiskOperations disks = new DiskOperations(parts.metadata(), parts.disks(), health.hardware());
         ClusterOperations cluster = new ClusterOperations(parts, disks, health, own.readiness(), own.version());
+        TokenOperations tokens = new TokenOperations(parts, own.authenticator(), own.authority());
         return Stream.of(
                         health(cluster, new RepairOperations(parts), new VerifyOperations(verifier)),
                         RebalanceOperations.routes(parts),
+                        new HostOperations(parts, disks, drains, tokens).routes(),
                         nodes(cluster, new MetaserverOperations(parts)),
-                        tokens(new TokenOperations(parts, own.authenticator(), own.authority())),
+                        tokens(tokens),
                         disks(disks, orphans),
                         DrainRoutes.of(parts, drains),
                         new HardwareOperations(parts, health).routes(),
@@ -164,7 +166,7 @@ public final class ClusterRoutes {
                                                 "role",
                                                 "gateway, metaserver or dataserver, or host for the line of coffer join.")
                                         .needed(),
-                                Field.name("ttl", "How long it is valid, from 1 min to 30 d. Default: 1 h."),
+                                TokenOperations.TTL,
                                 Field.name(
                                         "sealFor",
                                         "The name of a pod of the Helm chart. The token is then sealed for it with the caller's secret key."))

@@ -3,6 +3,7 @@ package io.coffer.gateway.api.admin.cluster;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -90,21 +92,25 @@ final class DiskOperations {
             Condition smart) {}
 
     Page<ListedDisk> list(AdminRequest request) throws RefusedException, RequestException {
-        return Page.all(listed(map(), false));
+        return Page.all(listed(map(), _ -> true));
     }
 
     /** Those that aren't healthy. */
     List<ListedDisk> troubled(ClusterMap map) throws RequestException {
-        return listed(map, true);
+        return listed(map, disk -> disk.state() != Disk.State.HEALTHY);
     }
 
-    private List<ListedDisk> listed(ClusterMap map, boolean troubledOnly) throws RequestException {
+    List<ListedDisk> of(ClusterMap map, Host host) throws RequestException {
+        return listed(map, disk -> host.nodes().contains(map.nodes().get(disk.node())));
+    }
+
+    private List<ListedDisk> listed(ClusterMap map, Predicate<Disk> wanted) throws RequestException {
         Map<NodeId, Optional<List<DiskStatus>>> told = new HashMap<>();
         Map<DiskId, Integer> volumes = countByDisk(map.volumes().values().stream());
         Map<DiskId, Integer> unreadable =
                 countByDisk(map.volumes().values().stream().filter(volume -> !RepairStatus.isReadable(map, volume)));
         List<Disk> disks = DiskStates.now(map, node -> ask(map, node)).stream()
-                .filter(disk -> !troubledOnly || disk.state() != Disk.State.HEALTHY)
+                .filter(wanted)
                 .sorted(Comparator.comparing((Disk disk) -> ClusterJson.name(map, disk.node()))
                         .thenComparing(Disk::path)
                         .thenComparing(disk -> disk.id().value()))

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin.cluster;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
@@ -67,7 +68,7 @@ final class DrainOperations {
                 .toList());
     }
 
-    private ListedDrain listed(ClusterMap map, DrainForecast forecast, Disk disk) {
+    ListedDrain listed(ClusterMap map, DrainForecast forecast, Disk disk) {
         List<Volume> left = volumesOn(map, disk);
         Optional<String> obstacle = left.isEmpty()
                 ? metadataObstacle(disk)
@@ -150,6 +151,17 @@ final class DrainOperations {
                 ClusterOperations.node(map(), request.path("node")).id(), false));
     }
 
+    /** A lost host counts as present, because the check would otherwise accept a narrower spread. */
+    void requireFinishable(ClusterMap map, Host host) throws AdminException {
+        ClusterMap after = map;
+        for (Node node : host.nodes()) {
+            after = after.with(node.withDraining(true).withState(Node.State.UP));
+        }
+        if (host.nodes().stream().anyMatch(node -> node.role() == Node.Role.DATASERVER && !node.draining())) {
+            requireFinishable(after, host.disks()::contains, host.name());
+        }
+    }
+
     private void requireFinishable(ClusterMap after, Predicate<Disk> drained, String name) throws AdminException {
         Optional<String> obstacle = forecast(after).obstacle(drained);
         if (obstacle.isPresent()) {
@@ -177,7 +189,7 @@ final class DrainOperations {
         metadata.submit(new NodeCommand.RemoveDisk(disk.id()));
     }
 
-    private DrainForecast forecast(ClusterMap map) {
+    DrainForecast forecast(ClusterMap map) {
         return RepairSurvey.ask(map, parts.disks()).drains(map);
     }
 

@@ -56,10 +56,7 @@ final class DrainRoutes {
                                 "POST nodes/{node}/maintain",
                                 OPERATIONS,
                                 "Lets a node be down for a time without a rebuild. 409 MaintenanceUnsafe if requests would fail without it, 409 NodeIsLost if it is lost.")
-                        .body(
-                                Field.name("duration", "How long from now, such as 2h; at most 7 d.")
-                                        .needed(),
-                                Field.flag("force", "Proceeds even if requests would fail."))
+                        .body(MaintenanceOperations.FIELDS)
                         .answers(ClusterJson.ListedNode.class, maintenance::maintain),
                 route("ResumeNode", "POST nodes/{node}/resume", OPERATIONS, "Ends the maintenance of a node.")
                         .does(maintenance::resume));

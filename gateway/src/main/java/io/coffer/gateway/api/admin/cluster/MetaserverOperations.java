@@ -90,8 +90,13 @@ final class MetaserverOperations {
             requireDispensable(map, group, node);
         }
         metadata.submit(new NodeCommand.SetNodeDraining(node.id(), true));
+        leaveGroups(node);
+    }
+
+    /** Takes a draining metaserver out of the groups that its drain would not leave. */
+    void leaveGroups(Node node) throws RefusedException, RequestException {
         boolean drains = node.state() == Node.State.UP && metadata.hasReached(KnownVersions.RELEASE_0_3);
-        map = map();
+        ClusterMap map = map();
         GroupMoves moves = new GroupMoves(map, _ -> Long.MAX_VALUE);
         for (MetadataGroup group : groupsOf(map, node)) {
             List<NodeId> members = new ArrayList<>(group.membersExcept(node.id()));

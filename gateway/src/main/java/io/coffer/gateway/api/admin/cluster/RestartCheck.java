@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * from the layout of the cluster, so waiting does not help. Other nodes in maintenance count as down, because they may stop at any moment.
  */
 final class RestartCheck {
-    private static final String NO_GATEWAY = "no gateway would be left for clients";
+    static final String NO_GATEWAY = "no gateway would be left for clients";
 
     /** The answer to the question whether nodes may be restarted. */
     enum Verdict {

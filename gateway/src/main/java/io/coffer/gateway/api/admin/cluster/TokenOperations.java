@@ -13,6 +13,7 @@ import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
@@ -21,7 +22,6 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -35,6 +35,8 @@ final class TokenOperations {
     private static final Duration MIN_TTL = Duration.ofMinutes(1);
     private static final Duration MAX_TTL = Duration.ofDays(30);
     private static final int METASERVERS_IN_LINE = 3;
+
+    static final Field TTL = Field.name("ttl", "How long it is valid, from 1 min to 30 d. Default: 1 h.");
 
     private final MetadataService metadata;
     private final Authenticator authenticator;
@@ -58,27 +60,51 @@ final class TokenOperations {
         if (forHosts && !recipient.isEmpty()) {
             throw AdminException.invalid("only the token of one node can be sealed");
         }
-        Instant expires = clock.instant().plus(ttl(request.optional("ttl")));
+        Duration ttl = ttl(request.optional("ttl"));
+        if (forHosts) {
+            return createForHosts(ttl, List.of());
+        }
+        Invitation invitation = invite();
+        String text = recipient.isEmpty()
+                ? invitation.text()
+                : invitation.sealed(authenticator.secretOf(request.signed()), recipient, random);
+        return new ClusterJson.CreatedToken(text, invitation.id(), named, store(invitation, role, ttl, false), "");
+    }
+
+    /** @param replaced nodes that the line names only if they are up */
+    ClusterJson.CreatedToken createForHosts(Duration ttl, List<Node> replaced)
+            throws AdminException, RefusedException, RequestException {
+        Invitation invitation = invite();
+        String line = new JoinLine(metaservers(replaced), invitation).text();
+        String expires = store(invitation, Node.Role.METASERVER, ttl, true);
+        return new ClusterJson.CreatedToken(invitation.text(), invitation.id(), ClusterJson.HOST_ROLE, expires, line);
+    }
+
+    private Invitation invite() throws AdminException {
         X509Certificate issuer = authority
                 .get()
                 .orElseThrow(() -> new AdminException(
                         409,
                         "OneProcess",
                         "this store is one process and has no certificate authority: nothing can join"));
-        Invitation invitation = Invitation.make(issuer, random);
-        String text = recipient.isEmpty()
-                ? invitation.text()
-                : invitation.sealed(authenticator.secretOf(request.signed()), recipient, random);
-        String line = forHosts ? new JoinLine(metaservers(), invitation).text() : "";
-        metadata.submit(new ClusterCommand.CreateToken(
-                invitation.id(), role, ByteBuffer.wrap(invitation.secretHash()), expires.toEpochMilli(), forHosts));
-        return new ClusterJson.CreatedToken(text, invitation.id(), named, Times.text(expires.toEpochMilli()), line);
+        return Invitation.make(issuer, random);
     }
 
-    private List<HostPort> metaservers() throws AdminException, RefusedException, RequestException {
+    /** Returns the time at which the token expires. */
+    private String store(Invitation invitation, Node.Role role, Duration ttl, boolean forHosts)
+            throws RefusedException, RequestException {
+        long expires = clock.instant().plus(ttl).toEpochMilli();
+        metadata.submit(new ClusterCommand.CreateToken(
+                invitation.id(), role, ByteBuffer.wrap(invitation.secretHash()), expires, forHosts));
+        return Times.text(expires);
+    }
+
+    private List<HostPort> metaservers(List<Node> replaced) throws AdminException, RefusedException, RequestException {
         List<HostPort> addresses = metadata.query(new ClusterQuery.GetClusterMap()).map().nodes().values().stream()
                 .filter(node -> node.role() == Node.Role.METASERVER)
+                .filter(node -> node.state() == Node.State.UP || !node.isDeparting() && !replaced.contains(node))
                 .sorted(Comparator.comparing((Node node) -> node.state() != Node.State.UP)
+                        .thenComparing(node -> node.isDeparting() || replaced.contains(node))
                         .thenComparing(Node::name))
                 .limit(METASERVERS_IN_LINE)
                 .map(node -> HostPort.parse(node.address()))
@@ -121,7 +147,7 @@ final class TokenOperations {
         throw AdminException.invalid("'role' must be gateway, metaserver, dataserver or host");
     }
 
-    private static Duration ttl(String text) throws AdminException {
+    static Duration ttl(String text) throws AdminException {
         try {
             Duration ttl = text.isEmpty() ? DEFAULT_TTL : Durations.parse(text);
             if (ttl.compareTo(MIN_TTL) >= 0 && ttl.compareTo(MAX_TTL) <= 0) {

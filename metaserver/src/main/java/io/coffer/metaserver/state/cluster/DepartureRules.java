@@ -1,0 +1,113 @@
+package io.coffer.metaserver.state.cluster;
+
+import io.coffer.common.cluster.Host;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.Node.Departure;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.NodeCommand.SetDeparture;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Transaction;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The rules for hosts that are replaced or removed (decision 0068). They never give up a disk: a leaving host stays on the map while a volume
+ * needs it, and serves again if it returns.
+ */
+final class DepartureRules {
+    private DepartureRules() {}
+
+    static Reply set(Transaction tx, SetDeparture c) throws RefusedException {
+        for (NodeId id : c.nodes()) {
+            Node node = NodeRules.require(tx, id);
+            if (node.isSuperseded() && c.departure() != Departure.LEAVING) {
+                throw new RefusedException(
+                        Refusal.INVALID_ARGUMENT,
+                        "a successor has taken the name or location of " + node.label() + ", so it must leave");
+            }
+            NodeRules.put(tx, depart(node, c.departure()));
+        }
+        return Reply.DONE;
+    }
+
+    /** Nobody waits for the absent nodes of a departing host. */
+    private static Node depart(Node node, Departure departure) {
+        Node marked = node.withDeparture(departure);
+        if (departure == Departure.STAYING) {
+            return marked.withDraining(false);
+        }
+        if (node.state() == Node.State.UP) {
+            return marked;
+        }
+        return node.role() == Node.Role.DATASERVER
+                ? marked.withState(Node.State.LOST).withMaintenanceUntil(0)
+                : marked.withDraining(true).withMaintenanceUntil(0);
+    }
+
+    /**
+     * A leaving node is drained. A lost dataserver is rebuilt anyway, and its drain would let volumes crowd onto the other hosts before the
+     * successor has registered its disks.
+     */
+    static Node drainedIfLeaving(Node node) {
+        boolean isRebuilt = node.role() == Node.Role.DATASERVER && node.state() == Node.State.LOST;
+        return node.departure() == Departure.LEAVING && !isRebuilt ? node.withDraining(true) : node;
+    }
+
+    /**
+     * Lets a new node succeed the departing hosts whose names or location it has. The first node of any other new host succeeds one host that awaits
+     * a successor, preferably one that is down.
+     */
+    static void succeed(Transaction tx, Node newcomer) {
+        List<Node> nodes = tx.all(ClusterRows.NODES, Keys.letter('n'));
+        List<Node> departing = nodes.stream().filter(Node::isDeparting).toList();
+        String location = Host.locationOf(newcomer);
+        List<String> displaced = departing.stream()
+                .filter(node -> Host.locationOf(node).equals(location)
+                        || node.yieldsName()
+                                && !node.name().isEmpty()
+                                && node.name().equals(newcomer.name()))
+                .map(Host::locationOf)
+                .distinct()
+                .toList();
+        for (String host : displaced) {
+            supersede(tx, at(departing, host));
+        }
+        if (displaced.isEmpty() && at(nodes, location).isEmpty()) {
+            departing.stream()
+                    .filter(node -> node.departure() == Departure.AWAITING_SUCCESSOR)
+                    .min(Comparator.comparing((Node node) -> node.state() == Node.State.UP)
+                            .thenComparing(Host::locationOf))
+                    .map(node -> at(departing, Host.locationOf(node)))
+                    .orElse(List.of())
+                    .forEach(node -> NodeRules.put(tx, depart(node, Departure.LEAVING)));
+        }
+    }
+
+    private static void supersede(Transaction tx, List<Node> host) {
+        List<Node> nodes = tx.all(ClusterRows.NODES, Keys.letter('n'));
+        Set<String> names = nodes.stream().map(Node::name).collect(Collectors.toSet());
+        for (int number = 1; ; number++) {
+            String suffix = Node.SUPERSEDED + (number == 1 ? "" : Integer.toString(number));
+            String location = Host.locationOf(host.getFirst()) + suffix;
+            if (at(nodes, location).isEmpty()
+                    && host.stream().noneMatch(node -> names.contains(node.name() + suffix))) {
+                for (Node node : host) {
+                    String name = node.name().isEmpty() ? "" : node.name() + suffix;
+                    NodeRules.put(tx, depart(node, Departure.LEAVING).renamed(name, location));
+                }
+                return;
+            }
+        }
+    }
+
+    private static List<Node> at(List<Node> nodes, String location) {
+        return nodes.stream()
+                .filter(node -> Host.locationOf(node).equals(location))
+                .toList();
+    }
+}
