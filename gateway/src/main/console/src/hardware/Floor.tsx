@@ -1,4 +1,4 @@
-import { Paper, Title } from "@mantine/core";
+import { Anchor, Paper, Title } from "@mantine/core";
 import { BookMarked, Globe, HardDrive, type LucideIcon, Server } from "lucide-react";
 import type { CSSProperties } from "react";
 import { Link } from "react-router";
@@ -7,7 +7,7 @@ import { Empty } from "../ui/Empty";
 import { Name } from "../ui/values";
 import { CONDITIONS, type Condition } from "./conditions";
 import { type Disk, diskName, type Inventory, inNaturalOrder, type Node } from "./inventory";
-import { panelOfDisk, panelOfNode } from "./parts";
+import { panelOfDisk, panelOfHost, panelOfNode } from "./parts";
 import { t } from "./texts";
 
 /** The more disks there are, the smaller their tiles. */
@@ -61,7 +61,9 @@ export function Floor({ nodes, single }: Inventory) {
 function Host({ name, nodes, size }: { name: string; nodes: Node[]; size: Size }) {
   return (
     <div className="host" data-disks={Math.min(2, nodes.flatMap((node) => node.disks).length)}>
-      <Name>{name}</Name>
+      <Anchor component={Link} to={panelOfHost(nodes)} aria-label={t.host.title(name)} miw={0} inherit>
+        <Name>{name}</Name>
+      </Anchor>
       <div className="processes">
         {nodes.map((node) => {
           const { tone, icon } = CONDITIONS[node.condition];

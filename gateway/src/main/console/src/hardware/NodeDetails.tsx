@@ -1,6 +1,6 @@
-import { Code, Group, Text, Title } from "@mantine/core";
+import { Code, Group, Text } from "@mantine/core";
 import { admin, useAdmin } from "../api/admin";
-import { bytes, count, percent } from "../language/format";
+import { bytes, count } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { act } from "../ui/notices";
@@ -11,7 +11,7 @@ import { DataEffect } from "./diskDialogs";
 import { LIVE, type Node, spaceOf, sum } from "./inventory";
 import { Drain, DrainProgress, Maintenance } from "./outOfService";
 import type { PanelProps } from "./Panel";
-import { Action, ConditionBadge, DiskLink } from "./parts";
+import { Action, ConditionBadge, DiskRows } from "./parts";
 import { t } from "./texts";
 
 type Props = PanelProps & { node: Node };
@@ -54,28 +54,22 @@ export function NodeDetails(props: Props) {
       {!inventory.single && (
         <>
           {stores && node.state === "DOWN" && <MarkLost {...props} />}
-          {node.state !== "LOST" && <Maintenance {...props} />}
+          {node.state !== "LOST" && (
+            <Maintenance
+              noun="Node"
+              name={node.label}
+              until={node.maintenanceUntil}
+              maintain={(body) => admin.POST("/v1/nodes/{node}/maintain", { ...pathOf(node), body })}
+              resume={() => admin.POST("/v1/nodes/{node}/resume", pathOf(node))}
+              open={props.open}
+            />
+          )}
           {node.role !== "gateway" && <NodeDrain {...props} />}
           {node.role === "metaserver" && <Membership {...props} joined={joined} groups={groups.length} />}
           <Remove {...props} inUse={membersOn(node) + joined > 0} />
         </>
       )}
-      {node.disks.length > 0 && (
-        <Title order={3} mt="sm">
-          {t.disks}
-        </Title>
-      )}
-      {node.disks.map((disk) => (
-        <Group key={disk.diskId} gap="xs" wrap="nowrap">
-          <DiskLink disk={disk} />
-          <Text size="sm" c="dimmed" ml="auto" flex="none">
-            {disk.state !== "FAILED" && percent(disk.fill)}
-          </Text>
-          <Group flex="none">
-            <ConditionBadge of={disk} />
-          </Group>
-        </Group>
-      ))}
+      <DiskRows disks={node.disks} />
       {stores && node.state === "UP" && <HostDevices node={node} />}
     </>
   );

@@ -1,4 +1,4 @@
-import { Menu, Text, Title } from "@mantine/core";
+import { Button, Group, Menu, Text, Title } from "@mantine/core";
 import { Server, Ticket } from "lucide-react";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
@@ -11,6 +11,7 @@ import { Empty } from "../ui/Empty";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
 import { Name, Time } from "../ui/values";
+import { AddNode } from "./AddNode";
 import { LIVE, type Node, spaceOf } from "./inventory";
 import { ConditionBadge, NodeLink } from "./parts";
 import { t } from "./texts";
@@ -21,6 +22,8 @@ function usage(node: Node): string {
 }
 
 export function Nodes({ nodes }: { nodes: Node[] }) {
+  const { may } = useSession();
+  const [dialog, open] = useDialog();
   return (
     <>
       <DataTable
@@ -44,8 +47,16 @@ export function Nodes({ nodes }: { nodes: Node[] }) {
           { title: t.used, width: 170, alignRight: true, wideOnly: true, cell: usage },
         ]}
       />
-      <Title order={2}>{t.tokens}</Title>
+      <Group justify="space-between">
+        <Title order={2}>{t.tokens}</Title>
+        {may("CreateJoinToken") && (
+          <Button variant="default" onClick={() => open((close) => <AddNode nodes={nodes} onClose={close} />)}>
+            {t.addNode}
+          </Button>
+        )}
+      </Group>
       <Tokens />
+      {dialog}
     </>
   );
 }

@@ -8,7 +8,6 @@ import { useDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
 import { Page } from "../ui/Page";
 import { AddHost } from "./AddHost";
-import { AddNode } from "./AddNode";
 import { Attention } from "./Attention";
 import { AddDisk } from "./diskDialogs";
 import { Floor } from "./Floor";
@@ -34,6 +33,7 @@ export default function Hardware() {
   const query = useInventory();
   const { nodes = [], single = true } = query.data ?? {};
   const disks = nodes.flatMap((node) => node.disks);
+  const hosts = new Set(nodes.map((node) => node.location)).size;
   const [used, total] = spaceOf(disks);
   // The other tabs report an outage through their own queries.
   const outdated = query.error && <StateUnknown error={query.error} />;
@@ -45,21 +45,16 @@ export default function Hardware() {
         </Button>
       )}
       {!single && may("CreateJoinToken") && (
-        <>
-          <Button variant="default" onClick={() => open((close) => <AddNode nodes={nodes} onClose={close} />)}>
-            {t.addNode}
-          </Button>
-          <Button leftSection={<Plus />} onClick={() => open((close) => <AddHost onClose={close} />)}>
-            {t.addHost}
-          </Button>
-        </>
+        <Button leftSection={<Plus />} onClick={() => open((close) => <AddHost onClose={close} />)}>
+          {t.addHost}
+        </Button>
       )}
     </>
   );
   return (
     <Page
       title={t.hardware}
-      description={query.data && t.summary(nodes.length, disks.length, bytes(used), bytes(total))}
+      description={query.data && t.summary(hosts, disks.length, bytes(used), bytes(total))}
       actions={actions}
       tabs={single ? undefined : TABS}
     >

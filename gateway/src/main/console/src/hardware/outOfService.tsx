@@ -1,13 +1,12 @@
 import { Alert, Checkbox, Text, TextInput } from "@mantine/core";
 import { CircleCheck, TriangleAlert } from "lucide-react";
 import { useState } from "react";
-import { admin } from "../api/admin";
 import { isRefusal } from "../api/http";
 import { bytes, count, exactTime, sentence } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { act, showDone } from "../ui/notices";
-import { type Disk, type Node, sum } from "./inventory";
+import { type Disk, sum } from "./inventory";
 import type { PanelProps } from "./Panel";
 import { Action } from "./parts";
 import { t } from "./texts";
@@ -42,8 +41,8 @@ interface DrainProps extends Pick<PanelProps, "open"> {
   name: string;
   draining: boolean;
   effect: string;
-  noun: "Disk" | "Node";
-  /** The disk or node as the command names it. */
+  noun: "Disk" | "Node" | "Host";
+  /** The disk, node or host as the command names it. */
   argument: string;
   drain: (force: boolean) => Promise<unknown>;
   undrain: () => Promise<unknown>;
@@ -92,40 +91,47 @@ export function Drain({ name, draining, effect, noun, argument, drain, undrain, 
   );
 }
 
-export function Maintenance({ node, open }: PanelProps & { node: Node }) {
-  const resume = () => admin.POST("/v1/nodes/{node}/resume", { params: { path: { node: node.nodeId } } });
+interface MaintenanceProps extends Pick<PanelProps, "open"> {
+  noun: "Node" | "Host";
+  name: string;
+  /** Empty if it is not in maintenance. */
+  until: string;
+  maintain: (body: { duration: string; force: boolean }) => Promise<unknown>;
+  resume: () => Promise<unknown>;
+}
+
+export function Maintenance(props: MaintenanceProps) {
+  const { noun, name, until, resume, open } = props;
   return (
     <>
-      {node.maintenanceUntil && (
-        <Action label={t.resume} needs="ResumeNode" onClick={() => act(resume, t.undrained(node.label))}>
-          {t.maintainedUntil(exactTime(node.maintenanceUntil))}
-          <AsCommand command={shell("coffer admin node resume", node.label)} />
+      {until && (
+        <Action label={t.resume} needs={`Resume${noun}`} onClick={() => act(resume, t.undrained(name))}>
+          {t.maintainedUntil(exactTime(until))}
+          <AsCommand command={shell(`coffer admin ${noun.toLowerCase()} resume`, name)} />
         </Action>
       )}
       <Action
-        label={node.maintenanceUntil ? t.extendMaintenance : t.maintain}
-        needs="MaintainNode"
-        onClick={() => open((close) => <MaintenanceDialog node={node} onClose={close} />)}
+        label={until ? t.extendMaintenance : t.maintain}
+        needs={`Maintain${noun}`}
+        onClick={() => open((close) => <MaintenanceDialog {...props} onClose={close} />)}
       >
-        {node.maintenanceUntil ? t.extendEffect : t.maintainEffect}
+        {until ? t.extendEffect : t.maintainEffect}
       </Action>
     </>
   );
 }
 
-function MaintenanceDialog({ node, onClose }: { node: Node; onClose: () => void }) {
+function MaintenanceDialog({ noun, name, until, maintain, onClose }: MaintenanceProps & { onClose: () => void }) {
   const [duration, setDuration] = useState("2h");
   const [force, setForce] = useState(false);
   return (
     <FormDialog
-      title={t.maintainTitle(node.label)}
-      submit={node.maintenanceUntil ? t.extendMaintenance : t.maintain}
+      title={t.maintainTitle(name)}
+      submit={until ? t.extendMaintenance : t.maintain}
       disabled={!duration}
       onClose={onClose}
-      command={shell("coffer admin node maintain", node.label, "--for", duration, force && "--force")}
-      onSubmit={() =>
-        admin.POST("/v1/nodes/{node}/maintain", { params: { path: { node: node.nodeId } }, body: { duration, force } })
-      }
+      command={shell(`coffer admin ${noun.toLowerCase()} maintain`, name, "--for", duration, force && "--force")}
+      onSubmit={() => maintain({ duration, force })}
     >
       <Text size="sm">{t.maintainText}</Text>
       <TextInput

@@ -1,7 +1,8 @@
-import { Anchor, Button, type ButtonProps, Group, Text } from "@mantine/core";
+import { Anchor, Button, type ButtonProps, Group, Text, Title } from "@mantine/core";
 import type { ReactNode } from "react";
 import { Link } from "react-router";
 import type { RouteName } from "../api/admin";
+import { percent } from "../language/format";
 import { useSession } from "../session/useSession";
 import { address } from "../ui/useParameter";
 import { Name, State } from "../ui/values";
@@ -12,6 +13,7 @@ import { t } from "./texts";
 /** The addresses of the panels, on the present tab. */
 export const panelOfDisk = (disk: Disk) => ({ search: address("", { disk: disk.diskId }) });
 export const panelOfNode = (node: Node) => ({ search: address("", { node: node.nodeId }) });
+export const panelOfHost = ([node]: Node[]) => ({ search: address("", { host: node?.nodeId ?? "" }) });
 
 export function ConditionBadge({ of }: { of: { condition: Condition } }) {
   return <State tone={CONDITIONS[of.condition].tone}>{t.conditions[of.condition]}</State>;
@@ -30,6 +32,29 @@ export function DiskLink({ disk }: { disk: Disk }) {
     <Anchor component={Link} to={panelOfDisk(disk)} miw={0}>
       <Name>{diskName(disk)}</Name>
     </Anchor>
+  );
+}
+
+/** The disks of a node or host, under their heading. */
+export function DiskRows({ disks }: { disks: Disk[] }) {
+  if (disks.length === 0) return null;
+  return (
+    <>
+      <Title order={3} mt="sm">
+        {t.disks}
+      </Title>
+      {disks.map((disk) => (
+        <Group key={disk.diskId} gap="xs" wrap="nowrap">
+          <DiskLink disk={disk} />
+          <Text size="sm" c="dimmed" ml="auto" flex="none">
+            {disk.state !== "FAILED" && percent(disk.fill)}
+          </Text>
+          <Group flex="none">
+            <ConditionBadge of={disk} />
+          </Group>
+        </Group>
+      ))}
+    </>
   );
 }
 

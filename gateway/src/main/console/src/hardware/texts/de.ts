@@ -3,8 +3,8 @@ import type { en } from "./en";
 
 export const de: typeof en = {
   hardware: "Hardware",
-  summary: (nodes, disks, used, total) =>
-    `${count(nodes)} Knoten · ${plural(disks, "Platte", "Platten")} · ${used} von ${total} belegt`,
+  summary: (hosts, disks, used, total) =>
+    `${plural(hosts, "Host", "Hosts")} · ${plural(disks, "Platte", "Platten")} · ${used} von ${total} belegt`,
   disks: "Platten",
   disk: "Platte",
   nodes: "Knoten",
@@ -33,7 +33,7 @@ export const de: typeof en = {
   volumeMembers: "Volume-Mitglieder",
   id: "ID",
   gone: "Nicht Teil des Clusters",
-  goneText: "Diese Platte oder dieser Knoten wurde ersetzt oder entfernt, oder die Adresse ist falsch.",
+  goneText: "Diese Platte, dieser Knoten oder Host wurde ersetzt oder entfernt, oder die Adresse ist falsch.",
   conditions: {
     healthy: "In Ordnung",
     rebuilding: "Wird aufgebaut",
@@ -237,14 +237,13 @@ export const de: typeof en = {
   undrainEffect: "Macht das Leeren rückgängig. Begonnene Verschiebungen laufen zu Ende, die übrigen Daten bleiben.",
   maintain: "Wartung beginnen",
   extendMaintenance: "Ende ändern",
-  maintainEffect: "Der Knoten darf eine Zeit lang aus sein, ohne dass ein Neuaufbau beginnt.",
+  maintainEffect: "Er darf eine Zeit lang aus sein, ohne dass ein Neuaufbau beginnt.",
   extendEffect: "Verlängert oder verkürzt die Wartung.",
-  maintainText:
-    "Der Knoten arbeitet, bis Sie ihn anhalten. Solange er aus ist, verkraftet der Cluster weniger Ausfälle.",
+  maintainText: "Er arbeitet, bis Sie ihn anhalten. Solange er aus ist, verkraftet der Cluster weniger Ausfälle.",
   maintainTitle: (name) => `Wartung von ${name}`,
   maintainFor: "Dauer",
   maintainForHint: "Ab jetzt, etwa 30min oder 2h; höchstens 7d.",
-  maintainForce: "Auch fortfahren, wenn Anfragen ohne diesen Knoten scheitern würden",
+  maintainForce: "Auch fortfahren, wenn Anfragen ohne ihn scheitern würden",
   maintainedUntil: (time) => `Die Wartung endet von selbst: ${time}.`,
   resume: "Wartung beenden",
   undrain: "Leeren abbrechen",
@@ -269,6 +268,24 @@ export const de: typeof en = {
   removeGatewayText:
     "Nehmen Sie ihn zuerst aus dem Load Balancer. Liefert er diese Konsole aus, machen Sie an einem anderen Gateway weiter.",
 
+  host: {
+    title: (name) => `Host ${name}`,
+    up: "Läuft",
+    partlyDown: "Teilweise ausgefallen",
+    roles: "Rollen",
+    drainEffect: "Verschiebt seine Daten und Metadaten auf andere Hosts und gibt ihm nichts Neues.",
+    left: (volumes, size, groups) => `Übrige Volumes: ${volumes} (${size}). Übrige Metadatengruppen: ${groups}.`,
+    leaving: "Der Host wird entfernt, sobald er nicht mehr gebraucht wird.",
+    awaitsSuccessor: "Der Host wartet auf seinen Nachfolger. Tritt der nächste Host bei, wird er geleert und entfernt.",
+    replace: "Ersetzen",
+    replaceTitle: (name) => `${name} ersetzen`,
+    replaceEffect: "Legt die Beitrittszeile für seinen Nachfolger an.",
+    replaceText:
+      "Tritt der nächste Host bei, verschiebt der Cluster alles dorthin und entfernt diesen Host endgültig. Ist dieser Host ausgefallen, darf sein Nachfolger denselben Namen und dieselbe Adresse haben.",
+    replaceForce: "Auch fortfahren, wenn seine Platten die letzten Kopien mancher Daten enthalten könnten",
+    removeEffect: "Leert den Host und entfernt ihn danach endgültig aus dem Cluster.",
+    removeForce: "Auch fortfahren, wenn der Schutz sinkt oder das Leeren nicht enden kann",
+  },
   addHost: "Host hinzufügen",
   addHostText:
     "Eine Zeile prüft einen Host und fügt ihn mit seinen Platten hinzu. Eine Stunde lang lässt sie beliebig viele Hosts ein und gibt vollen Zugriff auf den Cluster. Halten Sie sie geheim.",
@@ -276,7 +293,7 @@ export const de: typeof en = {
   joinLine: "Beitrittszeile",
   joinLineStep: (expires) =>
     `Installieren Sie das Paket auf jedem neuen Host und führen Sie dort diese Zeile als root aus. Sie wird nur jetzt gezeigt und gilt bis ${expires}.`,
-  addNode: "Knoten hinzufügen",
+  addNode: "Einzelne Rolle einrichten",
   nameTaken: "Ein anderer Knoten hat diesen Namen.",
   locationHint: "Standort, Rack und Host. Knoten auf derselben Hardware brauchen denselben Ort.",
   hostName: "Hostname",

@@ -2,8 +2,8 @@ import { count, plural } from "../../language/format";
 
 export const en = {
   hardware: "Hardware",
-  summary: (nodes: number, disks: number, used: string, total: string) =>
-    `${plural(nodes, "node", "nodes")} · ${plural(disks, "disk", "disks")} · ${used} of ${total} used`,
+  summary: (hosts: number, disks: number, used: string, total: string) =>
+    `${plural(hosts, "host", "hosts")} · ${plural(disks, "disk", "disks")} · ${used} of ${total} used`,
   disks: "Disks",
   disk: "Disk",
   nodes: "Nodes",
@@ -32,7 +32,7 @@ export const en = {
   volumeMembers: "Volume members",
   id: "Id",
   gone: "Not part of the cluster",
-  goneText: "This disk or node was replaced or removed, or the address is wrong.",
+  goneText: "This disk, node or host was replaced or removed, or the address is wrong.",
   conditions: {
     healthy: "Healthy",
     rebuilding: "Rebuilding",
@@ -230,13 +230,13 @@ export const en = {
   undrainEffect: "Puts it back into service. Moves that have begun finish, and the other data stay.",
   maintain: "Begin maintenance",
   extendMaintenance: "Change the end",
-  maintainEffect: "Lets the node be down for a time without a rebuild.",
+  maintainEffect: "Lets it be down for a time without a rebuild.",
   extendEffect: "Makes the maintenance longer or shorter.",
-  maintainText: "The node serves until you stop it. While it is down, the cluster tolerates fewer failures.",
+  maintainText: "It serves until you stop it. While it is down, the cluster tolerates fewer failures.",
   maintainTitle: (name: string) => `Maintenance of ${name}`,
   maintainFor: "Duration",
   maintainForHint: "From now, such as 30min or 2h; at most 7d.",
-  maintainForce: "Proceed even if requests would fail without this node",
+  maintainForce: "Proceed even if requests would fail without it",
   maintainedUntil: (time: string) => `The maintenance ends by itself at ${time}.`,
   resume: "End the maintenance",
   undrain: "Cancel the drain",
@@ -259,6 +259,25 @@ export const en = {
     "The node holds no data, so none are lost. Its process exits, and its host can return only as a new node. This cannot be undone.",
   removeGatewayText: "Take it out of the load balancer first. If it serves this console, continue at another gateway.",
 
+  host: {
+    title: (name: string) => `Host ${name}`,
+    up: "Running",
+    partlyDown: "Partly down",
+    roles: "Roles",
+    drainEffect: "Moves its data and metadata to other hosts, and gives it nothing new.",
+    left: (volumes: string, size: string, groups: string) =>
+      `Volumes left: ${volumes} (${size}). Metadata groups left: ${groups}.`,
+    leaving: "The host is removed as soon as nothing needs it.",
+    awaitsSuccessor: "The host awaits its successor, and is emptied and removed when the next host joins.",
+    replace: "Replace",
+    replaceTitle: (name: string) => `Replace ${name}`,
+    replaceEffect: "Creates the join line for its successor.",
+    replaceText:
+      "When the next host joins, the cluster moves everything to it and removes this host permanently. If this host is down, its successor may have the same name and address.",
+    replaceForce: "Proceed even if its disks may hold the last copies of some data",
+    removeEffect: "Drains the host, and then removes it from the cluster permanently.",
+    removeForce: "Proceed even if protection falls or the drain cannot finish",
+  },
   addHost: "Add a host",
   addHostText:
     "One line checks a host and adds it with its disks. For an hour it admits any number of hosts and gives full access to the cluster, so keep it secret.",
@@ -266,7 +285,7 @@ export const en = {
   joinLine: "Join line",
   joinLineStep: (expires: string) =>
     `Install the package on each new host, and run this line there as root. It is shown only now, and is valid until ${expires}.`,
-  addNode: "Add a node",
+  addNode: "Set up a single role",
   nameTaken: "Another node has this name.",
   locationHint: "Site, rack and host. Nodes that share hardware need the same location.",
   hostName: "Host name",

@@ -3,8 +3,8 @@ import type { en } from "./en";
 
 export const ko: typeof en = {
   hardware: "하드웨어",
-  summary: (nodes, disks, used, total) =>
-    `노드 ${count(nodes)}개 · 디스크 ${count(disks)}개 · ${total} 중 ${used} 사용`,
+  summary: (hosts, disks, used, total) =>
+    `호스트 ${count(hosts)}개 · 디스크 ${count(disks)}개 · ${total} 중 ${used} 사용`,
   disks: "디스크",
   disk: "디스크",
   nodes: "노드",
@@ -33,7 +33,7 @@ export const ko: typeof en = {
   volumeMembers: "볼륨 멤버",
   id: "ID",
   gone: "클러스터에 없습니다",
-  goneText: "이 디스크나 노드가 교체 또는 제거되었거나 주소가 잘못되었습니다.",
+  goneText: "이 디스크, 노드 또는 호스트가 교체 또는 제거되었거나 주소가 잘못되었습니다.",
   conditions: {
     healthy: "정상",
     rebuilding: "재구축 중",
@@ -228,14 +228,13 @@ export const ko: typeof en = {
   undrainEffect: "다시 사용 상태로 되돌립니다. 시작된 이동은 끝까지 진행되고, 나머지 데이터는 그대로 남습니다.",
   maintain: "유지보수 시작",
   extendMaintenance: "종료 시각 변경",
-  maintainEffect: "재구축 없이 노드를 일정 시간 중단할 수 있습니다.",
+  maintainEffect: "재구축 없이 일정 시간 중단할 수 있습니다.",
   extendEffect: "유지보수 기간을 늘리거나 줄입니다.",
-  maintainText:
-    "노드는 중지할 때까지 계속 동작합니다. 노드가 중단된 동안에는 클러스터가 견딜 수 있는 장애 수가 줄어듭니다.",
+  maintainText: "중지할 때까지 계속 동작합니다. 중단된 동안에는 클러스터가 견딜 수 있는 장애 수가 줄어듭니다.",
   maintainTitle: (name) => `${name} 유지보수`,
   maintainFor: "기간",
   maintainForHint: "지금부터의 시간입니다(예: 30min, 2h). 최대 7d입니다.",
-  maintainForce: "이 노드가 없으면 요청이 실패하더라도 진행",
+  maintainForce: "중단으로 요청이 실패하더라도 진행",
   maintainedUntil: (time) => `유지보수는 ${time}에 자동으로 끝납니다.`,
   resume: "유지보수 종료",
   undrain: "비우기 취소",
@@ -259,6 +258,24 @@ export const ko: typeof en = {
     "노드에 데이터가 없으므로 손실은 없습니다. 프로세스가 종료되며 호스트는 새 노드로만 돌아올 수 있습니다. 되돌릴 수 없습니다.",
   removeGatewayText: "먼저 로드 밸런서에서 빼세요. 이 콘솔을 제공하는 게이트웨이라면 다른 게이트웨이에서 계속하세요.",
 
+  host: {
+    title: (name) => `호스트 ${name}`,
+    up: "실행 중",
+    partlyDown: "일부 중단",
+    roles: "역할",
+    drainEffect: "데이터와 메타데이터를 다른 호스트로 옮기고 새 데이터를 주지 않습니다.",
+    left: (volumes, size, groups) => `남은 볼륨: ${volumes}개(${size}). 남은 메타데이터 그룹: ${groups}개.`,
+    leaving: "더 이상 필요하지 않게 되면 호스트가 제거됩니다.",
+    awaitsSuccessor: "후속 호스트를 기다리고 있습니다. 다음 호스트가 참여하면 이 호스트를 비우고 제거합니다.",
+    replace: "교체",
+    replaceTitle: (name) => `${name} 교체`,
+    replaceEffect: "후속 호스트의 참여 명령을 만듭니다.",
+    replaceText:
+      "다음 호스트가 참여하면 클러스터가 모든 것을 그 호스트로 옮기고 이 호스트를 영구히 제거합니다. 이 호스트가 중단된 상태라면 후속 호스트는 같은 이름과 주소를 써도 됩니다.",
+    replaceForce: "디스크에 일부 데이터의 마지막 사본이 있을 수 있어도 진행",
+    removeEffect: "호스트를 비운 뒤 클러스터에서 영구히 제거합니다.",
+    removeForce: "보호 수준이 낮아지거나 비우기를 끝낼 수 없어도 진행",
+  },
   addHost: "호스트 추가",
   addHostText:
     "명령 한 줄로 호스트를 점검하고 디스크와 함께 추가합니다. 이 명령은 한 시간 동안 호스트를 수 제한 없이 허용하고 클러스터 전체 접근 권한을 주므로 비밀로 유지하세요.",
@@ -266,7 +283,7 @@ export const ko: typeof en = {
   joinLine: "참여 명령",
   joinLineStep: (expires) =>
     `새 호스트마다 패키지를 설치하고 이 명령을 root로 실행하세요. 지금만 표시되며 ${expires}까지 유효합니다.`,
-  addNode: "노드 추가",
+  addNode: "단일 역할 설정",
   nameTaken: "다른 노드가 이 이름을 쓰고 있습니다.",
   locationHint: "사이트, 랙, 호스트 순입니다. 하드웨어를 공유하는 노드는 위치가 같아야 합니다.",
   hostName: "호스트 이름",

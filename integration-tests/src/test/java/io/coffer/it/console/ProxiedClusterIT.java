@@ -70,6 +70,7 @@ class ProxiedClusterIT {
             console.assertAccessible();
             splitAndKeepWhole(console, bucket);
 
+            lookAfterAHost(console, store);
             drainADisk(console, store);
             steerRebalancing(console, store);
             replaceTheOnlyDisk(console, cluster, store);
@@ -282,7 +283,7 @@ class ProxiedClusterIT {
     }
 
     private static void createAndWithdrawAToken(Console console, Store store) {
-        console.button("Add a node").click();
+        console.button("Set up a single role").click();
         console.field("Location").fill("bonn/rack-1/store-4");
         console.field("Host name").fill("store-4.example.org");
         console.field("Disks").fill("/disks/1, /disks/2");
@@ -302,6 +303,21 @@ class ProxiedClusterIT {
         console.assertAccessible();
         console.button("Close").click();
         withdraw(console, store, line.token().id());
+    }
+
+    private static void lookAfterAHost(Console console, Store store) {
+        String host = get(store, "/v1/hosts/dataserver-2").at("/host/name").asString();
+        console.go("/hardware").link("Host " + host).click();
+        assertThat(console.text("Roles")).isVisible();
+        console.assertAccessible();
+        console.button("Replace").click();
+        console.button("Create a join line").click();
+        JoinLine.parse(console.find(AriaRole.FIGURE, "Join line").innerText());
+        console.page().keyboard().press("Escape");
+        assertThat(console.text("The host awaits its successor")).isVisible();
+        console.button("Cancel the drain").click();
+        assertThat(console.button("Drain")).isVisible();
+        assertThat(get(store, "/v1/hosts/" + host).at("/host/task").asString()).isEmpty();
     }
 
     private static void withdraw(Console console, Store store, String id) {

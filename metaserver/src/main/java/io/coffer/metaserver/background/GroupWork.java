@@ -153,7 +153,7 @@ final class GroupWork {
         String address = require(look, node).peerAddress();
         for (Peer peer : leader.members()) {
             // The new member would also answer the appends for its predecessor at this address, and so count twice.
-            if (peer.address().equals(address) && !peer.node().equals(node)) {
+            if (peer.address().equals(address) && !look.isThere(peer.node())) {
                 return letGo(group, look, leader, peer.node());
             }
         }

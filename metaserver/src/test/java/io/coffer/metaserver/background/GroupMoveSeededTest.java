@@ -47,6 +47,7 @@ final class GroupMoveSeededTest {
 
     private final List<String> violations = new ArrayList<>();
     private NodeId leader = NODES.getFirst();
+    private int smallest = 3;
 
     static LongStream seeds() {
         return Seeds.some(100);
@@ -67,13 +68,13 @@ final class GroupMoveSeededTest {
                             "m" + id,
                             "s/r/" + id,
                             "h:1",
-                            "h:2",
+                            id + ":2",
                             Node.State.UP,
                             id.equals(leader)));
         }
         cluster.metadata.given().group(new MetadataGroup(GroupId.SYSTEM, first));
-        first.forEach(id ->
-                hosted.put(id, first.stream().map(node -> new Peer(node, "h:2")).toList()));
+        first.forEach(id -> hosted.put(
+                id, first.stream().map(node -> new Peer(node, node + ":2")).toList()));
 
         GroupMembership job = job();
         for (int round = 0; round < 200; round++) {
@@ -94,6 +95,45 @@ final class GroupMoveSeededTest {
                 .doesNotContain(NODES.getFirst())
                 .hasSameElementsAs(hosted.keySet())
                 .hasSameElementsAs(voters(leader));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aSuccessorAtTheAddressOfADeadMemberNeverCountsTwice(long seed) throws Exception {
+        random.setSeed(seed);
+        smallest = 2;
+        cluster.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        List<NodeId> first = NODES.subList(0, 3);
+        NodeId dead = first.getLast();
+        first.forEach(id -> register(id, id));
+        cluster.metadata.given().group(new MetadataGroup(GroupId.SYSTEM, first));
+        first.forEach(id -> hosted.put(
+                id, first.stream().map(node -> new Peer(node, node + ":2")).toList()));
+        cluster.metadata.tell(new NodeCommand.SetNodeState(dead, Node.State.DOWN));
+        cluster.metadata.tell(new NodeCommand.SetDeparture(List.of(dead), Node.Departure.AWAITING_SUCCESSOR));
+        register(NODES.get(3), dead);
+
+        for (int round = 0; round < 100 && cluster.metadata.map().nodes().containsKey(dead); round++) {
+            job().run();
+            replicate();
+        }
+
+        assertThat(violations).isEmpty();
+        assertThat(voters(leader))
+                .containsExactlyInAnyOrder(NODES.get(0), NODES.get(1), NODES.get(3))
+                .hasSameElementsAs(cluster.metadata.map().nodes().keySet());
+    }
+
+    private void register(NodeId id, NodeId machine) {
+        cluster.metadata.tell(new NodeCommand.RegisterNode(new Node(
+                id,
+                Node.Role.METASERVER,
+                "m" + machine,
+                "s/r/" + machine,
+                "h:1",
+                machine + ":2",
+                Node.State.UP,
+                false)));
     }
 
     private GroupMembership job() {
@@ -163,6 +203,12 @@ final class GroupMoveSeededTest {
 
         @Override
         public void host(GroupId group, boolean found) throws MetadataUnavailableException {
+            String address = cluster.metadata.map().nodes().get(node).peerAddress();
+            if (hosted.get(leader).stream()
+                    .anyMatch(peer ->
+                            peer.address().equals(address) && !peer.node().equals(node))) {
+                violations.add(node + " also answers for another voter");
+            }
             unreliably(() -> hosted.putIfAbsent(node, List.of()));
         }
 
@@ -176,7 +222,9 @@ final class GroupMoveSeededTest {
 
         @Override
         public void setMembers(GroupId group, List<Peer> members) throws MetadataUnavailableException {
-            if (members.size() != 3 || !members.stream().map(Peer::node).allMatch(hosted::containsKey)) {
+            if (members.size() < smallest
+                    || members.size() > 3
+                    || !members.stream().map(Peer::node).allMatch(hosted::containsKey)) {
                 violations.add("configured " + members);
             }
             unreliably(() -> hosted.put(leader, members));

@@ -70,7 +70,7 @@ final class DepartureRulesTest {
     @Test
     void aSuccessorTakesTheNameOfADeadHostWhichKeepsItsNewNameIfItReturns() {
         stop(1);
-        assertThatThrownBy(() -> start(3, "a")).hasMessageContaining("another node is called a-M");
+        assertThatThrownBy(() -> start(3, "a")).hasStackTraceContaining("another node is called a-M");
         depart(1, Departure.AWAITING_SUCCESSOR);
         assertThat(state(1)).containsExactly("a-M DOWN AWAITING_SUCCESSOR draining", "a-D LOST AWAITING_SUCCESSOR");
 
@@ -80,7 +80,7 @@ final class DepartureRulesTest {
 
         start(1, "a");
         assertThat(state(1)).containsExactly("a-M~old UP LEAVING draining", "a-D~old UP LEAVING draining");
-        assertThatThrownBy(() -> depart(1, Departure.STAYING)).hasMessageContaining("so it must leave");
+        assertThatThrownBy(() -> depart(1, Departure.STAYING)).hasStackTraceContaining("so it must leave");
 
         stop(3);
         depart(3, Departure.AWAITING_SUCCESSOR);
@@ -99,7 +99,7 @@ final class DepartureRulesTest {
         assertThat(state(1)).containsExactly("a-M UP LEAVING draining", "a-D UP LEAVING draining");
         assertThatThrownBy(() -> metadata.tell(
                         new NodeCommand.SetNodeDraining(nodes(1, "").getFirst().id(), false)))
-                .hasMessageContaining("host undrain");
+                .hasStackTraceContaining("host undrain");
 
         depart(1, Departure.STAYING);
         assertThat(state(1)).containsExactly("a-M UP STAYING", "a-D UP STAYING");
