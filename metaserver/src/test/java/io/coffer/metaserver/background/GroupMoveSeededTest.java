@@ -113,8 +113,9 @@ final class GroupMoveSeededTest {
         cluster.metadata.tell(new NodeCommand.SetDeparture(List.of(dead), Node.Departure.AWAITING_SUCCESSOR));
         register(NODES.get(3), dead);
 
+        GroupMembership job = job();
         for (int round = 0; round < 100 && cluster.metadata.map().nodes().containsKey(dead); round++) {
-            job().run();
+            job.run();
             replicate();
         }
 

@@ -261,6 +261,9 @@ final class HardwareFaults {
     }
 
     private boolean isGivenUp(Node node) {
+        if (node.isDeparting()) {
+            return isDown(node);
+        }
         if (node.role() != Node.Role.DATASERVER) {
             return isDown(node) && node.draining();
         }
