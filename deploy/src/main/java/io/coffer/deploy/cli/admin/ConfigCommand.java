@@ -147,8 +147,12 @@ final class ConfigCommand extends Noun {
     int unset(
             @Parameters(arity = "1..*", paramLabel = "KEY", description = "A key or a whole section.")
                     List<String> keys,
-            @Option(names = "--force", description = FORCE) boolean force)
+            @Option(names = "--force", description = FORCE) boolean force,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(
+                admin,
+                "Remove the stored settings " + String.join(", ", keys) + "? Secrets among them cannot be read back.");
         return store(Map.of("unset", String.join(",", keys), "force", force), force);
     }
 
