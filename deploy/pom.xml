@@ -353,6 +353,9 @@
                     <require>/usr/sbin/useradd</require>
                     <require>libstdc++.so.6()(64bit)</require>
                   </requires>
+                  <recommends>
+                    <recommend>keepalived</recommend>
+                  </recommends>
                   <suggests>
                     <suggest>fuse3</suggest>
                     <suggest>nfs-ganesha</suggest>

@@ -14,6 +14,7 @@ import { Name, Time } from "../ui/values";
 import { AddNode } from "./AddNode";
 import { LIVE, type Node, spaceOf } from "./inventory";
 import { ConditionBadge, NodeLink } from "./parts";
+import { SharedAddresses } from "./SharedAddresses";
 import { t } from "./texts";
 
 function usage(node: Node): string {
@@ -47,6 +48,7 @@ export function Nodes({ nodes }: { nodes: Node[] }) {
           { title: t.used, width: 170, alignRight: true, wideOnly: true, cell: usage },
         ]}
       />
+      <SharedAddresses />
       <Group justify="space-between">
         <Title order={2}>{t.tokens}</Title>
         {may("CreateJoinToken") && (

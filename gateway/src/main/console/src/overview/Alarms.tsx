@@ -32,6 +32,8 @@ const PAGES: Partial<Record<Alarm["kind"], typeof HARDWARE>> = {
   METRICS_EXPOSED: { label: t.open.quotas, path: "/quotas" },
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },
   ROOT_KEY_UNUSABLE: JOBS,
+  SHARED_ADDRESS_CONFLICT: { ...HARDWARE, path: "/hardware/nodes" },
+  SHARED_ADDRESS_UNHELD: { ...HARDWARE, path: "/hardware/nodes" },
   TIER_OBJECTS_UNREADABLE: { label: t.open.tiers, path: "/tiers" },
   WORK_STOPPED: { label: t.open.buckets, path: "/buckets" },
   UPGRADE_UNFINISHED: { label: t.open.upgrade, path: "/system/upgrade" },

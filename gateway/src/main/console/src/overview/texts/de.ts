@@ -55,6 +55,8 @@ export const de: typeof en = {
     EVENTS_SET_ASIDE: "Ereignisse zurückgestellt",
     WORK_STOPPED: "Arbeit mangels Berechtigung angehalten",
     ORPHANS_HELD: "Verwaiste Chunks zurückgehalten",
+    SHARED_ADDRESS_UNHELD: "Gemeinsame Adresse auf keinem Host aktiv",
+    SHARED_ADDRESS_CONFLICT: "Gemeinsame Adresse auf mehreren Hosts aktiv",
     METRICS_EXPOSED: "Kunden in den Metriken sichtbar",
     LOCKED_VERSIONS_EXPOSED: "Gesperrte Versionen im Tier ungeschützt",
     QUOTA_NEARLY_FULL: "Kontingent fast voll",

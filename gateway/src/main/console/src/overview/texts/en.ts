@@ -54,6 +54,8 @@ export const en = {
     EVENTS_SET_ASIDE: "Events set aside",
     WORK_STOPPED: "Work stopped for lack of a right",
     ORPHANS_HELD: "Orphan chunks held",
+    SHARED_ADDRESS_UNHELD: "Shared address without a holder",
+    SHARED_ADDRESS_CONFLICT: "Shared address on several hosts",
     METRICS_EXPOSED: "Customers visible in the metrics",
     LOCKED_VERSIONS_EXPOSED: "Locked versions exposed in a tier",
     QUOTA_NEARLY_FULL: "Quota nearly full",

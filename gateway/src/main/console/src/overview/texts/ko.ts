@@ -54,6 +54,8 @@ export const ko: typeof en = {
     EVENTS_SET_ASIDE: "이벤트 보류됨",
     WORK_STOPPED: "권한이 없어 작업 중지됨",
     ORPHANS_HELD: "고아 청크 보류 중",
+    SHARED_ADDRESS_UNHELD: "공유 주소를 보유한 호스트 없음",
+    SHARED_ADDRESS_CONFLICT: "여러 호스트가 공유 주소를 보유",
     METRICS_EXPOSED: "메트릭에 고객 이름 노출",
     LOCKED_VERSIONS_EXPOSED: "계층에서 보호되지 않는 잠긴 버전",
     QUOTA_NEARLY_FULL: "할당량 거의 가득 참",

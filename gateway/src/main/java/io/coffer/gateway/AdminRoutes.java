@@ -2,6 +2,7 @@ package io.coffer.gateway;
 
 import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.api.admin.cluster.ClusterRoutes;
+import io.coffer.gateway.api.admin.cluster.SharedAddressRoutes;
 import io.coffer.gateway.api.admin.cluster.SplitRoutes;
 import io.coffer.gateway.api.admin.config.ConfigRoutes;
 import io.coffer.gateway.api.admin.delivery.Callers;
@@ -89,6 +90,11 @@ final class AdminRoutes {
         routes.addAll(AccessLogRoutes.of(admin, reach, features.accessLogs.configurations()));
         routes.addAll(SearchRoutes.of(admin, reach, features.searches, callers));
         routes.addAll(HostRoutes.of(admin, features.domains));
+        routes.addAll(SharedAddressRoutes.of(
+                admin,
+                features.sharedAddresses,
+                features.domains,
+                () -> parts.authority().get().isPresent()));
         routes.addAll(EventRoutes.of(admin, reach, features.events));
         routes.addAll(RemoteRoutes.of(admin, reach, store.remotes, features.adoptions, store.tiers));
         routes.addAll(DestinationRoutes.of(reach, store.remotes, features.replications));

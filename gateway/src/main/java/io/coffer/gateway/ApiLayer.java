@@ -173,6 +173,7 @@ final class ApiLayer {
                         store.buckets,
                         store.documents,
                         access.profiles,
+                        access.hosts,
                         observer,
                         access.audit,
                         features.accessLogs,

@@ -10,6 +10,8 @@ import io.coffer.common.time.Ticker;
 import io.coffer.gateway.api.s3.operation.LifecycleDocument;
 import io.coffer.gateway.feature.accesslog.AccessLogs;
 import io.coffer.gateway.feature.acme.Acme;
+import io.coffer.gateway.feature.address.AddressWatch;
+import io.coffer.gateway.feature.address.LocalNetwork;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.config.ClusterSettings;
@@ -68,6 +70,7 @@ final class FeatureLayer implements Measured {
     final Inventories inventories;
     final Domains domains;
     final Acme acme;
+    final AddressWatch sharedAddresses;
     final Inspection inspection;
     final Scrapes scrapes;
     final RateLimits rateLimits;
@@ -153,6 +156,10 @@ final class FeatureLayer implements Measured {
 
         domains = new Domains(metadata, parts.sealer().sealer(), access.hosts, clock);
         jobs.add(_ -> domains.watch().loadAndFollow());
+
+        sharedAddresses = measured(new AddressWatch(new AddressWatch.Parts(
+                metadata, store.maps, parts.sealer().sealer(), access.hosts, LocalNetwork.SYSTEM, clock)));
+        jobs.add(at -> sharedAddresses.loadAndFollow(at.self()));
 
         acme = measured(new Acme(new Acme.Parts(
                 metadata,

@@ -38,6 +38,7 @@ import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.acme.Acme;
+import io.coffer.gateway.feature.address.AddressWatch;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.config.SettingsWatch;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
@@ -209,6 +210,10 @@ public final class Gateway implements Measured {
     /** Returns the custom domains of sites. They are served after {@link #startJobs}. */
     public DomainWatch domains() {
         return features.domains.watch();
+    }
+
+    public AddressWatch sharedAddresses() {
+        return features.sharedAddresses;
     }
 
     public Acme acme() {

@@ -36,6 +36,8 @@ class JobCommandIT {
             "gateway/src/main/java/io/coffer/gateway/access/federation/Federation.java",
             "gateway/src/main/java/io/coffer/gateway/feature/acme/AcmeWatch.java",
             "deploy/src/main/java/io/coffer/deploy/node/HostKey.java",
+            "metaserver/src/main/java/io/coffer/metaserver/join/SharedCertificate.java",
+            "gateway/src/main/java/io/coffer/gateway/feature/address/AddressSignal.java",
             "gateway/src/main/java/io/coffer/gateway/feature/alert/AlarmDelivery.java");
 
     private static List<String> jobsOfUnusedParts() throws IOException {

@@ -106,6 +106,17 @@ public enum JobKind {
     REWRAP(Ownership.LEASE, Pause.ALLOWED, "rows", "Wraps data keys with the newest version of their master key."),
     ROOT_KEY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the root keys and renews their tokens."),
     SEARCH_INDEX(Ownership.SHARE, Pause.ALLOWED, "", "Builds, updates and removes the search indexes of buckets."),
+    SHARED_ADDRESS_SIGNAL(
+            Ownership.EVERY_PROCESS,
+            Pause.REFUSED,
+            "",
+            "Tells keepalived how well a gateway can serve the shared addresses."),
+    SHARED_ADDRESS_WATCH(
+            Ownership.EVERY_PROCESS,
+            Pause.REFUSED,
+            "",
+            "Follows the shared addresses, and records those that a host holds."),
+    SHARED_CERTIFICATE(Ownership.LEADER, Pause.REFUSED, "", "Issues the certificate of the shared name and addresses."),
     TIER_LOCKS(
             Ownership.SHARE,
             Pause.REFUSED,

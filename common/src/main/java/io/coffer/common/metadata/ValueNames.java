@@ -21,6 +21,8 @@ public final class ValueNames {
     public static final String DOMAIN_CERTIFICATE = listed("domain-certificate/");
     public static final String ACME = listed("acme");
     public static final String ACME_CERTIFICATE = listed("acme-certificate/");
+    public static final String SHARED_ADDRESSES = listed("shared-addresses");
+    public static final String SHARED_CERTIFICATE = listed("shared-certificate");
     public static final String DELIVERY_PURGES = listed("delivery-purges");
     public static final String HELD_ORPHANS = listed("held-orphans");
     public static final String LOST_VOLUMES = listed("lost-volumes");

@@ -187,28 +187,66 @@ public final class CertificateAuthority {
             throw new CertificateException("a node of another cluster");
         }
         try {
-            JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
-            var builder = new JcaX509v3CertificateBuilder(
-                    certificate,
-                    new BigInteger(SERIAL_BITS, random),
-                    Date.from(from),
-                    Date.from(until),
-                    new X500Name("CN=" + node.roleName() + " " + node.node()),
-                    owner);
-            builder.addExtension(Extension.subjectAlternativeName, false, names(node, hosts));
-            builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
-            builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+            var builder = leaf(owner, node.roleName() + " " + node.node(), names(node, hosts), from, until);
             builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(new KeyPurposeId[] {
                 KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
             }));
-            builder.addExtension(
-                    Extension.authorityKeyIdentifier, false, identifiers.createAuthorityKeyIdentifier(certificate));
             return sign(builder, key);
         } catch (GeneralSecurityException | IOException e) {
             throw e instanceof CertificateException known
                     ? known
                     : new CertificateException("can't issue a certificate", e);
         }
+    }
+
+    /**
+     * Makes a key and a certificate for servers, which lasts as long as this authority. It names no node, so the cluster does not admit its holder.
+     *
+     * @param hosts valid names, wildcards and addresses
+     * @return both in PEM, to be sealed before they are stored
+     */
+    public byte[] issueShared(List<String> hosts, Instant now) throws GeneralSecurityException, IOException {
+        KeyPair keys = newKeys(random);
+        GeneralNames names = new GeneralNames(hosts.stream()
+                .map(host ->
+                        new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                .toArray(GeneralName[]::new));
+        var builder = leaf(
+                keys.getPublic(),
+                "shared address",
+                names,
+                now.minus(BACKDATED),
+                certificate.getNotAfter().toInstant());
+        builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
+        return new Pem(keys.getPrivate(), List.of(sign(builder, key))).encode();
+    }
+
+    /** Whether a result of {@link #issueShared} has all these hosts. */
+    public static boolean covers(byte[] shared, List<String> hosts) throws CertificateException, IOException {
+        return Pem.decode(shared).certificates().getFirst().getSubjectAlternativeNames().stream()
+                .map(name -> String.valueOf(name.get(1)))
+                .toList()
+                .containsAll(hosts);
+    }
+
+    private JcaX509v3CertificateBuilder leaf(
+            PublicKey owner, String subject, GeneralNames names, Instant from, Instant until)
+            throws GeneralSecurityException, IOException {
+        var builder = new JcaX509v3CertificateBuilder(
+                certificate,
+                new BigInteger(SERIAL_BITS, random),
+                Date.from(from),
+                Date.from(until),
+                new X500Name("CN=" + subject),
+                owner);
+        builder.addExtension(Extension.subjectAlternativeName, false, names);
+        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
+        builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+        builder.addExtension(
+                Extension.authorityKeyIdentifier,
+                false,
+                new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate));
+        return builder;
     }
 
     private static GeneralNames names(PeerIdentity node, List<String> hosts) throws CertificateException {

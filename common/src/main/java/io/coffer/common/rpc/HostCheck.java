@@ -18,7 +18,9 @@ public record HostCheck(
         List<HostPort> metaservers,
         List<HostPort> raftAddresses,
         List<HostPort> dataservers,
-        List<String> unreachable) {
+        List<String> unreachable,
+        List<String> sharedAddresses,
+        String sharedName) {
     public CheckHostResponse toMessage() {
         return CheckHostResponse.newBuilder()
                 .setNowMillis(nowMillis)
@@ -27,6 +29,8 @@ public record HostCheck(
                 .addAllRaftAddresses(Messages.map(raftAddresses, HostPort::toString))
                 .addAllDataservers(Messages.map(dataservers, HostPort::toString))
                 .addAllUnreachable(unreachable)
+                .addAllSharedAddresses(sharedAddresses)
+                .setSharedName(sharedName)
                 .build();
     }
 
@@ -37,6 +41,8 @@ public record HostCheck(
                 Messages.map(m.getMetaserversList(), HostPort::parse),
                 Messages.map(m.getRaftAddressesList(), HostPort::parse),
                 Messages.map(m.getDataserversList(), HostPort::parse),
-                List.copyOf(m.getUnreachableList()));
+                List.copyOf(m.getUnreachableList()),
+                List.copyOf(m.getSharedAddressesList()),
+                m.getSharedName());
     }
 }

@@ -5,6 +5,7 @@ import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
@@ -27,15 +28,19 @@ import io.coffer.deploy.role.KeyChecks;
 import io.coffer.deploy.role.RoleContext;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.feature.address.AddressSignal;
+import io.coffer.gateway.feature.address.LocalNetwork;
 import java.io.IOException;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,9 +56,13 @@ public final class GatewayProcess implements RoleProcess {
     /** Longer than an election, during which requests only wait. */
     private static final Duration LOST_CONTACT = Duration.ofSeconds(8);
 
+    /** The last part of a {@code RuntimeDirectory} in the units. */
+    private static final String RUNTIME_DIRECTORY = "/coffer-gateway";
+
     private final CloseStack resources = new CloseStack();
     private final GatewayEndpoints endpoints;
     private final Duration drain;
+    private final Optional<AddressSignal> addresses;
     private volatile boolean stopping;
 
     private GatewayProcess(GatewayConfig config, ProcessEnvironment environment)
@@ -68,6 +77,10 @@ public final class GatewayProcess implements RoleProcess {
             HostPort reachedAt = new Listen(config.s3().address(), config.advertise()).reachedAt();
             JoinedNode node = resources.add(
                     JoinedNode.join(config.node(), Node.Role.GATEWAY, List.of(reachedAt.host()), environment, random));
+            Scheduler scheduler = new Scheduler(Ticker.SYSTEM, node.clock());
+            this.addresses = addressSignal(node, environment.variables());
+            addresses.ifPresent(signal ->
+                    resources.add(scheduler.start(resources.add(signal).job())));
             // Thread wake-ups dominate a small read, so the same threads serve the client and the metaserver
             // connection.
             RemoteMetadataClient metadata = resources.add(new RemoteMetadataClient(
@@ -98,7 +111,7 @@ public final class GatewayProcess implements RoleProcess {
                     local.metadata(node.identity(), environment.removal(), metadata),
                     clock,
                     random,
-                    new Scheduler(Ticker.SYSTEM, clock),
+                    scheduler,
                     resources);
             context.metrics().observe(stores);
             context.metrics().observeMap(map);
@@ -122,6 +135,9 @@ public final class GatewayProcess implements RoleProcess {
             RegionCheck.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
             RootAccountKey.ensure(role.gateway(), metadata, environment.variables());
             resources.add(context.scheduler().connect(metadata, context.node()));
+            addresses.ifPresent(signal -> role.gateway()
+                    .sharedAddresses()
+                    .takePart(signal, () -> role.gateway().health().notServing().isEmpty()));
             this.endpoints = role.listen(node.keys(), UnaryOperator.identity());
             metadata.watch()
                     .listen(new RestoreWatch(
@@ -141,6 +157,19 @@ public final class GatewayProcess implements RoleProcess {
     public static GatewayProcess start(GatewayConfig config, ProcessEnvironment environment)
             throws StartException, IOException, InterruptedException {
         return new GatewayProcess(config, environment);
+    }
+
+    /** Empty unless systemd provides the directory that the service {@code coffer-address} reads. */
+    private static Optional<AddressSignal> addressSignal(JoinedNode node, Map<String, String> variables) {
+        return Stream.of(variables.getOrDefault("RUNTIME_DIRECTORY", "").split(":"))
+                .filter(path -> path.endsWith(RUNTIME_DIRECTORY))
+                .findFirst()
+                .map(path -> new AddressSignal(
+                        node.identity().node(),
+                        node.directory(),
+                        RealFileSystem.at(path),
+                        LocalNetwork.SYSTEM,
+                        Ticker.SYSTEM));
     }
 
     /** A gateway that shares its process never gives up, because the hosts that have yet to join need the other roles. */
@@ -204,11 +233,12 @@ public final class GatewayProcess implements RoleProcess {
         return Optional.of(endpoints.admin());
     }
 
-    /** Reports that it is not ready and keeps serving for the drain period, because a load balancer needs time to notice. */
+    /** Reports that it is not ready, gives up the shared addresses, and keeps serving for the drain period, because a load balancer needs time to notice. */
     @Override
     public void close() {
         stopping = true;
         endpoints.retire();
+        addresses.ifPresent(AddressSignal::close);
         try {
             Thread.sleep(drain);
         } catch (InterruptedException e) {

@@ -48,6 +48,7 @@ import io.coffer.metaserver.consensus.StoredGroups;
 import io.coffer.metaserver.join.AuthorityDocument;
 import io.coffer.metaserver.join.FirstMetaserver;
 import io.coffer.metaserver.join.NodeAdmission;
+import io.coffer.metaserver.join.SharedCertificate;
 import io.coffer.metaserver.rpc.CallerRights;
 import io.coffer.metaserver.rpc.CertificatesService;
 import io.coffer.metaserver.rpc.JoinService;
@@ -136,6 +137,11 @@ public final class MetaserverProcess implements RoleProcess {
             role.startJobs(
                     stores,
                     new MetaserverRole.Settings(policy, config.lifecycle(), config.backup(), config.scrubPeriod()));
+            resources.add(context.scheduler()
+                    .start(new SharedCertificate(metadata, key, meta.clock(), random)
+                            .job(() -> meta.status().stream()
+                                    .anyMatch(group ->
+                                            group.leads() && group.group().equals(GroupId.SYSTEM)))));
             // The authority is in the system group and a restored metaserver gets a new identity, so the key suffices.
             role.startBackups(
                     gateway,

@@ -9,6 +9,7 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.api.swift.SwiftSettings;
 import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.HostCertificate;
 import io.coffer.gateway.core.http.HttpLimits;
 import io.coffer.gateway.core.http.HttpServer;
 import io.coffer.gateway.core.http.TlsSource;
@@ -77,7 +78,8 @@ public final class GatewayEndpoints {
                 parts.context(),
                 adminConfig.address(),
                 tls.enabled()
-                        ? Optional.of(new PresentedCertificates(files, acme, Optional.empty(), List.of()))
+                        ? Optional.of(new PresentedCertificates(
+                                files, acme, gateway.sharedAddresses(), Optional.empty(), List.of()))
                         : Optional.empty(),
                 config.maxConnections(),
                 config.forwarded().before(gateway.admin()));
@@ -85,18 +87,19 @@ public final class GatewayEndpoints {
         this.s3 = listen(
                 "s3",
                 ofS3,
-                new PresentedCertificates(files, acme, domains, gateway.clientAuthorities()),
+                new PresentedCertificates(files, acme, gateway.sharedAddresses(), domains, gateway.clientAuthorities()),
                 gateway.s3(),
                 config,
                 parts);
         gateway.addresses().servesS3At(s3.ports().getFirst());
+        gateway.sharedAddresses().servesS3At(s3.ports().getFirst().address().getAddress());
         // Visitors are not asked for certificates, which browsers would answer with a dialogue.
         this.sites = ofSites.isEmpty()
                 ? Optional.empty()
                 : Optional.of(listen(
                         "sites",
                         ofSites,
-                        new PresentedCertificates(files, acme, domains, List.of()),
+                        new PresentedCertificates(files, acme, gateway.sharedAddresses(), domains, List.of()),
                         gateway.sites(),
                         config,
                         parts));
@@ -105,7 +108,7 @@ public final class GatewayEndpoints {
                 : Optional.of(listen(
                         "swift",
                         ofSwift,
-                        new PresentedCertificates(files, acme, Optional.empty(), List.of()),
+                        new PresentedCertificates(files, acme, gateway.sharedAddresses(), Optional.empty(), List.of()),
                         gateway.swift(),
                         config,
                         parts));
@@ -121,6 +124,8 @@ public final class GatewayEndpoints {
         Map<String, Instant> expiries = new HashMap<>(server.hostCertificatesExpire());
         domains.certificates().forEach(domain -> expiries.remove(domain.label()));
         expiries.keySet().removeIf(label -> label.startsWith(AcmeWatch.LABEL));
+        // It ends with the authority, which is listed.
+        expiries.remove(HostCertificate.SHARED);
         server.certificateExpires().ifPresent(end -> expiries.put("default certificate", end));
         return expiries.entrySet().stream()
                 .map(one -> new KnownCertificate(KnownCertificate.Kind.TLS, one.getKey(), one.getValue()))

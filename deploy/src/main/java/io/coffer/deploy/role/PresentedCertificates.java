@@ -4,6 +4,7 @@ import io.coffer.gateway.core.http.HostCertificate;
 import io.coffer.gateway.core.http.TlsIdentity;
 import io.coffer.gateway.core.http.TlsSource;
 import io.coffer.gateway.feature.acme.AcmeWatch;
+import io.coffer.gateway.feature.address.AddressWatch;
 import io.coffer.gateway.feature.domain.DomainWatch;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
@@ -12,13 +13,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All certificates of one server: those from files, those from ACME, and those of custom domains.
+ * All certificates of one server: those from files, those from ACME, the shared one, and those of custom domains.
  *
  * @param domains empty for a server that serves no sites
  * @param clientAuthorities for the store's own names; visitors of custom domains are never asked for a certificate
  */
 record PresentedCertificates(
-        Certificates files, AcmeWatch acme, Optional<DomainWatch> domains, List<X509Certificate> clientAuthorities)
+        Certificates files,
+        AcmeWatch acme,
+        AddressWatch shared,
+        Optional<DomainWatch> domains,
+        List<X509Certificate> clientAuthorities)
         implements TlsSource {
     @Override
     public TlsIdentity identity() throws IOException {
@@ -34,6 +39,7 @@ record PresentedCertificates(
         });
         acme.ofNames().forEach(one -> all.add(isOfDomain(one) ? one : asking(one)));
         files.others().forEach(one -> all.add(asking(one)));
+        shared.certificate().ifPresent(one -> all.add(asking(one)));
         return all;
     }
 
@@ -48,6 +54,8 @@ record PresentedCertificates(
 
     @Override
     public long revision() {
-        return acme.changes() + (domains.isPresent() ? domains.get().certificateChanges() : 0);
+        return acme.changes()
+                + shared.certificateChanges()
+                + (domains.isPresent() ? domains.get().certificateChanges() : 0);
     }
 }

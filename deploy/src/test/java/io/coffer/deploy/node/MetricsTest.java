@@ -3,18 +3,21 @@ package io.coffer.deploy.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.suite.GeneratedPage;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.config.AlarmsConfig;
 import io.coffer.deploy.mount.ShareMetrics;
 import io.coffer.deploy.observe.Metrics;
+import io.coffer.gateway.feature.address.AddressMetrics;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -140,6 +143,8 @@ class MetricsTest {
 
         try (Metrics shares = new Metrics()) {
             shares.observe(new ShareMetrics(List.of("files"), directory));
+            shares.observe(
+                    new AddressMetrics(() -> SharedAddresses.NONE.with("192.0.2.100", Optional.empty(), 0), _ -> true));
             scraped.append(shares.scrape());
         }
         String page = Files.readString(checkout().resolve("docs/reference/metrics.md"), StandardCharsets.UTF_8);

@@ -65,7 +65,7 @@ class PackageFilesIT {
                 mkdir deb
                 dpkg-deb --extract '%3$s' deb
                 diff <(cd deb/opt; %4$s) <(cd root/opt; %4$s | grep -v /snapshots/)
-                for file in lib/systemd/system/coffer-node.service usr/share/man/man1/coffer.1.gz usr/share/bash-completion/completions/coffer \\
+                for file in lib/systemd/system/coffer-{node.service,address.service,address.path} usr/share/man/man1/coffer.1.gz usr/share/bash-completion/completions/coffer \\
                     usr/share/zsh/vendor-completions/_coffer usr/share/zsh/site-functions/_coffer usr/share/fish/vendor_completions.d/coffer.fish; do
                   cmp deb/$file root/$file
                 done

@@ -1,5 +1,7 @@
 package io.coffer.metaserver.join;
 
+import io.coffer.common.address.SharedAddress;
+import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
@@ -7,8 +9,11 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand.ExchangeToken;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterMap;
+import io.coffer.common.metadata.cluster.ClusterQuery.GetDocument;
 import io.coffer.common.metadata.cluster.ClusterQuery.ListTokens;
 import io.coffer.common.metadata.cluster.JoinToken;
 import io.coffer.common.rpc.HostCheck;
@@ -54,18 +59,33 @@ public final class HostAdmission {
     public CompletableFuture<HostCheck> check(Host host, List<HostPort> addresses) {
         return admit(host)
                 .thenCompose(state -> Reachability.problems(addresses)
-                        .thenApply(problems -> new HostCheck(
-                                clock.millis(),
-                                JoinToken.needsMetaserver(
-                                        state.map.nodes().values(),
-                                        state.tokens,
-                                        Invitation.idOfHost(host.name),
-                                        state.map.removed()::containsKey,
-                                        clock.millis()),
-                                addresses(state.map, Node.Role.METASERVER, Node::address),
-                                addresses(state.map, Node.Role.METASERVER, Node::peerAddress),
-                                addresses(state.map, Node.Role.DATASERVER, Node::address),
-                                problems)));
+                        .thenCombine(
+                                sharedAddresses(),
+                                (problems, shared) -> new HostCheck(
+                                        clock.millis(),
+                                        JoinToken.needsMetaserver(
+                                                state.map.nodes().values(),
+                                                state.tokens,
+                                                Invitation.idOfHost(host.name),
+                                                state.map.removed()::containsKey,
+                                                clock.millis()),
+                                        addresses(state.map, Node.Role.METASERVER, Node::address),
+                                        addresses(state.map, Node.Role.METASERVER, Node::peerAddress),
+                                        addresses(state.map, Node.Role.DATASERVER, Node::address),
+                                        problems,
+                                        shared.addresses().stream()
+                                                .map(SharedAddress::address)
+                                                .toList(),
+                                        shared.name())));
+    }
+
+    private CompletableFuture<SharedAddresses> sharedAddresses() {
+        return metadata.query(GroupId.SYSTEM, new GetDocument(ValueNames.SHARED_ADDRESSES))
+                .thenApply(document -> SharedAddresses.decode(document.value().duplicate()))
+                .exceptionallyCompose(failure -> failure.getCause() instanceof RefusedException refused
+                                && refused.refusal() == Refusal.NO_SUCH_DOCUMENT
+                        ? CompletableFuture.completedFuture(SharedAddresses.NONE)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private static List<HostPort> addresses(ClusterMap map, Node.Role role, Function<Node, String> address) {

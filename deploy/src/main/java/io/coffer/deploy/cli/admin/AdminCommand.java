@@ -66,6 +66,7 @@ public final class AdminCommand implements Callable<Integer> {
             CommandGroup.of(
                     "Configure the store",
                     ApplyCommand.class,
+                    AddressCommand.class,
                     CertificateCommand.class,
                     ListingCommands.Regions.class,
                     ProfileCommand.class,

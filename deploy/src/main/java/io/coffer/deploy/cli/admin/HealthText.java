@@ -48,6 +48,12 @@ final class HealthText {
                     "site " + text(site, "site"),
                     site.path("volumes").asInt() == 0 ? "has caught up" : text(site, "seconds") + " seconds behind");
         }
+        for (JsonNode shared : status.path("sharedAddresses")) {
+            JsonNode holders = shared.path("holders");
+            lines.put(
+                    "address " + text(shared, "address"),
+                    "held by " + (holders.isEmpty() ? "no host" : Table.text("holders", holders)));
+        }
         lines.put(
                 "last backup", status.path("lastBackup").asString("").isEmpty() ? "none" : text(status, "lastBackup"));
         lines.put("release", text(status, "version"));

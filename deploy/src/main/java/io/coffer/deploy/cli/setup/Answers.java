@@ -22,6 +22,8 @@ record Answers(
         List<String> wipe,
         Optional<Integer> hosts,
         String protection,
+        List<String> sharedAddresses,
+        String sharedName,
         String listen,
         PortNumbers ports) {
     Answers() {
@@ -34,6 +36,8 @@ record Answers(
                 List.of(),
                 List.of(),
                 Optional.empty(),
+                "",
+                List.of(),
                 "",
                 "0.0.0.0",
                 new PortNumbers());

@@ -140,7 +140,7 @@ abstract class HostCommand implements Callable<Integer> {
      *
      * @param authority the cluster's certificate if this run completes the set-up
      */
-    abstract void conclude(CombinedConfig config, Optional<String> authority, Dialogue dialogue)
+    abstract void conclude(CombinedConfig config, Answers answers, Optional<String> authority, Dialogue dialogue)
             throws SetupException, StartException, IOException, GeneralSecurityException, InterruptedException;
 
     @Override
@@ -221,10 +221,10 @@ abstract class HostCommand implements Callable<Integer> {
         if (restart || unfinished) {
             service.awaitStart(config);
         }
-        finish(config, unfinished, dialogue);
+        finish(config, answers, unfinished, dialogue);
     }
 
-    private void finish(CombinedConfig config, boolean unfinished, Dialogue dialogue)
+    private void finish(CombinedConfig config, Answers answers, boolean unfinished, Dialogue dialogue)
             throws SetupException, StartException, IOException, GeneralSecurityException, InterruptedException {
         NodeIdentity identity = HostFiles.identity(config)
                 .orElseThrow(() ->
@@ -244,7 +244,7 @@ abstract class HostCommand implements Callable<Integer> {
             dialogue.fact("s3", "S3", gatewayUrl(config, config.gateway().s3().address()));
         }
         dialogue.fact("caFile", "Certificate", files.authority().toString());
-        conclude(config, authority, dialogue);
+        conclude(config, answers, authority, dialogue);
         if (authority.isPresent()) {
             files.writeAuthority(authority.get());
         }
@@ -277,6 +277,8 @@ abstract class HostCommand implements Callable<Integer> {
                 wipe.isEmpty() ? file.wipe() : wipe,
                 file.hosts(),
                 file.protection(),
+                file.sharedAddresses(),
+                file.sharedName(),
                 file.listen(),
                 file.ports().with(ports));
     }

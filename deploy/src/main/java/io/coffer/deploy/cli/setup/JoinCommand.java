@@ -88,6 +88,7 @@ public final class JoinCommand extends HostCommand {
             plan = plan.without(Node.Role.METASERVER);
         }
         HostChecks.ports(plan, dialogue);
+        SharedAddressChecks.ofCluster(cluster, plan, dialogue);
         ClusterChecks.outward(plan, cluster, dialogue);
         ClusterChecks.inward(plan, client, dialogue);
         plan = chooseDisks(plan, answers, dialogue);
@@ -146,7 +147,7 @@ public final class JoinCommand extends HostCommand {
     }
 
     @Override
-    void conclude(CombinedConfig config, Optional<String> authority, Dialogue dialogue) {
+    void conclude(CombinedConfig config, Answers answers, Optional<String> authority, Dialogue dialogue) {
         dialogue.say(
                 config.process().roles().contains(Node.Role.METASERVER)
                         ? "\n" + MANAGING

@@ -1,5 +1,7 @@
 package io.coffer.deploy.cli.setup;
 
+import io.coffer.common.address.SharedAddress;
+import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.deploy.cli.admin.AdminClient;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +44,20 @@ public final class SetupCommand extends HostCommand {
             description = "The default protection: replica-N or ec-K+M. Default: by the number of disks")
     private String protection = "";
 
+    @Option(
+            names = "--shared-address",
+            paramLabel = "ADDRESS",
+            split = ",",
+            description =
+                    "A free IPv4 address of the subnet that moves to another host when its holder fails. It needs keepalived.")
+    private List<String> sharedAddresses = new ArrayList<>();
+
+    @Option(
+            names = "--shared-name",
+            paramLabel = "NAME",
+            description = "The name that DNS resolves to the shared addresses.")
+    private String sharedName = "";
+
     public SetupCommand() {
         this(Machine.local());
     }
@@ -58,6 +75,8 @@ public final class SetupCommand extends HostCommand {
             throw new IllegalArgumentException("the first host runs all three roles; leave out --roles");
         }
         HostChecks.ports(plan, dialogue);
+        SharedAddresses shared = shared(answers);
+        SharedAddressChecks.ofNew(shared, plan, dialogue);
         plan = chooseDisks(plan, answers, dialogue);
         int count = hostCount(answers, dialogue);
         List<Long> sizes = plan.disks().stream().map(DiskSurvey.Verdict::bytes).toList();
@@ -72,6 +91,7 @@ public final class SetupCommand extends HostCommand {
                 });
         Forecast forecast = Forecast.of(count, sizes, scheme);
         show(plan, dialogue);
+        show(shared, dialogue);
         dialogue.fact("protection", "Protection", scheme.toString());
         dialogue.say(count == 1 ? "With this host alone" : "With " + count + " hosts like this one");
         forecast.show(dialogue);
@@ -83,6 +103,41 @@ public final class SetupCommand extends HostCommand {
         files.writeRootKey(rootKey);
         files.writeConfiguration(plan, List.of(plan.reachedAt(plan.ports().rpc())), Optional.of(scheme.toString()));
         return true;
+    }
+
+    private SharedAddresses shared(Answers answers) {
+        SharedAddresses shared = SharedAddresses.NONE.named(sharedName.isEmpty() ? answers.sharedName() : sharedName);
+        for (String address : sharedAddresses.isEmpty() ? answers.sharedAddresses() : sharedAddresses) {
+            shared = shared.with(address, Optional.empty(), 0);
+        }
+        return shared;
+    }
+
+    private static void show(SharedAddresses shared, Dialogue dialogue) {
+        if (!shared.name().isEmpty()) {
+            dialogue.fact("sharedName", "Shared name", shared.name());
+        }
+        List<String> addresses =
+                shared.addresses().stream().map(SharedAddress::address).toList();
+        if (!addresses.isEmpty()) {
+            dialogue.fact("sharedAddresses", "Shared address", String.join(", ", addresses));
+            addresses.forEach(dialogue.document().putArray("sharedAddresses")::add);
+        }
+    }
+
+    /** The addresses live in the cluster, not in a file, so an interrupted run needs its options again. */
+    private static void share(SharedAddresses shared, AdminClient admin) throws SetupException {
+        try {
+            if (!shared.name().isEmpty()) {
+                var _ = admin.send("PUT", Map.of("name", shared.name()), "shared-name");
+            }
+            for (SharedAddress one : shared.addresses()) {
+                var _ = admin.send("PUT", Map.of(), "shared-addresses", one.address());
+            }
+        } catch (AdminFailure e) {
+            throw new SetupException("the cluster is founded, but has not taken its shared address: " + e.getMessage()
+                    + ". Run this command again");
+        }
     }
 
     private Optional<RootCredentials> givenRootKey() throws SetupException, StartException, IOException {
@@ -128,8 +183,11 @@ public final class SetupCommand extends HostCommand {
     }
 
     @Override
-    void conclude(CombinedConfig config, Optional<String> authority, Dialogue dialogue)
+    void conclude(CombinedConfig config, Answers answers, Optional<String> authority, Dialogue dialogue)
             throws SetupException, StartException, IOException, GeneralSecurityException {
+        if (authority.isPresent()) {
+            show(shared(answers), dialogue);
+        }
         dialogue.fact("rootKeyFile", "Root key", files.rootKey().toString());
         dialogue.say("\n" + MANAGING);
         if (authority.isEmpty()) {
@@ -145,6 +203,7 @@ public final class SetupCommand extends HostCommand {
                 root.secretKey(),
                 Trust.ofPemAndSystem(authority.get().getBytes(StandardCharsets.US_ASCII)),
                 machine.clock()::now)) {
+            share(shared(answers), admin);
             String line = admin.post(Map.of("role", "host"), "tokens")
                     .path("joinLine")
                     .asString();

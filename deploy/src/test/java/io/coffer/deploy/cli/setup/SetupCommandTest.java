@@ -190,6 +190,20 @@ final class SetupCommandTest {
     }
 
     @Test
+    void aSharedAddressThatCannotWorkIsRefused() throws IOException {
+        host.mounted("EMPTY", "disks/1");
+
+        assertRefused("must be an IPv4 address", "--yes", "--shared-address", "192.0.2.100/24");
+        assertRefused("must be a host name", "--yes", "--shared-name", "https://s3.example.test");
+        assertRefused("S3 listens only at 127.0.0.1", "--yes", "--shared-address", "192.0.2.100");
+        Path answers = host.write(
+                "answers.yaml", "listen: 127.0.0.1\nshared-addresses: [192.0.2.100]\nshared-name: s3.example.test\n");
+        assertThat(host.setupByHand(withPorts("--dry-run", "--answers", answers.toString()))
+                        .err())
+                .contains("shared address 192.0.2.100");
+    }
+
+    @Test
     void aSerialNumberInAFileIsNotReadAsANumber() throws IOException {
         List.of("0012", "12", "10", "1E3", "1000.0").forEach(host::device);
         Path answers = host.write("answers.yaml", "listen: 127.0.0.1\nwipe: [0012, 1E3]\n");

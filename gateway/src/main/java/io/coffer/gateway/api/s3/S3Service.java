@@ -117,6 +117,7 @@ public final class S3Service implements ExchangeHandler, Measured {
             BucketCache buckets,
             BucketDocuments documents,
             SwitchSource switches,
+            Hosts hosts,
             RequestObserver observer,
             AuditLog audit,
             AccessLog accessLog,
@@ -131,7 +132,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         this.ids = parts.ids();
         this.metering = parts.metering();
         this.systemFiles = parts.systemFiles();
-        this.parser = new RequestParser(new Hosts(parts.switches(), settings.baseDomains()))::parse;
+        this.parser = new RequestParser(parts.hosts())::parse;
         this.senders = parts.senders();
         this.routes = new RouteTable(operations);
         this.access = parts.access();

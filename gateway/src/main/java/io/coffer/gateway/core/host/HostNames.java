@@ -53,6 +53,17 @@ public final class HostNames {
         return new HostNames(all);
     }
 
+    /** Adds an endpoint of S3 with the buckets below it. A template for the same names wins. */
+    HostNames withEndpoint(String name) {
+        List<HostPattern> all = new ArrayList<>(List.of(patterns));
+        for (String text : List.of(name, HostTemplate.BUCKET + "." + name)) {
+            if (all.stream().noneMatch(pattern -> pattern.text().equals(text))) {
+                all.add(new HostPattern(HostMatch.Kind.S3, text, null));
+            }
+        }
+        return new HostNames(all);
+    }
+
     /** @throws IllegalArgumentException with the cause, if the switches describe no host names, whatever the domains are */
     public static void check(Switches switches) {
         of(switches, List.of(HostTemplate.DOMAIN));

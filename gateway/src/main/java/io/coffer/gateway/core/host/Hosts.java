@@ -14,15 +14,21 @@ public final class Hosts {
     private final SwitchSource source;
     private final List<String> domains;
     private volatile Known known;
+    private volatile String sharedName = "";
 
-    private record Known(Switches switches, HostNames names) {}
+    private record Known(Switches switches, String sharedName, HostNames names) {}
 
     /** @throws IllegalArgumentException if the switches that are known at the start describe no host names */
     public Hosts(SwitchSource source, List<String> domains) {
         this.source = source;
         this.domains = List.copyOf(domains);
         Switches first = source.lastOfCluster();
-        this.known = new Known(first, HostNames.of(first, domains));
+        this.known = new Known(first, "", HostNames.of(first, domains));
+    }
+
+    /** Makes the cluster's shared name a host of S3; the empty name removes it. */
+    public void share(String name) {
+        sharedName = name;
     }
 
     /** The names as they were seen last. It never waits, and returns the same instance until something changes. */
@@ -30,16 +36,18 @@ public final class Hosts {
     public HostNames names() {
         Known last = known;
         Switches now = source.lastOfCluster();
-        if (now == last.switches) {
+        String shared = sharedName;
+        if (now == last.switches && shared.equals(last.sharedName)) {
             return last.names;
         }
         HostNames names = last.names;
         try {
             names = HostNames.of(now, domains);
+            names = shared.isEmpty() ? names : names.withEndpoint(shared);
         } catch (IllegalArgumentException e) {
             LOG.error("the host names stay as they were: {}", e.getMessage());
         }
-        known = new Known(now, names);
+        known = new Known(now, shared, names);
         return names;
     }
 

@@ -17,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses a certificate for the host name that a client asks for. It prefers a valid certificate, then an exact name to a wildcard,
- * then the latest expiry. A self-signed default yields to a valid certificate that is meant for the name. Immutable.
+ * then the latest expiry. A self-signed default yields to a valid certificate that is meant for the name. The shared certificate serves only
+ * where the operator has none. Immutable.
  */
 final class CertificateSelector {
     private final Loaded first;
     private final Map<String, Loaded> others;
     private final Instant now;
+    private final @Nullable Loaded shared;
     private final Map<String, Loaded> byName = new HashMap<>();
 
     /** The valid certificates that replace a self-signed default, which would win by its late expiry. */
@@ -38,6 +40,7 @@ final class CertificateSelector {
             TlsIdentity identity,
             SslContext context,
             List<String> names,
+            List<String> addresses,
             boolean dedicated,
             boolean selfSigned,
             Instant begins,
@@ -50,6 +53,7 @@ final class CertificateSelector {
                     identity,
                     context,
                     onlyFor == null ? TlsIdentity.names(certificate) : List.of(onlyFor),
+                    TlsIdentity.addresses(certificate),
                     onlyFor != null,
                     SelfSignedCertificate.isOne(certificate),
                     certificate.getNotBefore().toInstant(),
@@ -65,10 +69,14 @@ final class CertificateSelector {
         this.first = first;
         this.others = new TreeMap<>(others);
         this.now = now;
+        this.shared = others.get(HostCertificate.SHARED);
         BinaryOperator<Loaded> better =
                 BinaryOperator.maxBy(Comparator.comparing(this::isValid).thenComparing(Loaded::expires));
         first.names().forEach(name -> byName.put(name, first));
         for (Loaded other : this.others.values()) {
+            if (other.equals(shared)) {
+                continue;
+            }
             other.names().forEach(name -> byName.merge(name, other, better));
             if (first.selfSigned() && other.dedicated() && isValid(other)) {
                 insteadOfFirst.merge(other.names().getFirst(), other, better);
@@ -80,12 +88,32 @@ final class CertificateSelector {
         return !now.isBefore(certificate.begins()) && !now.isAfter(certificate.expires());
     }
 
-    Loaded of(@Nullable String host) {
-        if (host == null) {
-            return first;
+    /** @param address the local address of the connection, which decides if the client asks for no name */
+    Loaded of(@Nullable String host, String address) {
+        if (host == null || host.equals(address)) {
+            return shared != null && shared.addresses().contains(address) && !replacesShared(shared, address)
+                    ? shared
+                    : first;
         }
         String name =
                 host.substring(0, host.length() - (host.endsWith(".") ? 1 : 0)).toLowerCase(Locale.ROOT);
+        Loaded own = ownFor(name);
+        boolean operators = has(own, name) && !(own.equals(first) && first.selfSigned());
+        return shared != null && has(shared, name) && !operators ? shared : own;
+    }
+
+    /** Whether the default certificate is the operator's, and is meant for the shared name or this address. */
+    private boolean replacesShared(Loaded issued, String address) {
+        return !first.selfSigned()
+                && (first.addresses().contains(address)
+                        || issued.names().stream().anyMatch(name -> has(first, name)));
+    }
+
+    private static boolean has(Loaded certificate, String name) {
+        return certificate.names().contains(name) || certificate.names().contains(TlsIdentity.wildcardFor(name));
+    }
+
+    private Loaded ownFor(String name) {
         Loaded best = bestFor(name);
         return best.equals(first)
                 ? insteadOfFirst.getOrDefault(name, insteadOfFirst.getOrDefault(TlsIdentity.wildcardFor(name), first))

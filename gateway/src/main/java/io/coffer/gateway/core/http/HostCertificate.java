@@ -8,4 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param label its name in logs and metrics, which a renewed certificate inherits
  * @param onlyFor the only host name for which it may be presented; null for all its names
  */
-public record HostCertificate(String label, @Nullable String onlyFor, TlsSource source) {}
+public record HostCertificate(String label, @Nullable String onlyFor, TlsSource source) {
+    /** The label of the certificate of the shared name and addresses, which yields to the operator's own. */
+    public static final String SHARED = "shared address";
+}

@@ -7,6 +7,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -77,8 +78,13 @@ final class ServerTls implements AutoCloseable {
             handler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT.toMillis());
             return handler;
         }
+        String address = channel.localAddress() instanceof InetSocketAddress local
+                ? local.getAddress().getHostAddress()
+                : "";
         return new SniHandler(
-                (@Nullable String host) -> shown.of(host).context(), MAX_HELLO_BYTES, HANDSHAKE_TIMEOUT.toMillis());
+                (@Nullable String host) -> shown.of(host, address).context(),
+                MAX_HELLO_BYTES,
+                HANDSHAKE_TIMEOUT.toMillis());
     }
 
     /** When the first certificate ends. */

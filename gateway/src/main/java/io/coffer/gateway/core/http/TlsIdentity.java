@@ -44,8 +44,10 @@ public final class TlsIdentity implements TlsSource {
 
     private static final int MAX_PEM_BYTES = 1 << 20;
 
-    /** The kind of an alternative name that is a host name, in RFC 5280. */
+    /** The kinds of alternative names in RFC 5280. */
     private static final int DNS_NAME = 2;
+
+    private static final int IP_ADDRESS = 7;
 
     /** How a certificate begins in PEM. */
     private static final Pattern BEGINNING = Pattern.compile("-----BEGIN [A-Z0-9 ]*CERTIFICATE-----");
@@ -150,12 +152,20 @@ public final class TlsIdentity implements TlsSource {
 
     /** The host names in a certificate, in lower case. Its subject doesn't count, as it doesn't for browsers. */
     static List<String> names(X509Certificate certificate) {
+        return alternativeNames(certificate, DNS_NAME);
+    }
+
+    static List<String> addresses(X509Certificate certificate) {
+        return alternativeNames(certificate, IP_ADDRESS);
+    }
+
+    private static List<String> alternativeNames(X509Certificate certificate, int kind) {
         try {
             Collection<List<?>> all = certificate.getSubjectAlternativeNames();
             return all == null
                     ? List.of()
                     : all.stream()
-                            .filter(name -> name.getFirst().equals(DNS_NAME))
+                            .filter(name -> name.getFirst().equals(kind))
                             .map(name -> name.get(1).toString().toLowerCase(Locale.ROOT))
                             .toList();
         } catch (CertificateParsingException e) {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.health;
 
+import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.backup.job.BackupJobs;
@@ -246,6 +247,7 @@ public final class ClusterHealth implements Measured {
                 parts.quotasAtSoftLevel().get(),
                 parts.tiers().losses(),
                 parts.publicMetrics().survey(),
+                SharedAddresses.stored(metadata).read().value(),
                 OutgrownBucket.find(metadata));
         List<Alarm> alarms = findings.alarms();
         Map<String, Long> known = alarms.isEmpty() ? Map.of() : onsets.read();

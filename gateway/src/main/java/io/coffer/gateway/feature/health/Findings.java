@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.health;
 
+import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
@@ -61,6 +62,7 @@ public record Findings(
         List<QuotaUse> quotasAtSoftLevel,
         Map<String, TierState.Losses> tierLosses,
         boolean metricsNameCustomers,
+        SharedAddresses sharedAddresses,
         List<OutgrownBucket> outgrownBuckets) {
     /** The most urgent come first. */
     public List<Alarm> alarms() {
@@ -69,6 +71,7 @@ public record Findings(
                         HostAlarms.of(this),
                         UnusablePathAlarms.of(map, hardware),
                         DrainAlarms.of(map, dataservers),
+                        AddressAlarms.of(sharedAddresses, map, millis),
                         RedundancyAlarms.of(this),
                         UpkeepAlarms.of(this))
                 .flatMap(List::stream)

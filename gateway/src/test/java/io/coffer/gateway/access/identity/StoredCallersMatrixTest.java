@@ -26,6 +26,7 @@ import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.switches.TestSwitches;
@@ -169,6 +170,7 @@ final class StoredCallersMatrixTest extends IdentityFixture {
                         new BucketCache(metadata, clock),
                         documents,
                         TestSwitches.of(),
+                        new Hosts(TestSwitches.of(), List.of()),
                         answered -> {},
                         AuditLog.NONE,
                         AccessLog.NONE,

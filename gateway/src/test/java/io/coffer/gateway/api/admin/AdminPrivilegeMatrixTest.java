@@ -317,6 +317,10 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET events
             F         PUT events {'maxBytes':1}
             FORTAL    GET buckets/lab-data/events
+            FOR       GET shared-addresses
+            F         PUT shared-addresses/192.0.2.10 {}
+            F         DELETE shared-addresses/192.0.2.10
+            F         PUT shared-name {'name':'s3.example.test'}
             FOR       GET config
             FOR       GET config/sections
             F         POST config {'unset':'alarms'}

@@ -133,6 +133,7 @@ final class PipelineFixture implements AutoCloseable {
                         new BucketCache(metadata, clock),
                         new BucketDocuments(metadata, new BucketCache(metadata, clock)),
                         TestSwitches.supplied(() -> switches),
+                        new Hosts(TestSwitches.supplied(() -> switches), settings.baseDomains()),
                         observed::add,
                         audited::add,
                         AccessLog.NONE,

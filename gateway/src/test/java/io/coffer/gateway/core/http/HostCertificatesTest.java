@@ -3,7 +3,9 @@ package io.coffer.gateway.core.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.id.ClusterId;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.CertificateAuthority;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,6 +14,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +22,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
@@ -128,6 +132,32 @@ final class HostCertificatesTest {
                     .containsOnlyKeys("a", "live/", "older", "future/", "ended/", "both")
                     .containsEntry("a", wildcard.identity().expires());
         }
+    }
+
+    @Test
+    void theSharedCertificateYieldsToThoseOfTheOperator() throws Exception {
+        TlsIdentity shared = shared("s3.example.org", "*.s3.example.org", "127.0.0.1");
+        given.add(new HostCertificate(HostCertificate.SHARED, null, shared));
+        try (HttpServer server = start(HttpLimits.DEFAULT)) {
+            for (String host : List.of("", "s3.example.org", "photos.s3.example.org")) {
+                assertThat(shown(server, host)).as(host).isEqualTo(shared.certificate());
+            }
+            assertShown(server, "s3.example.com", first);
+
+            TestCertificate own = pair("a.crt", "a.key", NOW, "*.example.org");
+            server.lookAtCertificate();
+            assertShown(server, "s3.example.org", own);
+
+            given.set(0, new HostCertificate(HostCertificate.SHARED, null, shared("192.0.2.100")));
+            server.lookAtCertificate();
+            assertShown(server, "", first);
+        }
+    }
+
+    private static TlsIdentity shared(String... hosts) throws Exception {
+        byte[] pem = CertificateAuthority.make(new ClusterId(new UUID(1, 1)), NOW, new SecureRandom())
+                .issueShared(List.of(hosts), NOW);
+        return new TlsIdentity(pem, pem);
     }
 
     @Test

@@ -253,6 +253,7 @@ final class ClusterJson {
             @Meaning("Says that an upgrade waits to be finished; empty if none does.")
             String unfinishedUpgrade,
 
+            List<SharedAddressRoutes.ListedAddress> sharedAddresses,
             @Meaning("Those that aren't healthy, and why.") List<DiskOperations.ListedDisk> troubledDisks,
             @Meaning("The most urgent come first.") List<ListedAlarm> alarms,
 

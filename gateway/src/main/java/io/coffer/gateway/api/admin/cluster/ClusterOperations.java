@@ -157,6 +157,7 @@ final class ClusterOperations {
                 backup.overdue(),
                 backup.problem(),
                 found.identity().unfinishedUpgrade().orElse(""),
+                SharedAddressRoutes.ListedAddress.allOf(found.sharedAddresses(), map),
                 disks.troubled(map),
                 ListedAlarm.of(verdict),
                 verdict.summary(),

@@ -1,0 +1,66 @@
+package io.coffer.gateway.api.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.address.SharedAddresses;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.rpc.CertificateAuthority;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+final class SharedAddressRoutesTest extends AdminFixture {
+    private static final String NAME = "{\"name\":\"S3.example.test\"}";
+
+    private void becomeACluster() {
+        authority = Optional.of(
+                CertificateAuthority.make(new ClusterId(new UUID(1, 1)), clock.instant(), new SecureRandom())
+                        .certificate());
+    }
+
+    private void finishTheUpgrade() {
+        for (int version = group.version(GroupId.SYSTEM) + 1; version <= KnownVersions.RELEASE_0_4; version++) {
+            group.tell(new ClusterCommand.RaiseClusterVersion(version));
+        }
+    }
+
+    @Test
+    void onlyAnUpgradedClusterTakesAValidName() {
+        assertThat(run("PUT", "/v1/shared-name", NAME).text()).contains("single node");
+        becomeACluster();
+        assertThat(run("PUT", "/v1/shared-name", NAME).text()).contains("upgrade finish");
+        finishTheUpgrade();
+        refused(run("PUT", "/v1/shared-name", "{\"name\":\"a b\"}"), 400, "InvalidArgument");
+        refused(run("PUT", "/v1/shared-addresses/nonsense", "{}"), 400, "InvalidArgument");
+        refused(run("DELETE", "/v1/shared-addresses/192.0.2.100", ""), 404, "NoSuchSharedAddress");
+        assertThat(group.document(ValueNames.SHARED_ADDRESSES)).isEmpty();
+
+        ok("PUT", "/v1/shared-name", NAME);
+        assertThat(ok("GET", "/v1/shared-addresses", "").path("name").asString())
+                .isEqualTo("s3.example.test");
+    }
+
+    @Test
+    void anAddressWithoutAHolderRaisesAnAlarmUntilItIsRemoved() {
+        becomeACluster();
+        finishTheUpgrade();
+        group.given()
+                .document(
+                        ValueNames.SHARED_ADDRESSES,
+                        SharedAddresses.NONE
+                                .with("192.0.2.100", Optional.empty(), 0)
+                                .encode());
+        assertThat(ok("GET", "/v1/health", "").toString()).contains("SHARED_ADDRESS_UNHELD");
+        assertThat(ok("PUT", "/v1/shared-addresses/192.0.2.100", "{\"routerId\":7}")
+                        .at("/addresses/0/routerId")
+                        .asInt())
+                .isEqualTo(7);
+        ok("DELETE", "/v1/shared-addresses/192.0.2.100", "");
+        assertThat(ok("GET", "/v1/status", "").toString()).doesNotContain("192.0.2.100");
+    }
+}
