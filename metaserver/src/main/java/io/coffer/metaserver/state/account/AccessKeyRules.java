@@ -14,7 +14,9 @@ import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.KeyUse;
 import io.coffer.common.metadata.identity.Subjects;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
+import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Transaction;
@@ -31,6 +33,7 @@ public final class AccessKeyRules {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "an empty access key");
         }
         AccountRules.require(tx, c.account());
+        refuseRemovedHost(tx, c);
         if (tx.get(AccountRows.ACCESS_KEYS, AccountRows.accessKey(c.accessKey())) != null) {
             throw new RefusedException(Refusal.ACCESS_KEY_EXISTS);
         }
@@ -41,6 +44,16 @@ public final class AccessKeyRules {
         tx.put(AccountRows.ACCESS_KEY_INDEX, AccountRows.accessKeyOf(c.account(), c.accessKey()), c.accessKey());
         ChangeLog.note(tx, Subjects.ofKey(c.accessKey()));
         return Reply.DONE;
+    }
+
+    /** A metaserver that has not heard of its removal yet would replace the key that the removal has deleted. */
+    private static void refuseRemovedHost(Transaction tx, CreateAccessKey c) throws RefusedException {
+        if (c.accessKey().startsWith(AccessKey.HOST_KEY_ID)
+                && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4)
+                && tx.all(ClusterRows.REMOVED_NODES, Keys.letter('o')).stream()
+                        .anyMatch(node -> c.description().equals(AccessKey.hostKeyOf(node.id())))) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "the metaserver of this key was removed");
+        }
     }
 
     static Reply setEnabled(Transaction tx, SetAccessKeyEnabled c) throws RefusedException {

@@ -1,10 +1,12 @@
 package io.coffer.metaserver.state.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.AccountCommand;
@@ -48,5 +50,10 @@ final class HostKeyRulesTest {
         assertThat(metadata.ask(new AccountQuery.ListAccessKeys(ROOT)).keys())
                 .extracting(AccessKey::accessKey)
                 .containsExactlyInAnyOrder("root@host2", "root@example.com");
+        assertThatThrownBy(() -> metadata.attempt(
+                        GroupId.SYSTEM,
+                        new AccountCommand.CreateAccessKey(
+                                "root@host1", ROOT, ByteBuffer.allocate(8), AccessKey.hostKeyOf(first))))
+                .hasMessageContaining("was removed");
     }
 }
