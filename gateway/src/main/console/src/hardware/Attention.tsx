@@ -1,16 +1,24 @@
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { Link } from "react-router";
+import { type Schema, useAdmin } from "../api/admin";
+import { pageOf } from "../overview/Alarms";
 import { Section } from "../ui/Page";
 import { CONDITIONS } from "./conditions";
-import { diskName, type Inventory } from "./inventory";
+import { diskName, type Inventory, LIVE } from "./inventory";
 import { ConditionBadge, panelOfDisk, panelOfNode } from "./parts";
 import { t } from "./texts";
 
 const MOST_SHOWN = 5;
 
-/** Lists the nodes and disks that wait for an operator, the worst first. */
+/** The server folds the nodes that are down into these causes. */
+const OUTAGES: Schema["ListedCause"]["kind"][] = ["SITE_DOWN", "RACK_DOWN", "HOST_DOWN", "NODE_DOWN"];
+
+/** Lists the hosts, nodes and disks that wait for an operator, the worst first. */
 export function Attention({ nodes, single }: Inventory) {
-  const items = nodes
+  const outages = (useAdmin("get", "/v1/status", {}, LIVE).data?.causes ?? [])
+    .filter((cause) => OUTAGES.includes(cause.kind))
+    .map((cause) => ({ key: cause.id, condition: "down" as const, name: cause.subject, to: pageOf(cause).path }));
+  const others = nodes
     .flatMap((node) => [
       { key: node.nodeId, condition: node.condition, name: node.label, to: panelOfNode(node) },
       ...node.disks.map((disk) => ({
@@ -20,8 +28,9 @@ export function Attention({ nodes, single }: Inventory) {
         to: panelOfDisk(disk),
       })),
     ])
-    .filter(({ condition }) => CONDITIONS[condition].urgent)
+    .filter(({ condition }) => CONDITIONS[condition].urgent && condition !== "down" && condition !== "lost")
     .sort((a, b) => Number(CONDITIONS[b.condition].tone === "bad") - Number(CONDITIONS[a.condition].tone === "bad"));
+  const items = [...outages, ...others];
   if (items.length === 0) return null;
   return (
     <Section title={t.attention}>

@@ -4,8 +4,11 @@ import { useEffect, useState } from "react";
 import { type Schema, useAdmin } from "../api/admin";
 import { queries } from "../api/queries";
 import { bytes, count, duration, exactTime, sentence } from "../language/format";
+import { TONES } from "../overview/Alarms";
 import { useOutdated } from "../overview/polling";
 import { StateUnknown } from "../overview/StateUnknown";
+import { survival } from "../overview/Tolerance";
+import { t as overview } from "../overview/texts";
 import { Loaded } from "../ui/Loaded";
 import { Facts, State } from "../ui/values";
 import { LIVE } from "./inventory";
@@ -17,24 +20,32 @@ export function Repair() {
   const repair = useAdmin("get", "/v1/repair", {}, LIVE);
   const error = status.error ?? repair.error;
   const outdated = useOutdated({ error, isFetching: status.isFetching });
-  const data = status.data && repair.data ? { word: status.data.redundancy, repair: repair.data } : undefined;
+  const data = status.data && repair.data ? { state: status.data, repair: repair.data } : undefined;
   const [wasReduced, setWasReduced] = useState(false);
-  if (data && data.word !== "WHOLE" && !wasReduced) setWasReduced(true);
+  if (data && data.state.redundancy !== "WHOLE" && !wasReduced) setWasReduced(true);
   // The badge in the header polls less often, and must not contradict this page.
-  const alarms = outdated ? "unknown" : status.data?.alarms.map((alarm) => alarm.kind).join();
+  const all = status.data && [...status.data.causes, ...status.data.notices];
+  const alarms = outdated ? "unknown" : all?.map((cause) => cause.severity + cause.id).join();
   useEffect(() => {
     if (alarms !== undefined) void queries.invalidateQueries({ queryKey: ["get", "/v1/health"] });
   }, [alarms]);
   if (outdated) return <StateUnknown error={error} />;
   return (
     <Loaded query={{ ...status, data }} height={46}>
-      {({ word, repair }) => (
+      {({ state, repair }) => (
         <Paper component="section" aria-label={t.redundancy} withBorder px="md" py="sm">
           <Stack gap="sm">
             <Group gap="xs" role="status">
-              <Headline word={word} spare={repair.exposure[0]?.spare} wasReduced={wasReduced} />
-              <Text size="sm">{consequence(word, repair)}</Text>
+              <Headline state={state} wasReduced={wasReduced} />
+              <Text size="sm">{consequence(state, repair)}</Text>
             </Group>
+            {state.causes
+              .filter((cause) => cause.impact)
+              .map((cause) => (
+                <Text key={cause.id} size="sm" className="wraps">
+                  {cause.problem} {cause.remedy}
+                </Text>
+              ))}
             {repair.repair !== "DONE" && <Work repair={repair} />}
             {status.data?.siteBacklogs.map(({ site, volumes, seconds }) => (
               <Text key={site} size="sm">
@@ -49,19 +60,24 @@ export function Repair() {
   );
 }
 
-function Headline({ word, spare, wasReduced }: { word: string; spare: number | undefined; wasReduced: boolean }) {
-  if (word === "WHOLE" && spare === 0) return <State tone="warning">{t.noRedundancy}</State>;
+function Headline({ state, wasReduced }: { state: Schema["Status"]; wasReduced: boolean }) {
+  const word = state.redundancy;
+  // A store without volumes, or with a dead gateway, lacks no copy and still has a fault.
+  const fault = state.causes.find((cause) => cause.impact);
+  if (word === "WHOLE" && fault) return <State tone={TONES[fault.severity]}>{overview.kinds[fault.kind]}</State>;
+  if (word === "WHOLE" && state.notices.some((notice) => notice.kind === "NO_REDUNDANCY")) {
+    return <State tone="warning">{t.noRedundancy}</State>;
+  }
   if (word === "WHOLE") return <State tone="good">{wasReduced ? t.redundancyBack : t.redundancyComplete}</State>;
   if (word === "DEGRADED") return <State tone="warning">{t.redundancyReduced}</State>;
   return <State tone="bad">{word === "AT_RISK" ? t.writesAtRisk : t.dataUnavailable}</State>;
 }
 
-function consequence(word: string, repair: Schema["RepairJson"]): string {
-  const spare = repair.exposure[0]?.spare;
+function consequence(state: Schema["Status"], repair: Schema["RepairJson"]): string {
   if (repair.unavailable > 0) return t.unreadable(repair.unavailable);
-  if (word !== "WHOLE" && repair.redundancy === "WHOLE") return t.metadataLackCopy;
-  if (spare === undefined || spare < 0) return "";
-  return spare === 0 ? t.noSpare : t.spare(spare);
+  if (state.volumes === 0) return "";
+  const lack = state.redundancy !== "WHOLE" && repair.redundancy === "WHOLE" ? `${t.metadataLackCopy} ` : "";
+  return lack + survival(state.tolerance);
 }
 
 function Work({ repair }: { repair: Schema["RepairJson"] }) {

@@ -54,7 +54,7 @@ export default function Hardware() {
   return (
     <Page
       title={t.hardware}
-      description={query.data && t.summary(hosts, disks.length, bytes(used), bytes(total))}
+      description={query.data && t.summary(hosts, disks.length, bytes(total - used), bytes(total))}
       actions={actions}
       tabs={single ? undefined : TABS}
     >

@@ -4,12 +4,14 @@ import { useState } from "react";
 import { Link } from "react-router";
 import type { Schema } from "../api/admin";
 import { address } from "../ui/useParameter";
-import { State } from "../ui/values";
+import { State, Time, type Tone } from "../ui/values";
 import { t } from "./texts";
 
-type Alarm = Schema["ListedAlarm"];
+type Cause = Schema["ListedCause"];
 
 const SHOWN_AT_FIRST = 5;
+
+export const TONES: Record<Cause["severity"], Tone> = { CRITICAL: "bad", WARNING: "warning", NOTICE: "neutral" };
 
 const HARDWARE = { label: t.open.hardware, path: "/hardware" };
 const BACKUPS = { label: t.open.backups, path: "/backups" };
@@ -19,7 +21,7 @@ const REPLICATION = { label: t.open.replication, path: "/replication" };
 const JOBS = { label: t.open.jobs, path: "/system/jobs" };
 
 /** The pages on which the remedies are applied. All other alarms concern the hardware. */
-const PAGES: Partial<Record<Alarm["kind"], typeof HARDWARE>> = {
+const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
   BACKUP_FAILED: BACKUPS,
   BACKUP_OVERDUE: BACKUPS,
   BUCKET_OUTGROWS_GROUP: { ...HARDWARE, path: "/hardware/groups" },
@@ -30,6 +32,7 @@ const PAGES: Partial<Record<Alarm["kind"], typeof HARDWARE>> = {
   JOB_FAILING: JOBS,
   JOB_LATE: JOBS,
   METRICS_EXPOSED: { label: t.open.quotas, path: "/quotas" },
+  NO_BACKUP: BACKUPS,
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },
   ROOT_KEY_UNUSABLE: JOBS,
   SHARED_ADDRESS_CONFLICT: { ...HARDWARE, path: "/hardware/nodes" },
@@ -47,7 +50,13 @@ const STOPS: Record<string, typeof HARDWARE> = {
   replication: REPLICATION,
 };
 
-function pageOf({ kind, subject, diskId, nodeId }: Alarm) {
+/** The subjects of these kinds say nothing that their titles do not. */
+const WITHOUT_SUBJECT: Cause["kind"][] = ["REPAIR_BLOCKED", "REBUILDING", "NO_REDUNDANCY", "NO_BACKUP"];
+
+export function pageOf({ kind, subject, diskId, nodeId }: Cause) {
+  if (kind === "HOST_DOWN" || kind === "HOST_IN_MAINTENANCE") {
+    return { label: t.open.host, path: address("/hardware", { host: nodeId }) };
+  }
   const stops = kind === "WORK_STOPPED" && STOPS[subject.split(" ")[0] ?? ""];
   if (stops) return stops;
   const disk = diskId && { label: t.open.disk, path: address("/hardware", { disk: diskId }) };
@@ -55,47 +64,69 @@ function pageOf({ kind, subject, diskId, nodeId }: Alarm) {
   return PAGES[kind] ?? (disk || node || HARDWARE);
 }
 
-export function Alarms({ alarms }: { alarms: Alarm[] }) {
+export function Alarms({ causes, notices }: { causes: Cause[]; notices: Cause[] }) {
   const [expanded, setExpanded] = useState(false);
+  const shown = [...(expanded ? causes : causes.slice(0, SHOWN_AT_FIRST)), ...notices];
   return (
     <Paper component="section" aria-label={t.alarms} withBorder className="alarms">
-      {alarms.length === 0 && (
+      {causes.length === 0 && (
         <Group gap="xs" px="md" py="sm" wrap="nowrap">
           <CircleCheck color="var(--mantine-color-green-text)" />
           <Text>
-            <b>{t.noAlarms}</b> {t.noAlarmsText}
+            <b>{t.noAlarms}</b> {notices.length === 0 && t.noAlarmsText}
           </Text>
         </Group>
       )}
       <ul>
-        {(expanded ? alarms : alarms.slice(0, SHOWN_AT_FIRST)).map((alarm) => (
-          <AlarmItem key={alarm.kind + alarm.diskId + alarm.subject + alarm.problem} alarm={alarm} />
+        {shown.map((cause) => (
+          <CauseItem key={cause.id} cause={cause} />
         ))}
       </ul>
-      {alarms.length > SHOWN_AT_FIRST && (
+      {causes.length > SHOWN_AT_FIRST && (
         <Button variant="subtle" size="xs" m="xs" aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
-          {expanded ? t.showFewer : t.showAll(alarms.length)}
+          {expanded ? t.showFewer : t.showAll(causes.length)}
         </Button>
       )}
     </Paper>
   );
 }
 
-function AlarmItem({ alarm }: { alarm: Alarm }) {
-  const { label, path } = pageOf(alarm);
+function Title({ of: { kind, subject } }: { of: Pick<Cause, "kind" | "subject"> }) {
+  return (
+    <>
+      <b>{t.kinds[kind]}</b>
+      {!WITHOUT_SUBJECT.includes(kind) && ` · ${subject}`}
+    </>
+  );
+}
+
+function CauseItem({ cause }: { cause: Cause }) {
+  const { label, path } = pageOf(cause);
   return (
     <Group component="li" px="md" py="sm" gap="sm" align="flex-start">
       <Box miw={92}>
-        <State tone={alarm.severity === "CRITICAL" ? "bad" : "warning"}>{t.severities[alarm.severity]}</State>
+        <State tone={TONES[cause.severity]}>{t.severities[cause.severity]}</State>
       </Box>
       <Box flex="1 1 300px" className="wraps">
         <Text>
-          <b>{t.kinds[alarm.kind]}</b>
-          {alarm.kind !== "REPAIR_BLOCKED" && ` · ${alarm.subject}`}
+          <Title of={cause} />
+          {cause.since && " · "}
+          {cause.since && <Time at={cause.since} />}
         </Text>
-        <Text c="dimmed">
-          {alarm.problem} {alarm.remedy}
+        <Text>
+          {cause.problem} {cause.impact}
         </Text>
+        <Text c="dimmed">{cause.remedy}</Text>
+        {cause.consequences.length > 0 && (
+          <details>
+            <summary>{t.consequences(cause.consequences.length)}</summary>
+            {cause.consequences.map((alarm) => (
+              <Text key={alarm.kind + alarm.subject + alarm.problem} size="sm">
+                <Title of={alarm} />: {alarm.problem}
+              </Text>
+            ))}
+          </details>
+        )}
       </Box>
       <Button component={Link} to={path} variant="default" size="xs" rightSection={<ArrowRight />}>
         {label}

@@ -14,7 +14,8 @@ function forecast({ dailyGrowthBytes, expectedFull }: Schema["CapacityReport"]):
 
 export function Capacity({ capacity }: { capacity: Schema["CapacityReport"] }) {
   const { totalBytes, freeBytes, usableBytes, fullestDisk, fullestDiskId, fullestDiskPercent } = capacity;
-  const used = totalBytes - freeBytes;
+  const { dataBytes, otherBytes, unknownBytes } = capacity;
+  const share = (part: number) => (totalBytes ? Math.round((100 * part) / totalBytes) : 0);
   const growth = capacity.dailyGrowthBytes ? t.growth(bytes(capacity.dailyGrowthBytes)) : undefined;
   const fullest = (
     <Anchor component={Link} to={address("/hardware", { disk: fullestDiskId })} title={fullestDisk}>
@@ -25,17 +26,18 @@ export function Capacity({ capacity }: { capacity: Schema["CapacityReport"] }) {
     <Section title={t.capacity}>
       <div>
         <p className="headline">
-          {bytes(used)} <small>{t.usedOf(bytes(totalBytes))}</small>
+          {bytes(dataBytes)} <small>{t.dataOf(bytes(totalBytes))}</small>
         </p>
-        <Progress
-          mt={6}
-          size="sm"
-          value={totalBytes ? Math.round((100 * used) / totalBytes) : 0}
-          aria-label={t.usedSpace}
-        />
+        <Progress.Root mt={6} size="sm">
+          <Progress.Section value={share(dataBytes)} aria-label={t.data} />
+          <Progress.Section value={share(otherBytes + unknownBytes)} color="gray" aria-label={t.otherFiles} />
+        </Progress.Root>
       </div>
       <Facts
         facts={[
+          [t.otherFiles, bytes(otherBytes)],
+          unknownBytes > 0 && [t.onSilentNodes, bytes(unknownBytes)],
+          [t.free, bytes(freeBytes)],
           [
             t.full,
             <span key="full" title={growth}>

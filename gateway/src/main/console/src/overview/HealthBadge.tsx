@@ -6,10 +6,12 @@ import { t } from "../shell/texts";
 import { State, type Tone } from "../ui/values";
 import { POLLING, useOutdated } from "./polling";
 
-function summary(alarms: Schema["ListedAlarm"][] | undefined): [Tone, string] {
-  if (!alarms) return ["bad", t.health.unknown];
-  if (alarms.some((alarm) => alarm.severity === "CRITICAL")) return ["bad", t.health.critical];
-  return alarms.length ? ["warning", t.health.warnings(alarms.length)] : ["good", t.health.healthy];
+function summary(health: Schema["HealthReport"] | undefined): [Tone, string] {
+  if (!health) return ["bad", t.health.unknown];
+  const { causes, notices } = health;
+  if (causes.some((cause) => cause.severity === "CRITICAL")) return ["bad", t.health.critical];
+  if (causes.length) return ["warning", t.health.warnings(causes.length)];
+  return notices.length ? ["neutral", t.health.notices(notices.length)] : ["good", t.health.healthy];
 }
 
 /** The state of the cluster, for operators. Without a fresh answer it is unknown, because an old green light would mislead. */
@@ -18,7 +20,7 @@ export function HealthBadge() {
   const health = useAdmin("get", "/v1/health", undefined, { ...POLLING, enabled, refetchInterval: 20_000 });
   const outdated = useOutdated(health);
   if (!enabled || !(health.isFetched || outdated)) return null;
-  const [tone, word] = summary(outdated ? undefined : health.data?.alarms);
+  const [tone, word] = summary(outdated ? undefined : health.data);
   return (
     <UnstyledButton
       component={Link}

@@ -21,9 +21,9 @@ export default function Overview() {
         <StateUnknown error={health.error} />
       ) : (
         <Loaded query={health} height={236}>
-          {({ alarms, tolerance, capacity }) => (
+          {({ causes, notices, tolerance, capacity }) => (
             <>
-              <Alarms alarms={alarms} />
+              <Alarms causes={causes} notices={notices} />
               {capacity && (
                 <SimpleGrid cols={{ base: 1, md: 3 }}>
                   <Tolerance tolerance={tolerance} />

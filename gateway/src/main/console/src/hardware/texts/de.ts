@@ -3,8 +3,8 @@ import type { en } from "./en";
 
 export const de: typeof en = {
   hardware: "Hardware",
-  summary: (hosts, disks, used, total) =>
-    `${plural(hosts, "Host", "Hosts")} · ${plural(disks, "Platte", "Platten")} · ${used} von ${total} belegt`,
+  summary: (hosts, disks, free, total) =>
+    `${plural(hosts, "Host", "Hosts")} · ${plural(disks, "Platte", "Platten")} · ${free} von ${total} frei`,
   disks: "Platten",
   disk: "Platte",
   nodes: "Knoten",
@@ -110,8 +110,6 @@ export const de: typeof en = {
   redundancyReduced: "Redundanz ist verringert",
   writesAtRisk: "Schreiben kann fehlschlagen",
   dataUnavailable: "Manche Daten sind nicht verfügbar",
-  spare: (disks) => `Jedes Volume verträgt den Ausfall von ${plural(disks, "weiteren Platte", "weiteren Platten")}.`,
-  noSpare: "Manche Daten haben keine weitere Kopie und können beim nächsten Plattenausfall verloren gehen.",
   unreadable: (volumes) =>
     `Nicht vollständig lesbare Volumes: ${count(volumes)}. Bringen Sie die fehlenden Platten zurück, wenn möglich.`,
   siteCaughtUp: (site) => `Der asynchrone Standort ${site} hat aufgeholt.`,

@@ -2,8 +2,8 @@ import { count, plural } from "../../language/format";
 
 export const en = {
   hardware: "Hardware",
-  summary: (hosts: number, disks: number, used: string, total: string) =>
-    `${plural(hosts, "host", "hosts")} · ${plural(disks, "disk", "disks")} · ${used} of ${total} used`,
+  summary: (hosts: number, disks: number, free: string, total: string) =>
+    `${plural(hosts, "host", "hosts")} · ${plural(disks, "disk", "disks")} · ${free} of ${total} free`,
   disks: "Disks",
   disk: "Disk",
   nodes: "Nodes",
@@ -105,8 +105,6 @@ export const en = {
   redundancyReduced: "Redundancy is reduced",
   writesAtRisk: "Some writes may fail",
   dataUnavailable: "Some data are unavailable",
-  spare: (disks: number) => `Every volume tolerates the failure of ${plural(disks, "more disk", "more disks")}.`,
-  noSpare: "Some data have no spare copy, so the next disk failure can lose them.",
   unreadable: (volumes: number) =>
     `${plural(volumes, "volume", "volumes")} cannot be read completely. Bring the missing disks back if you can.`,
   siteCaughtUp: (site: string) => `The asynchronous site ${site} has caught up.`,

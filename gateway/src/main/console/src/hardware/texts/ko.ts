@@ -3,8 +3,8 @@ import type { en } from "./en";
 
 export const ko: typeof en = {
   hardware: "하드웨어",
-  summary: (hosts, disks, used, total) =>
-    `호스트 ${count(hosts)}개 · 디스크 ${count(disks)}개 · ${total} 중 ${used} 사용`,
+  summary: (hosts, disks, free, total) =>
+    `호스트 ${count(hosts)}개 · 디스크 ${count(disks)}개 · ${total} 중 ${free} 여유`,
   disks: "디스크",
   disk: "디스크",
   nodes: "노드",
@@ -106,8 +106,6 @@ export const ko: typeof en = {
   redundancyReduced: "중복성 저하",
   writesAtRisk: "일부 쓰기가 실패할 수 있음",
   dataUnavailable: "일부 데이터 사용 불가",
-  spare: (disks) => `모든 볼륨이 디스크 ${count(disks)}개의 추가 고장을 견딥니다.`,
-  noSpare: "일부 데이터에 여분의 복사본이 없어 다음 디스크 고장 시 손실될 수 있습니다.",
   unreadable: (volumes) =>
     `볼륨 ${count(volumes)}개를 완전히 읽을 수 없습니다. 가능하면 누락된 디스크를 되돌려 놓으세요.`,
   siteCaughtUp: (site) => `비동기 사이트 ${site}의 복제가 완료되었습니다.`,

@@ -13,6 +13,7 @@ export const de: typeof en = {
   stateUnknownText:
     "Der Server antwortet nicht oder erreicht die Metadaten nicht; Anfragen schlagen daher womöglich fehl. Starten Sie ausgefallene Metaserver, und prüfen Sie deren Protokolle und das Netz. Diese Seite versucht es weiter.",
   showAll: (alarms) => `Alle ${count(alarms)} Alarme anzeigen`,
+  consequences: (alarms) => (alarms === 1 ? "1 Folge" : `${count(alarms)} Folgen`),
   showFewer: "Weniger anzeigen",
   severities: { CRITICAL: "Kritisch", WARNING: "Warnung", NOTICE: "Hinweis" },
   kinds: {
@@ -68,6 +69,7 @@ export const de: typeof en = {
     UPGRADE_UNFINISHED: "Upgrade nicht abgeschlossen",
   },
   open: {
+    host: "Host öffnen",
     buckets: "Zu den Buckets",
     inventories: "Zu den Inventaren",
     replication: "Zur Replikation",
@@ -89,14 +91,18 @@ export const de: typeof en = {
     rack: any("eines Racks", "Racks"),
     site: any("eines Standorts", "Standorten"),
   },
-  noFailure: "Keinen weiteren Ausfall",
+  nextStopsStore: "Ein weiterer Ausfall kann den Speicher anhalten",
+  nextLosesObjects: "Ein weiterer Ausfall kann Objekte unlesbar machen",
   limitedByMetadata: "Die Metadaten sind die Grenze; die Daten allein vertragen mehr.",
   domains: { disk: "Platten", host: "Hosts", rack: "Racks", site: "Standorte" },
   mayFail: (failures, present) =>
     `${count(failures)} von ${count(present)} ${failures === 1 ? "darf" : "dürfen"} ausfallen`,
   capacity: "Kapazität",
-  usedSpace: "Belegter Speicher",
-  usedOf: (total) => `von ${total} belegt`,
+  data: "Gespeicherte Daten",
+  dataOf: (total) => `Daten, auf Platten mit ${total}`,
+  otherFiles: "Andere Dateien, Reserven",
+  onSilentNodes: "Auf stummen Knoten",
+  free: "Frei",
   full: "Voll",
   around: (day) => `Etwa am ${day}`,
   growth: (size) => `Der belegte Speicher wächst um ${size} pro Tag.`,

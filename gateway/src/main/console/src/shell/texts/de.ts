@@ -20,6 +20,7 @@ export const de: typeof en = {
     unknown: "Unbekannt",
     critical: "Kritisch",
     warnings: (alarms) => `${alarms} ${alarms === 1 ? "Warnung" : "Warnungen"}`,
+    notices: (notices) => `${notices} ${notices === 1 ? "Hinweis" : "Hinweise"}`,
   },
   overview: "Übersicht",
   hardware: "Hardware",

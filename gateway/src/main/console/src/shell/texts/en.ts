@@ -18,6 +18,7 @@ export const en = {
     unknown: "Unknown",
     critical: "Critical",
     warnings: (alarms: number) => `${alarms} ${alarms === 1 ? "warning" : "warnings"}`,
+    notices: (notices: number) => `${notices} ${notices === 1 ? "notice" : "notices"}`,
   },
   overview: "Overview",
   hardware: "Hardware",

@@ -20,6 +20,7 @@ export const ko: typeof en = {
     unknown: "알 수 없음",
     critical: "심각",
     warnings: (alarms) => `경고 ${alarms}건`,
+    notices: (notices) => `참고 ${notices}건`,
   },
   overview: "개요",
   hardware: "하드웨어",

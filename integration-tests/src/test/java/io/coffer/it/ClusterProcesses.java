@@ -67,7 +67,7 @@ public final class ClusterProcesses implements AutoCloseable {
     }
 
     /** Starts a cluster whose processes are those of {@code coffer node}. */
-    static ClusterProcesses startNodes(Path directory, int nodes, String protection)
+    public static ClusterProcesses startNodes(Path directory, int nodes, String protection)
             throws IOException, InterruptedException {
         return startNodes(directory, Map.of(), nodes, protection);
     }

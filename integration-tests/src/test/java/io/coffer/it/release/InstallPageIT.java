@@ -64,7 +64,7 @@ class InstallPageIT {
                     printf '[Service]\\nEnvironment=COFFER_FOUNDING_PROTECTION=replica-1\\n' > coffer-metaserver.service.d/test.conf
                     """);
             assertThat(run(machine, "The release archive", "As services", "A cluster"))
-                    .containsPattern("ready +true")
+                    .containsPattern("redundancy +WHOLE")
                     .contains("metaserver-1", "dataserver-1", "gateway-1");
         }
     }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -61,6 +63,16 @@ final class NodeWatchTest {
     void nothingIsCommittedWhileHeartbeatsArrive() throws Exception {
         pass(Duration.ofMinutes(2), A, B);
         assertThat(metadata.commands()).isEmpty();
+    }
+
+    @Test
+    void theTimeUntilALossIsPublishedOnceANodeIsDown() throws Exception {
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        pass(Limits.DOWN_AFTER.plusSeconds(2), A);
+        assertThat(NamedValue.ofText(cluster.calls().systemGroup(), ValueNames.LOST_AFTER)
+                        .read()
+                        .value())
+                .isEqualTo(Long.toString(LOST_AFTER.toSeconds()));
     }
 
     @Test

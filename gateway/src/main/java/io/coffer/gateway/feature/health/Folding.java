@@ -10,6 +10,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.job.JobKind;
+import io.coffer.common.job.JobStatus;
 import io.coffer.common.repair.RepairOutlook;
 import io.coffer.common.repair.StandInBacklog;
 import java.time.Duration;
@@ -193,7 +194,7 @@ final class Folding {
         // An obstacle that is a fault itself explains the missing copies, so it comes first.
         Map<Boolean, List<Alarm>> parts = left.stream()
                 .collect(Collectors.partitioningBy(
-                        alarm -> alarm.kind() == AlarmKind.REPAIR_BLOCKED && lasting.contains(shape(alarm))));
+                        alarm -> alarm.kind() == AlarmKind.REPAIR_BLOCKED && lasting.contains(alarm.remedy())));
         if (unexplained.contains(AlarmKind.VOLUMES_UNAVAILABLE)) {
             left.stream()
                     .filter(alarm -> alarm.kind() == AlarmKind.VOLUMES_UNAVAILABLE)
@@ -210,7 +211,7 @@ final class Folding {
         }
     }
 
-    /** The shapes of the obstacles that would remain without the faults of the hardware. */
+    /** The remedies of the obstacles that would remain without the faults of the hardware. Unlike the problems, they have no counts or names. */
     private Set<String> lastingObstacles() {
         if (found.repair().obstacles().isEmpty()) {
             return Set.of();
@@ -218,13 +219,8 @@ final class Folding {
         StandInBacklog standIns =
                 found.silentGroups().isEmpty() ? found.repair().standIns() : StandInBacklog.NONE;
         return RepairOutlook.of(healed, found.dataservers().disks(), standIns).obstacles().stream()
-                .map(obstacle -> shape(RedundancyAlarms.blocked(obstacle)))
+                .map(obstacle -> RedundancyAlarms.blocked(obstacle).remedy())
                 .collect(Collectors.toSet());
-    }
-
-    /** The remedy of an obstacle has no counts or names, which differ between the two maps. */
-    private static String shape(Alarm obstacle) {
-        return obstacle.remedy();
     }
 
     /** The fault, other than one of the hardware, that keeps repair from working. */
@@ -297,10 +293,13 @@ final class Folding {
         return filling ? List.of(rebuilding) : List.of();
     }
 
-    /** Crowded members move by themselves if the hardware has a place for them. */
+    /** Crowded members move by themselves if the hardware has a place for them, unless an operator has paused that. */
     private List<Fault> ofCrowding() {
         if (fitsAllVolumes(map)) {
-            return List.of(rebuilding);
+            boolean paused = found.jobs().values().stream()
+                    .flatMap(report -> report.jobs().stream())
+                    .anyMatch(job -> job.kind() == JobKind.REBALANCE && job.state() == JobStatus.State.PAUSED);
+            return paused ? List.of() : List.of(rebuilding);
         }
         return fitsAllVolumes(healed) ? which(fault -> !fault.disks.isEmpty() && harmsDisks(fault)) : List.of();
     }
@@ -414,7 +413,7 @@ final class Folding {
             return rebuilding;
         }
         long seconds = found.repair().secondsLeft().orElse(0);
-        rebuilding.problem = "The store has been copying data to restore its full protection since %s%s."
+        rebuilding.problem = "The store has been rebuilding or moving data since %s%s."
                 .formatted(
                         Wording.time(since.applyAsLong(rebuilding.id)),
                         seconds > 0

@@ -30,6 +30,9 @@ final class HardwareFaults {
     /** The metaservers notice a dead dataserver within this time, and then its host is the cause. */
     private static final Duration UNNOTICED = Duration.ofSeconds(30);
 
+    /** A successor renames its predecessor with its first node, and registers its other nodes and its disks within this time. */
+    private static final Duration JOINING = Duration.ofMinutes(5);
+
     private static final Set<AlarmKind> OF_NODES = Set.of(AlarmKind.NODE_DOWN, AlarmKind.NODE_IN_MAINTENANCE);
     private static final Set<AlarmKind> OF_DISKS =
             Set.of(AlarmKind.DISK_FAILED, AlarmKind.DISK_MISSING, AlarmKind.DISK_FULL, AlarmKind.DISK_READ_ONLY);
@@ -160,13 +163,20 @@ final class HardwareFaults {
         boolean lacksMetaserver = map.groups().values().stream()
                 .anyMatch(group -> group.members().size() > metaservers
                         && down.stream().anyMatch(node -> group.members().contains(node.id())));
-        if (!lacksMetaserver && hasPlace(disksOf(down))) {
+        boolean awaited = down.stream().anyMatch(node -> node.departure() == Node.Departure.AWAITING_SUCCESSOR);
+        if (!awaited && !lacksMetaserver && hasPlace(disksOf(down))) {
             replaced.addAll(down);
             return;
         }
         Fault fault = add(new Fault(AlarmKind.HOST_DOWN, host.name()), down);
-        fault.problem = "The host %s has been down since %s, and the other hosts cannot take its place."
-                .formatted(host.name(), time(fault));
+        if (down.stream().anyMatch(Node::isSuperseded)) {
+            fault.patience = JOINING;
+        }
+        fault.problem = "The host %s has been down since %s, and %s."
+                .formatted(
+                        host.name(),
+                        time(fault),
+                        awaited ? "waits for its successor" : "the other hosts cannot take its place");
         fault.remedy =
                 "Join its successor with 'coffer join'. 'coffer admin token create --role host --bare' prints the line.";
     }
@@ -200,6 +210,10 @@ final class HardwareFaults {
                 fault.remedy = alarm.kind() == AlarmKind.DISK_MISSING
                         ? "Mount it again. If it is broken, " + replace
                         : Wording.sentence(replace);
+            } else {
+                fault.remedy +=
+                        " With the package's service, 'coffer disk add --format SERIAL --replace %s' replaces it."
+                                .formatted(disk.path().replaceFirst("/disk$", ""));
             }
             fault.remedy += fateOfData(fault);
         }
@@ -220,10 +234,10 @@ final class HardwareFaults {
         return fault;
     }
 
-    /** A sentence with a leading space on the rebuild of the fault's disks; empty if they hold no data. */
+    /** A sentence with a leading space on the rebuild of the fault's disks; empty if it has none. */
     private String fateOfData(Fault fault) {
-        if (fault.disks.stream().allMatch(disk -> map.membersOn(disk.id()) == 0)) {
-            return fault.disks.isEmpty() ? "" : " No volume depends on it any more.";
+        if (fault.disks.stream().allMatch(disk -> map.volumesOn(disk.id()).isEmpty())) {
+            return fault.disks.isEmpty() ? "" : " No volume has a member on it.";
         }
         if (fault.disks.stream()
                 .flatMap(disk -> map.volumesOn(disk.id()).stream())

@@ -225,7 +225,7 @@ final class CausesTest extends AdminFixture {
         Disk fresh = addDisk(2, "/disks/1");
         assertThat(notices(expect())).contains("REBUILDING");
         rebuildOn(1, fresh);
-        assertThat(expect().get("summary").asString()).startsWith("The store has been copying data");
+        assertThat(expect().get("summary").asString()).startsWith("The store has been rebuilding");
         now += Duration.ofDays(1).toMillis();
         expect("WARNING REBUILDING the store");
     }
@@ -237,6 +237,22 @@ final class CausesTest extends AdminFixture {
         join(4, "r1");
         assertThat(notices(expect())).contains("REBUILDING");
         rebuildOn(0, disks.getLast());
+        assertThat(notices(expect())).contains("REBUILDING");
+    }
+
+    @Test
+    void aSuccessorOfTheSameNameRaisesNoNewAlarmWhileItJoins() {
+        change(1, node -> node.withState(Node.State.LOST).withDeparture(Node.Departure.AWAITING_SUCCESSOR));
+        assertThat(expect("WARNING HOST_DOWN store-1").get("summary").asString())
+                .contains("waits for its successor");
+        change(
+                1,
+                node -> node.withDeparture(Node.Departure.LEAVING)
+                        .renamed(node.name() + Node.SUPERSEDED, node.location() + Node.SUPERSEDED));
+        expect();
+        now += Duration.ofMinutes(5).toMillis();
+        expect("WARNING HOST_DOWN store-1~old");
+        join(4, "r1");
         assertThat(notices(expect())).contains("REBUILDING");
     }
 

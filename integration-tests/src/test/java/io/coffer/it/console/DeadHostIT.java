@@ -1,0 +1,78 @@
+package io.coffer.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.ClusterProcesses;
+import io.coffer.it.KnownObjects;
+import io.coffer.it.OwnCluster;
+import io.coffer.it.store.Store;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Three hosts, of which first one dies and then another. */
+@OwnCluster
+@Tag(Suite.CONSOLE)
+final class DeadHostIT {
+    @AutoClose
+    private static final Chromium CHROMIUM = new Chromium();
+
+    @Test
+    void aDeadHostIsOneAlarmEverywhere(@TempDir Path temp) throws Exception {
+        try (ClusterProcesses cluster = ClusterProcesses.startNodes(temp, 3, "replica-3");
+                Store store = cluster.client()) {
+            List.of("node-1", "node-2", "node-3").forEach(cluster::awaitMember);
+            new KnownObjects(store, store.newBucket()).putAroundAStripe(2);
+            await().untilAsserted(() -> assertThat(
+                            cluster.adminStatus(0).path("summary").asString())
+                    .isEqualTo("All is well. The data stay readable if any one host fails."));
+
+            cluster.kill("node-3");
+            await().atMost(Duration.ofMinutes(2))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> {
+                        JsonNode causes = cluster.adminStatus(0).path("causes");
+                        assertThat(causes.findValuesAsString("id")).containsExactly("HOST_DOWN node-3");
+                        assertThat(cluster.adminStatus(1).at("/causes/0/since")).isEqualTo(causes.at("/0/since"));
+                    });
+
+            assertThat(store.adminRequest("GET", "/metrics").send().text())
+                    .contains("coffer_alarm_causes{kind=\"host_down\",severity=\"warning\",subject=\"node-3\"} 1");
+
+            try (Console console = CHROMIUM.signedIn(store)) {
+                console.go("/overview");
+                Locator alarms = console.find(AriaRole.REGION, "Alarms");
+                assertThat(alarms).containsText("The host node-3 has been down since");
+                assertThat(alarms).containsText("No metadata backup");
+                assertThat(console.page().getByLabel("Cluster: 1 warning")).isVisible();
+                assertThat(console.find(AriaRole.REGION, "Survives right now"))
+                        .containsText("One more failure can stop the store");
+                alarms.getByText("consequences").click();
+                console.assertAccessible();
+                console.go("/hardware");
+                assertThat(console.find(AriaRole.REGION, "Redundancy"))
+                        .containsText("One more failure can stop the store");
+                assertThat(console.page().getByLabel("Needs attention").getByRole(AriaRole.LINK))
+                        .hasCount(1);
+
+                cluster.kill("node-2");
+                String silent = "There is no answer from node-2-metaserver and node-3-metaserver.";
+                await().untilAsserted(() ->
+                        assertThatThrownBy(() -> cluster.admin(0, "status")).hasMessageContaining(silent));
+                assertThat(console.text(silent)).isVisible();
+            }
+        }
+    }
+}
