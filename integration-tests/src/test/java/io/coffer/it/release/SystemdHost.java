@@ -86,14 +86,16 @@ public final class SystemdHost implements AutoCloseable {
      * Boots one of the hosts of a network. No name resolves until it is added to {@code /etc/hosts}.
      *
      * @param mounts directories or mounted disks of this machine, by their paths in the host
+     * @param packages further packages of Debian to install
      */
-    public static SystemdHost boot(Path parent, String name, HostNetwork network, int number, Map<String, Path> mounts)
+    public static SystemdHost boot(
+            Path parent, String name, HostNetwork network, int number, Map<String, Path> mounts, String... packages)
             throws IOException, InterruptedException {
         assumePossible();
         return new SystemdHost(
                 parent,
                 name,
-                DebianTree.get(),
+                DebianTree.get(packages),
                 mounts,
                 "--network-namespace-path=/run/netns/" + network.namespace(number));
     }

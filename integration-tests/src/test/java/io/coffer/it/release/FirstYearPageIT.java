@@ -1,0 +1,403 @@
+package io.coffer.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.suite.Suite;
+import io.coffer.it.HostNetwork;
+import io.coffer.it.OwnCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs docs/start/first-year.md on hosts with systemd, the package and keepalived, under Prometheus and while restic backs up. */
+@OwnCluster
+@Tag(Suite.RELEASE)
+class FirstYearPageIT {
+    private static final ManualPage PAGE = new ManualPage("docs/start/first-year.md");
+    private static final int HOSTS = 4;
+    private static final int OFFICE = 5;
+    private static final int SHARED = 100;
+    private static final Pattern JOIN_LINE = Pattern.compile("coffer join \\S+ \\S+");
+
+    /** All hosts share the processors and the memory of one machine. */
+    private static final String SMALL_HOST =
+            "mkdir -p /etc/coffer; printf '%s\\n' COFFER_JAVA_OPTS=-XX:TieredStopAtLevel=1 COFFER_MEMORY=2GiB > /etc/coffer/node.env";
+
+    /** Each run has a new file, and leaves its exit code in the file {@code runs}. */
+    private static final String BACKUPS = """
+            until [ -e stop ]; do
+              head -c 1M /dev/urandom > /srv/$((++run))
+              code=0; %s >> restic.log 2>&1 || code=$?
+              echo $code >> runs
+              sleep 3
+            done
+            touch stopped
+            """;
+
+    private final Map<String, RackHost> rack = new TreeMap<>();
+
+    /** The words of the page that stand for values of this run. */
+    private final Map<String, String> values = new HashMap<>();
+
+    @TempDir
+    private Path temp;
+
+    private HostNetwork network;
+    private SystemdHost office;
+    private String joinLine = "";
+    private String resticVariables = "";
+    private int runs;
+
+    @Test
+    void aClusterLivesThroughItsFirstYearWithoutAFailedBackup() throws Exception {
+        SystemdHost.assumePossible();
+        HostNetwork.assumePossible();
+        Release.assumeDeb();
+        try (HostNetwork made = HostNetwork.make(OFFICE);
+                SystemdHost other = SystemdHost.boot(temp, "office", made, OFFICE, Map.of(), "restic", "prometheus")) {
+            network = made;
+            office = other;
+            try {
+                setUp();
+                beginBackups();
+                replaceDisk();
+                replaceHost();
+                addHost();
+                upgrade();
+                checkBackups();
+            } catch (Throwable failure) {
+                printJournals();
+                throw failure;
+            } finally {
+                for (RackHost host : rack.values()) {
+                    host.close();
+                }
+            }
+        }
+    }
+
+    private void setUp() throws Exception {
+        values.put("192.0.2.100", network.address(SHARED));
+        nameHosts(office);
+        for (int number = 1; number <= 3; number++) {
+            deliver(number, "S");
+        }
+        follow("Set up three hosts");
+        awaitHealth(3);
+
+        List<String> watching = lines("Watch the cluster");
+        type(watching.stream().filter(line -> !line.startsWith("office")).toList());
+        String files = host("store-2").sh("tar -C monitoring -cz . | base64");
+        office.sh("base64 -d <<< '" + files + "' | tar -C /etc/prometheus -xz");
+        // The events of this year last for seconds.
+        office.sh("sed -i -E 's/(scrape_interval|refresh_interval): .*/\\1: 5s/' /etc/prometheus/prometheus.yml");
+        type(watching.stream().filter(line -> line.startsWith("office")).toList());
+        awaitScrapes(3);
+    }
+
+    private void beginBackups() throws Exception {
+        List<String> lines = lines("Back up to it");
+        String account = type(lines.subList(0, 2));
+        values.put("=ACCESS_KEY", "=" + field(account, "access ?key"));
+        values.put("=SECRET_KEY", "=" + field(account, "secret ?key"));
+        office.sh("cat > ca.pem <<< '" + host("store-2").sh("cat /etc/coffer/ca.pem") + "'; echo first > /srv/0");
+        List<String> commands = lines.stream().skip(2).map(this::command).toList();
+        office.sh(String.join("\n", commands));
+        resticVariables =
+                commands.stream().filter(line -> line.startsWith("export")).collect(Collectors.joining("\n", "", "\n"));
+        office.sh("cat > backups <<'END'\n" + resticVariables + BACKUPS.formatted(commands.getLast())
+                + "END\ntouch runs; systemd-run --working-directory=/root --setenv=HOME=/root bash backups");
+        awaitBackup();
+    }
+
+    private void replaceDisk() throws Exception {
+        Instant began = Instant.now();
+        host("store-2").sh("xfs_io -x -c shutdown /disks/1");
+        awaitAlarm("disk_failed store-2:/disks/1", began);
+        assertThat(host("store-2").sh("journalctl --unit=coffer-node --priority=warning"))
+                .contains("/disks/1")
+                .doesNotContain(" INFO ");
+        rack.get("store-2").plug("S2B", "S2C");
+        values.put("SERIAL", "S2C");
+        String process = mainProcess("store-2");
+        followEvent("A disk fails");
+        awaitHealth(3);
+        assertThat(mainProcess("store-2")).as("the host has kept running").isEqualTo(process);
+        assertThat(causesSince(began)).containsExactly("disk_failed store-2:/disks/1");
+    }
+
+    private void replaceHost() throws Exception {
+        Instant began = Instant.now();
+        note("store-1 is destroyed, and the shared address is on " + holders());
+        rack.remove("store-1").close();
+        // The kernel of a real host takes its addresses with it.
+        Release.run(
+                temp, Map.of(), "ip", "-n", network.namespace(1), "address", "flush", "to", network.address(SHARED));
+        network.cut(1);
+        awaitAlarm("host_down store-1", began);
+        network.heal(1);
+        deliver(1, "N");
+        followEvent("A host is destroyed");
+        awaitHealth(3);
+        awaitScrapes(3);
+        assertThat(causesSince(began)).containsExactly("host_down store-1");
+    }
+
+    private void addHost() throws Exception {
+        Instant began = Instant.now();
+        deliver(4, "S");
+        followEvent("Add a fourth host");
+        awaitHealth(HOSTS);
+        awaitScrapes(HOSTS);
+        assertThat(causesSince(began)).isEmpty();
+    }
+
+    private void upgrade() throws Exception {
+        Release.run(temp, Map.of(), "sh", "-ec", """
+                dpkg-deb --raw-extract "$0" next
+                sed -i 's/^Version: .*/&+next/' next/DEBIAN/control
+                touch next/opt/coffer/lib/next
+                dpkg-deb -Znone --build next coffer-new.deb
+                """, Release.assumeDeb().toString());
+        List<String> lines = lines("Upgrade");
+        assertThat(lines).hasSizeLessThanOrEqualTo(2);
+        for (String name : rack.keySet()) {
+            host(name).copy(temp.resolve("coffer-new.deb"), "coffer-new.deb");
+            type(lines.stream().map(line -> line.replaceFirst("store-1", name)).toList());
+            host(name).sh("test -e $(dirname $(readlink /proc/" + mainProcess(name) + "/exe))/../../lib/next");
+        }
+        awaitHealth(HOSTS);
+        assertThat(query("max_over_time(ALERTS{alertstate='firing',severity='critical'}[1d])"))
+                .isEmpty();
+    }
+
+    private void checkBackups() throws Exception {
+        office.sh("touch stop");
+        await(() -> assertThat(office.attempt("test -e stopped").code()).isZero());
+        assertThat(office.sh("cat runs").lines())
+                .as(office.sh("tail -n 100 restic.log"))
+                .containsOnly("0");
+        office.sh(resticVariables + """
+                restic --cacert ca.pem check --read-data
+                restic --cacert ca.pem restore latest --target restored
+                diff -r /srv restored/srv
+                """);
+        note(office.sh("wc -l < runs").strip() + " runs of restic have succeeded");
+    }
+
+    /** Boots a host with two blank drives and a spare one, and with the package in root's home. */
+    private void deliver(int number, String series) throws Exception {
+        String prefix = series + number;
+        String name = "store-" + number;
+        RackHost host = new RackHost(temp, name, network, number, prefix + "A", prefix + "B", prefix + "C");
+        rack.put(name, host);
+        host.plug(prefix + "A", prefix + "B");
+        nameHosts(host.system);
+        host.system.sh(SMALL_HOST);
+        host.system.copy(Release.assumeDeb(), "coffer.deb");
+    }
+
+    private void nameHosts(SystemdHost host) throws Exception {
+        StringBuilder names = new StringBuilder(network.address(SHARED) + " s3.example.com");
+        for (int number = 1; number <= HOSTS; number++) {
+            names.append("\n%s store-%d".formatted(network.address(number), number));
+        }
+        host.sh("cat >> /etc/hosts <<< '" + names + "'");
+    }
+
+    private SystemdHost host(String name) {
+        return name.equals("office") ? office : rack.get(name).system;
+    }
+
+    private static List<String> lines(String heading) throws IOException {
+        return PAGE.commands(heading).lines().toList();
+    }
+
+    private void follow(String heading) throws Exception {
+        type(lines(heading));
+    }
+
+    private void followEvent(String heading) throws Exception {
+        assertThat(lines(heading).stream()
+                        .collect(Collectors.groupingBy(FirstYearPageIT::prompt))
+                        .values())
+                .allMatch(ofHost -> ofHost.size() <= 2);
+        follow(heading);
+    }
+
+    /** Runs each line on the host of its prompt, and returns the output of the last. */
+    private String type(List<String> lines) throws Exception {
+        String output = "";
+        for (String line : lines) {
+            output = host(prompt(line)).sh(command(line));
+            note(line + "\n" + output.indent(4));
+            Matcher printed = JOIN_LINE.matcher(output);
+            while (printed.find()) {
+                joinLine = printed.group().contains(":9100 ") ? printed.group() : joinLine;
+            }
+        }
+        return output;
+    }
+
+    private static String prompt(String line) {
+        return line.substring(0, line.indexOf("# "));
+    }
+
+    private String command(String line) {
+        String command = JOIN_LINE
+                .matcher(line.substring(line.indexOf("# ") + 2))
+                .replaceFirst(Matcher.quoteReplacement(joinLine));
+        for (Map.Entry<String, String> value : values.entrySet()) {
+            command = command.replace(value.getKey(), value.getValue());
+        }
+        return command;
+    }
+
+    private static String field(String output, String name) {
+        Matcher found = Pattern.compile("(?im)^" + name + " +(\\S+)$").matcher(output);
+        assertThat(found.find()).as(output).isTrue();
+        return found.group(1);
+    }
+
+    private String mainProcess(String name) throws Exception {
+        return host(name)
+                .sh("systemctl show --value --property=MainPID coffer-node")
+                .strip();
+    }
+
+    private List<String> holders() throws Exception {
+        List<String> holders = new ArrayList<>();
+        for (String name : rack.keySet()) {
+            if (!host(name)
+                    .sh("ip -o address show to " + network.address(SHARED))
+                    .isEmpty()) {
+                holders.add(name);
+            }
+        }
+        return holders;
+    }
+
+    /** The command and Prometheus report this one cause, and backups go on. */
+    private void awaitAlarm(String cause, Instant since) throws Exception {
+        await(() -> assertThat(causesSince(since)).isNotEmpty());
+        note("coffer admin status\n" + host("store-3").sh("coffer admin status").indent(4));
+        assertThat(causesSince(since)).containsExactly(cause);
+        await(() -> assertThat(status().path("causes")
+                        .valueStream()
+                        .map(one -> one.path("kind").asString() + " "
+                                + one.path("subject").asString()))
+                .singleElement()
+                .asString()
+                .isEqualToIgnoringCase(cause));
+        awaitBackup();
+    }
+
+    /** The cluster has no alarm and no remains of former hardware, Prometheus agrees, and backups go on. */
+    private void awaitHealth(int hosts) throws Exception {
+        await(() -> {
+            JsonNode status = status();
+            assertThat(status.path("alarms")).isEmpty();
+            assertThat(status.path("redundancy").asString()).isEqualTo("WHOLE");
+            assertThat(status.path("nodes").asInt()).isEqualTo(3 * hosts);
+            assertThat(status.path("healthyDisks").asInt()).isEqualTo(2 * hosts);
+            assertThat(status.path("failedDisks").asInt()).isZero();
+            assertThat(status.path("tolerance")
+                            .valueStream()
+                            .filter(row -> row.path("domain").asString().equalsIgnoreCase("host"))
+                            .map(row -> row.path("failures").asInt()))
+                    .containsExactly(1);
+            assertThat(holders()).hasSize(1);
+        });
+        note("healthy\n"
+                + host("store-3")
+                        .sh("coffer admin status; coffer admin host list")
+                        .indent(4));
+        if (!resticVariables.isEmpty()) {
+            await(() -> assertThat(query("coffer_alarm_causes > 0")).isEmpty());
+            awaitBackup();
+        }
+    }
+
+    private JsonNode status() throws Exception {
+        return JsonMapper.shared().readTree(host("store-3").sh("coffer admin status --json"));
+    }
+
+    private void awaitScrapes(int hosts) {
+        await(() -> {
+            assertThat(query("up{job=~'coffer.*'} == 1")).hasSize(hosts);
+            assertThat(query("up{job=~'coffer.*'} == 0")).isEmpty();
+            for (String metric : List.of("coffer_raft_members", "coffer_disk_free_bytes", "coffer_alarms >= 0")) {
+                assertThat(query("count by (instance) (" + metric + ")"))
+                        .as(metric)
+                        .hasSize(hosts);
+            }
+        });
+    }
+
+    /** Waits for a run that has begun after this call. */
+    private void awaitBackup() throws Exception {
+        runs = (int) office.sh("cat runs").lines().count();
+        await(() -> assertThat(office.sh("cat runs").lines()).hasSizeGreaterThan(runs + 1));
+        assertThat(office.sh("cat runs").lines())
+                .as(office.sh("tail -n 100 restic.log"))
+                .containsOnly("0");
+    }
+
+    /** Every cause that any gateway has reported to Prometheus, as its kind and its subject. */
+    private List<String> causesSince(Instant since) throws Exception {
+        long seconds = Math.max(1, Duration.between(since, Instant.now()).toSeconds());
+        return query("count by (kind, subject) (max_over_time(coffer_alarm_causes[" + seconds + "s]) > 0)").stream()
+                .map(series -> series.at("/metric/kind").asString() + " "
+                        + series.at("/metric/subject").asString(""))
+                .toList();
+    }
+
+    private List<JsonNode> query(String expression) throws Exception {
+        String answer =
+                office.sh("curl -fsS localhost:9090/api/v1/query --data-urlencode \"query=" + expression + "\"");
+        return JsonMapper.shared()
+                .readTree(answer)
+                .at("/data/result")
+                .valueStream()
+                .toList();
+    }
+
+    private static void await(ThrowingRunnable assertion) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(5))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(3))
+                .untilAsserted(assertion);
+    }
+
+    private void printJournals() throws Exception {
+        for (String name : rack.keySet()) {
+            note(name + "\n"
+                    + host(name)
+                            .attempt("coffer admin health; journalctl --no-pager --lines=400 --unit='coffer*'")
+                            .output());
+        }
+    }
+
+    private static void note(String text) {
+        System.out.println(LocalTime.now(ZoneOffset.UTC).withNano(0) + " " + text.stripTrailing());
+    }
+}
