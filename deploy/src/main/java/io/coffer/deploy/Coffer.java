@@ -11,6 +11,7 @@ import io.coffer.deploy.cli.cluster.ClusterCommand;
 import io.coffer.deploy.cli.pod.PodCommand;
 import io.coffer.deploy.cli.setup.DiskCommand;
 import io.coffer.deploy.cli.setup.JoinCommand;
+import io.coffer.deploy.cli.setup.RestartCommand;
 import io.coffer.deploy.cli.setup.SetupCommand;
 import io.coffer.deploy.cli.setup.ShareCommand;
 import io.coffer.deploy.observe.Journal;
@@ -42,6 +43,7 @@ public final class Coffer implements Callable<Integer> {
             SetupCommand.class,
             JoinCommand.class,
             DiskCommand.class,
+            RestartCommand.class,
             ServerCommand.class,
             RoleCommands.Combined.class,
             RoleCommands.Gateway.class,

@@ -53,11 +53,29 @@ final class NodeService {
         programs.run("systemctl", "restart", "--no-block", UNIT);
     }
 
+    /** Restarts the service, and the hardware agent if it runs, and returns when the host serves again. */
+    void restartUntilReady() throws SetupException, InterruptedException {
+        programs.run("systemctl", "daemon-reload");
+        if (programs.attempt(List.of("systemctl", "restart", UNIT)).exitCode() != 0) {
+            throw failure("has failed");
+        }
+        programs.attempt(List.of("systemctl", "try-restart", "coffer-hardware.service"));
+        await(() -> property("StatusText").startsWith("ready"));
+    }
+
     /** Waits for the admin port of every role. A gateway opens it even while the cluster has too few disks to store anything. */
     void awaitStart(CombinedConfig config) throws SetupException, InterruptedException {
         List<HostPort> ports = config.process().roles().stream()
                 .map(role -> adminAddress(config, role))
                 .toList();
+        await(() -> Reachability.problems(ports).join().isEmpty());
+    }
+
+    private interface Condition {
+        boolean holds() throws SetupException, InterruptedException;
+    }
+
+    private void await(Condition started) throws SetupException, InterruptedException {
         long start = Ticker.SYSTEM.nanos();
         do {
             Thread.sleep(PAUSE);
@@ -67,7 +85,7 @@ final class NodeService {
             if (Ticker.SYSTEM.nanos() - start > PATIENCE.toNanos()) {
                 throw failure("has not started within " + PATIENCE.toMinutes() + " minutes");
             }
-        } while (!Reachability.problems(ports).join().isEmpty());
+        } while (!started.holds());
     }
 
     private static HostPort adminAddress(CombinedConfig config, Node.Role role) {

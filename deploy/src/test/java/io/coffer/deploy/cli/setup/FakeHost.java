@@ -130,6 +130,10 @@ final class FakeHost implements AutoCloseable {
         return run(new CommandLine(new JoinCommand(machine())), withAnswers(options));
     }
 
+    Run restart(String... options) {
+        return run(new CommandLine(new RestartCommand(machine())), options);
+    }
+
     Run admin(String... words) {
         return run(
                 new AdminCommand(
@@ -237,6 +241,9 @@ final class FakeHost implements AutoCloseable {
         if (separate != null && !separate.isAlive()) {
             journal = log();
             state = "failed";
+        }
+        if (line.contains("StatusText")) {
+            return state.equals("running") ? "ready" : "starting";
         }
         return line.contains("LoadState")
                 ? "loaded"

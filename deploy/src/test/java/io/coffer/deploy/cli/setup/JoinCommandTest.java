@@ -66,6 +66,7 @@ final class JoinCommandTest {
                             .hasSize(6));
 
             rootManagesTheClusterWithoutAKey(first, second);
+            aHostIsRestartedOnlyIfTheClusterCanSpareItOrByForce(second);
 
             Map<Path, Object> ofFirst = first.configuration();
             Map<Path, Object> ofSecond = second.configuration();
@@ -101,6 +102,23 @@ final class JoinCommandTest {
                 .untilAsserted(() -> assertThat(second.admin("whoami").out())
                         .contains("root@store-2_")
                         .doesNotContain(key));
+    }
+
+    private static void aHostIsRestartedOnlyIfTheClusterCanSpareItOrByForce(FakeHost host) throws IOException {
+        host.commands.clear();
+        FakeHost.Run refused = host.restart("--wait", "0s");
+        assertThat(refused.err()).contains("was not restarted", "--force", "store-2");
+        assertThat(refused.exitCode()).isOne();
+
+        Path file = host.root.resolve("etc/coffer/node.yaml");
+        String sound = Files.readString(file);
+        Files.writeString(file, sound + "no-such-key: 1\n");
+        assertThat(host.restart("--force").err()).contains("no-such-key");
+        assertThat(host.commands).noneMatch(command -> command.startsWith("systemctl restart"));
+
+        Files.writeString(file, sound);
+        assertThat(host.restart("--force").out()).contains("This host is ready.");
+        assertThat(host.commands).contains("systemctl restart coffer-node.service");
     }
 
     private static void faultsAreNamed(FakeHost host, String line) throws IOException {
