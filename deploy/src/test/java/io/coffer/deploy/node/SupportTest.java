@@ -185,7 +185,7 @@ class SupportTest {
         assertThat(files).containsKeys("cluster/status.json", "cluster/health.json", "cluster/metaservers.json");
         assertThat(files.keySet())
                 .filteredOn(name -> name.startsWith("cluster/"))
-                .hasSize(14);
+                .hasSize(15);
         for (String node : List.of("meta", "data", "gate")) {
             assertThat(files.get("nodes/" + node + "/version.txt")).contains("java: ");
             assertThat(files.get("nodes/" + node + "/settings.txt")).contains("node.name: " + node);
