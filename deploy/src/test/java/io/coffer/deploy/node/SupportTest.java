@@ -189,7 +189,7 @@ class SupportTest {
         for (String node : List.of("meta", "data", "gate")) {
             assertThat(files.get("nodes/" + node + "/version.txt")).contains("java: ");
             assertThat(files.get("nodes/" + node + "/settings.txt")).contains("node.name: " + node);
-            assertThat(files.get("nodes/" + node + "/threads.txt")).contains("\"process-report\"");
+            assertThat(files.get("nodes/" + node + "/threads.txt")).contains("\"process-report-");
             assertThat(files.get("nodes/" + node + "/metrics.txt")).contains("coffer_map_revision");
         }
         assertThat(files.get("nodes/gate/log.txt")).contains("DEBUG", "PUT /photos/content");
