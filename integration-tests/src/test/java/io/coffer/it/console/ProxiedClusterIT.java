@@ -306,18 +306,19 @@ class ProxiedClusterIT {
     }
 
     private static void lookAfterAHost(Console console, Store store) {
-        String host = get(store, "/v1/hosts/dataserver-2").at("/host/name").asString();
+        String host = get(store, "hosts/dataserver-2").at("/host/name").asString();
         console.go("/hardware").link("Host " + host).click();
         assertThat(console.text("Roles")).isVisible();
         console.assertAccessible();
         console.button("Replace").click();
         console.button("Create a join line").click();
         JoinLine.parse(console.find(AriaRole.FIGURE, "Join line").innerText());
-        console.page().keyboard().press("Escape");
+        console.button("Close").click();
         assertThat(console.text("The host awaits its successor")).isVisible();
         console.button("Cancel the drain").click();
         assertThat(console.button("Drain")).isVisible();
-        assertThat(get(store, "/v1/hosts/" + host).at("/host/task").asString()).isEmpty();
+        assertThat(get(store, "hosts/" + host).at("/host/task").asString()).isEmpty();
+        console.button("Close").click();
     }
 
     private static void withdraw(Console console, Store store, String id) {
