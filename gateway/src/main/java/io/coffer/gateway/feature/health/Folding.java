@@ -41,6 +41,9 @@ final class Folding {
     /** The time for a new or restarted member of a metadata group to catch up. */
     private static final Duration LONGEST_CATCH_UP = Duration.ofMinutes(15);
 
+    /** The drain of a replaced host begins with the first node of its successor, whose disks follow within this time. */
+    private static final Duration JOINING = Duration.ofMinutes(5);
+
     /** A job may fail for this long before the failure of the hardware is noticed. */
     private static final Duration DETECTION = Duration.ofMinutes(1);
 
@@ -382,6 +385,10 @@ final class Folding {
         if (disk != null) {
             fault.subject = hardware.name(disk);
             fault.hardware = true;
+        }
+        Node node = fault.node == null ? null : map.nodes().get(fault.node);
+        if (fault.kind == AlarmKind.DRAIN_BLOCKED && node != null && node.isDeparting()) {
+            fault.patience = JOINING;
         }
         if (fault.kind == AlarmKind.NO_OPEN_VOLUME && !hardware.isSingleNode()) {
             lack(healed).ifPresent(lack -> {

@@ -30,9 +30,6 @@ final class HardwareFaults {
     /** The metaservers notice a dead dataserver within this time, and then its host is the cause. */
     private static final Duration UNNOTICED = Duration.ofSeconds(30);
 
-    /** A successor renames its predecessor with its first node, and registers its other nodes and its disks within this time. */
-    private static final Duration JOINING = Duration.ofMinutes(5);
-
     private static final Set<AlarmKind> OF_NODES = Set.of(AlarmKind.NODE_DOWN, AlarmKind.NODE_IN_MAINTENANCE);
     private static final Set<AlarmKind> OF_DISKS =
             Set.of(AlarmKind.DISK_FAILED, AlarmKind.DISK_MISSING, AlarmKind.DISK_FULL, AlarmKind.DISK_READ_ONLY);
@@ -155,7 +152,7 @@ final class HardwareFaults {
                         .formatted(whole ? "host maintain " + host.name() : "node maintain NODE");
     }
 
-    /** The alarm of a dead host lasts until the cluster has the hardware to do without it. */
+    /** The alarm of a dead host lasts until the cluster has the hardware to do without it, and no volume is at risk any more. */
     private void givenUp(Host host, List<Node> down) {
         long metaservers = map.nodes().values().stream()
                 .filter(node -> node.role() == Node.Role.METASERVER && !isDown(node) && !node.draining())
@@ -164,21 +161,34 @@ final class HardwareFaults {
                 .anyMatch(group -> group.members().size() > metaservers
                         && down.stream().anyMatch(node -> group.members().contains(node.id())));
         boolean awaited = down.stream().anyMatch(node -> node.departure() == Node.Departure.AWAITING_SUCCESSOR);
-        if (!awaited && !lacksMetaserver && hasPlace(disksOf(down))) {
+        boolean hasSuccessor = !awaited && !lacksMetaserver && hasPlace(disksOf(down));
+        RepairStatus volumes = RepairStatus.of(map);
+        if (hasSuccessor && volumes.atRisk() + volumes.unavailable() == 0) {
             replaced.addAll(down);
             return;
         }
-        Fault fault = add(new Fault(AlarmKind.HOST_DOWN, host.name()), down);
-        if (down.stream().anyMatch(Node::isSuperseded)) {
-            fault.patience = JOINING;
+        Fault fault = add(new Fault(AlarmKind.HOST_DOWN, formerName(host)), down);
+        if (hasSuccessor || down.stream().anyMatch(Node::isSuperseded)) {
+            fault.problem = "The host %s was lost at %s, and is being replaced.".formatted(fault.subject, time(fault));
+            fault.remedy = "Stop no host until its data are rebuilt. 'coffer admin repair status' shows the progress.";
+        } else {
+            fault.problem = "The host %s has been down since %s, and %s."
+                    .formatted(
+                            fault.subject,
+                            time(fault),
+                            awaited ? "waits for its successor" : "the other hosts cannot take its place");
+            fault.remedy =
+                    "Join its successor with 'coffer join'. 'coffer admin token create --role host --bare' prints the line.";
         }
-        fault.problem = "The host %s has been down since %s, and %s."
-                .formatted(
-                        host.name(),
-                        time(fault),
-                        awaited ? "waits for its successor" : "the other hosts cannot take its place");
-        fault.remedy =
-                "Join its successor with 'coffer join'. 'coffer admin token create --role host --bare' prints the line.";
+    }
+
+    /** A host keeps its alarm when a successor takes its name, unless the successor needs that name for its own. */
+    private String formerName(Host host) {
+        String name = host.name().split(Node.SUPERSEDED, -1)[0];
+        boolean needed = hosts.stream()
+                .anyMatch(other ->
+                        other.name().equals(name) && other.nodes().stream().allMatch(HardwareFaults::isDown));
+        return needed ? host.name() : name;
     }
 
     /** The metaserver of its process may still carry its heartbeats, or only the way from this gateway is cut. */

@@ -249,11 +249,14 @@ final class CausesTest extends AdminFixture {
                 1,
                 node -> node.withDeparture(Node.Departure.LEAVING)
                         .renamed(node.name() + Node.SUPERSEDED, node.location() + Node.SUPERSEDED));
-        expect();
-        now += Duration.ofMinutes(5).toMillis();
-        expect("WARNING HOST_DOWN store-1~old");
+        expect("WARNING HOST_DOWN store-1");
         join(4, "r1");
         assertThat(notices(expect())).contains("REBUILDING");
+
+        rebuildOn(0, disks.getLast());
+        rebuildOn(1, disks.get(1));
+        assertThat(expect("CRITICAL HOST_DOWN store-1").get("summary").asString())
+                .contains("is being replaced");
     }
 
     @Test
