@@ -38,7 +38,8 @@ final class Checks {
             this::usage,
             this::quotas,
             this::verification,
-            this::tiers);
+            this::tiers,
+            this::causes);
 
     Checks(Scene scene) {
         this.scene = scene;
@@ -341,6 +342,10 @@ final class Checks {
         store.list("tiers").stream()
                 .filter(tier -> tier.path("unreadableObjects").asLong() > 0)
                 .forEach(tier -> scene.report(Finding.of(Promise.TIERS, "nothing is lost, but the tier is " + tier)));
+    }
+
+    private void causes(Observation observed) {
+        Causes.contradictions(store.get("health")).forEach(scene::report);
     }
 
     /** Returns the versions whose bytes a remote tier has lost. */

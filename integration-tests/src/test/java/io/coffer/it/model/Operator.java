@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** The operator, who changes the store while clients use it. None of this may change an object, so the model learns only of backups. */
@@ -52,8 +53,18 @@ final class Operator {
             new Choice("backup", 1, this::backUp),
             new Choice("clock", 4, this::letTimePass));
 
+    private final List<Choice> choicesInCluster = List.of(
+            new Choice("host drain", 2, this::drainHost),
+            new Choice("maintenance", 1, this::maintainHost),
+            new Choice("health", 2, this::readHealth));
+
     Operator(Scene scene, long seed) {
-        this.deck = Choice.deck(seed, choices);
+        this.deck = Choice.deck(
+                seed,
+                scene.deployment == Deployment.CLUSTER
+                        ? Stream.concat(choices.stream(), choicesInCluster.stream())
+                                .toList()
+                        : choices);
         this.scene = scene;
         this.store = scene.store;
     }
@@ -98,10 +109,51 @@ final class Operator {
     private void drain() {
         int chosen = random.nextInt(Deployment.DISKS);
         List<JsonNode> disks = look("disks");
+        if (!undrainDisks() && chosen < disks.size()) {
+            order("POST", "disks/" + nameOf(disks.get(chosen)) + "/drain", Map.of());
+        }
+    }
+
+    /** Returns whether there was a drain. That of a whole host continues. */
+    private boolean undrainDisks() {
         List<JsonNode> drains = look("drains");
         drains.forEach(drain -> order("POST", "disks/" + drain.path("diskId").asString() + "/undrain", Map.of()));
-        if (drains.isEmpty() && chosen < disks.size()) {
-            order("POST", "disks/" + disks.get(chosen).path("diskId").asString() + "/drain", Map.of());
+        return !drains.isEmpty();
+    }
+
+    /** A disk as {@code HOST:PATH} in a URL. One that a restore has made up has only its id. */
+    private String nameOf(JsonNode disk) {
+        String path = disk.path("path").asString();
+        return look("hosts").stream()
+                .filter(host ->
+                        !path.isEmpty() && host.path("nodeIds").valueStream().anyMatch(disk.path("nodeId")::equals))
+                .map(host -> Stored.encoded(host.path("name").asString() + ":" + path)
+                        .replace("%2F", "/")
+                        .replace("+", "%20"))
+                .findFirst()
+                .orElse(disk.path("diskId").asString());
+    }
+
+    /** Ends or begins the drain of the last host. The others have the three metaservers, and so cannot be drained. */
+    private void drainHost() {
+        boolean isDrained = look("hosts").stream()
+                .anyMatch(host -> host.path("task").asString().startsWith("DRAIN"));
+        if (!isDrained) {
+            undrainDisks();
+        }
+        order("POST", "hosts/" + store.hosts.getLast().name + (isDrained ? "/undrain" : "/drain"), Map.of());
+    }
+
+    /** The maintenance ends by itself, at the latest with the next step of the clock. */
+    private void maintainHost() {
+        order("POST", "hosts/" + Choice.any(random, store.hosts).name + "/maintain", Map.of("duration", "1min"));
+    }
+
+    /** Most alarms last only as long as a fault, so the checks after a round do not see them. */
+    private void readHealth() {
+        RawResponse answer = order("GET", "health", Map.of());
+        if (answer.status() == 200) {
+            Causes.contradictions(Site.json(answer)).forEach(scene::report);
         }
     }
 

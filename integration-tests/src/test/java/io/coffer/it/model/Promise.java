@@ -12,6 +12,7 @@ enum Promise {
     QUOTAS("Quotas count exactly, and are never exceeded"),
     USAGE("The usage is that of the stored versions"),
     VERIFY("Verification reports a loss exactly when there is one"),
+    ALARMS("Every alarm is listed under a cause, and the causes claim no other alarms"),
     JOBS("Once the faults have ended, background work finishes and the store is healthy"),
     RESTORE("A restored backup has everything that the restore does not report as lost or as not checked"),
     TIERS("A tier has an alarm exactly when it has lost objects"),
