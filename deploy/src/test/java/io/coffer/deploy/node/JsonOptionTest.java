@@ -7,8 +7,9 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.CommandSpec;
 
 final class JsonOptionTest {
-    /** They write a log instead of a result. */
+    /** They write a log or a script instead of a result. */
     private static final Set<String> SERVERS = Set.of(
+            "coffer completion",
             "coffer server",
             "coffer node",
             "coffer gateway",

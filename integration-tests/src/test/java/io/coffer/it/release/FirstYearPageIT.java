@@ -108,7 +108,7 @@ class FirstYearPageIT {
         String files = host("store-2").sh("tar -C monitoring -cz . | base64");
         office.sh("base64 -d <<< '" + files + "' | tar -C /etc/prometheus -xz");
         // The events of this year last for seconds.
-        office.sh("sed -i -E 's/(scrape_interval|refresh_interval): .*/\\1: 5s/' /etc/prometheus/prometheus.yml");
+        office.sh("sed -i -E 's/(_interval|_timeout): [0-9]+s/\\1: 5s/' /etc/prometheus/prometheus.yml");
         type(watching.stream().filter(line -> line.startsWith("office")).toList());
         awaitScrapes(3);
     }
@@ -398,6 +398,6 @@ class FirstYearPageIT {
     }
 
     private static void note(String text) {
-        System.out.println(LocalTime.now(ZoneOffset.UTC).withNano(0) + " " + text.stripTrailing());
+        System.out.println("%tT".formatted(LocalTime.now(ZoneOffset.UTC)) + " " + text.stripTrailing());
     }
 }

@@ -97,7 +97,8 @@ public final class SystemdHost implements AutoCloseable {
                 name,
                 DebianTree.get(packages),
                 mounts,
-                "--network-namespace-path=/run/netns/" + network.namespace(number));
+                "--network-namespace-path=/run/netns/" + network.namespace(number),
+                "--capability=CAP_NET_ADMIN");
     }
 
     private void start() throws IOException, InterruptedException {
