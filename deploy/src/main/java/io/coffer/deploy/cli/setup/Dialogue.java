@@ -85,7 +85,7 @@ final class Dialogue {
                 .put("check", check)
                 .put("result", result)
                 .put("detail", detail);
-        say("%-9s%-8s%s".formatted(result, check, detail));
+        say("%-9s%-7s %s".formatted(result, check, detail));
     }
 
     void disks(List<DiskSurvey.Verdict> verdicts) {

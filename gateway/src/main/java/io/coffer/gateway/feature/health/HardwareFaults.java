@@ -247,7 +247,7 @@ final class HardwareFaults {
     /** A sentence with a leading space on the rebuild of the fault's disks; empty if it has none. */
     private String fateOfData(Fault fault) {
         if (fault.disks.stream().allMatch(disk -> map.volumesOn(disk.id()).isEmpty())) {
-            return fault.disks.isEmpty() ? "" : " No volume has a member on it.";
+            return fault.disks.isEmpty() ? "" : " It holds no data that the cluster still needs.";
         }
         if (fault.disks.stream()
                 .flatMap(disk -> map.volumesOn(disk.id()).stream())

@@ -65,7 +65,11 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
         String time = Wording.time(cause.sinceMillis());
         String problem = cause.problem().contains(time)
                 ? cause.problem()
-                : "%s (%s, since %s)".formatted(cause.problem(), cause.subject(), time);
+                : "%s (%ssince %s)"
+                        .formatted(
+                                cause.problem(),
+                                cause.problem().contains(cause.subject()) ? "" : cause.subject() + ", ",
+                                time);
         return (problem + " " + cause.impact()).strip();
     }
 
