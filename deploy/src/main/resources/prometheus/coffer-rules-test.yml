@@ -165,6 +165,17 @@ tests:
           - {labels: '{alertname="CofferDiskUnopened"}', value: 1}
           - {labels: '{alertname="CofferDiskCorruption"}', value: 1}
 
+  - name: A missing disk has only its alarm
+    interval: 1m
+    input_series:
+      - {series: 'coffer_disks_unopened{job="coffer", instance="data-1"}', values: 1x30}
+      - {series: 'coffer_alarm_causes{job="coffer", instance="gw-1", kind="disk_missing", severity="warning", subject="data-1:/disk"}', values: 1x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="CofferWarning"}', value: 1}
+
   - name: The Vault token of one gateway expires
     interval: 1m
     input_series:

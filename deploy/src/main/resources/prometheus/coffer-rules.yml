@@ -149,7 +149,8 @@ groups:
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferbackupdatadeleted'
 
       - alert: CofferDiskUnopened
-        expr: coffer_disks_unopened > 0
+        # From release 0.4.0, such a disk has an alarm that names it.
+        expr: coffer_disks_unopened > 0 unless on (job, cluster) coffer_alarm_causes{kind=~"disk_(failed|missing|unusable)"} > 0
         for: 10m
         labels: {severity: warning}
         annotations:

@@ -128,7 +128,7 @@ final class HealthText {
                 Stream.of("problem", "impact", "remedy")
                         .filter(name -> !cause.path(name).asString("").isEmpty())
                         .map(name -> text(cause, name))
-                        .filter(sentence -> !summary.contains(sentence))
+                        .filter(sentence -> !summary.contains(sentence.replaceFirst("\\.$", "")))
                         .forEach(sentence -> out.append("  ").append(sentence).append('\n'));
                 out.append(consequences(cause.path("consequences"), inDetail));
             }

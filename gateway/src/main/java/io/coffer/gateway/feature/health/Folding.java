@@ -332,8 +332,12 @@ final class Folding {
                         .flatMap(group -> group.behind().stream())
                         .map(map.nodes()::get)
                         .anyMatch(node -> node != null && node.state() == Node.State.UP)) {
-            own(alarm).patience = LONGEST_CATCH_UP;
-            return faults.isEmpty() ? List.of(own(alarm)) : faults;
+            Fault catchUp = own(alarm);
+            catchUp.patience = LONGEST_CATCH_UP;
+            catchUp.problem = "A metaserver is still getting its copy of the metadata.";
+            catchUp.remedy =
+                    "Stop no host until it has caught up. If this lasts, see 'coffer admin metaserver list' and the metaservers' logs.";
+            return faults.isEmpty() ? List.of(catchUp) : faults;
         }
         return faults;
     }

@@ -120,10 +120,11 @@ final class HardwareAlarms {
         }
     }
 
-    /** A file system that mostly holds other files is no concern while the store could still double its share of it. */
+    /** A file system that mostly holds other files is no concern while the store could still double its share of it. That share is unknown on a silent node. */
     private boolean isNearlyFull(Disk disk) {
-        boolean mayDouble = found.dataservers().of(disk.node()).orElse(List.of()).stream()
-                .anyMatch(status -> status.disk().equals(disk.id()) && status.liveBytes() < disk.freeBytes());
+        boolean mayDouble = found.dataservers().of(disk.node()).stream()
+                .allMatch(statuses -> statuses.stream()
+                        .anyMatch(status -> status.disk().equals(disk.id()) && status.liveBytes() < disk.freeBytes()));
         return disk.isNearlyFull() || Capacity.fill(disk) >= NEARLY_FULL && !mayDouble;
     }
 

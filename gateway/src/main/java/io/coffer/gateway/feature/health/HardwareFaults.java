@@ -148,8 +148,8 @@ final class HardwareFaults {
                         time(fault),
                         Wording.time(until));
         fault.remedy =
-                "Have it running by then, or extend the time with 'coffer admin %s'. End the maintenance when the work is done."
-                        .formatted(whole ? "host maintain " + host.name() : "node maintain NODE");
+                "Have it running by then, or extend the time with 'coffer admin %1$s maintain %2$s'. When the work is done, run 'coffer admin %1$s resume %2$s'."
+                        .formatted(whole ? "host" : "node", whole ? host.name() : "NODE");
     }
 
     /** The alarm of a dead host lasts until the cluster has the hardware to do without it, and no volume is at risk any more. */

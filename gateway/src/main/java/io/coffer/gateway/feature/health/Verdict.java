@@ -21,8 +21,9 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
     /** @param since the beginning of a cause, by its id */
     static Verdict of(Findings found, List<Alarm> alarms, ToLongFunction<String> since) {
         List<Tolerance> tolerance = found.tolerance();
-        String survival = survival(tolerance);
-        List<Cause> all = new ArrayList<>(Folding.of(found, alarms, since, impact(alarms, survival)));
+        String survival = survival(tolerance, "A single failure");
+        List<Cause> all = new ArrayList<>(
+                Folding.of(found, alarms, since, impact(alarms, survival(tolerance, "One more failure"))));
         boolean harmed = all.stream().anyMatch(cause -> !cause.impact().isEmpty());
         if (!harmed && isExposed(tolerance)) {
             all.add(noRedundancy(survival));
@@ -65,9 +66,9 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
         String time = Wording.time(cause.sinceMillis());
         String problem = cause.problem().contains(time)
                 ? cause.problem()
-                : "%s (%ssince %s)"
+                : "%s (%ssince %s)."
                         .formatted(
-                                cause.problem(),
+                                cause.problem().replaceFirst("\\.$", ""),
                                 cause.problem().contains(cause.subject()) ? "" : cause.subject() + ", ",
                                 time);
         return (problem + " " + cause.impact()).strip();
@@ -90,15 +91,16 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
     }
 
     /** The levels run from disks to sites. */
-    private static String survival(List<Tolerance> levels) {
+    private static String survival(List<Tolerance> levels, String failure) {
         Tolerance widest = levels.reversed().stream()
                 .filter(level -> level.failures() > 0)
                 .findFirst()
                 .orElse(null);
         if (widest == null) {
-            return levels.getFirst().limitedByMetadata()
-                    ? "One more failure can stop the store."
-                    : "One more failure can make objects unreadable.";
+            return failure
+                    + (levels.getFirst().limitedByMetadata()
+                            ? " can stop the store."
+                            : " can make objects unreadable.");
         }
         return "The data stay readable if any %s%s."
                 .formatted(

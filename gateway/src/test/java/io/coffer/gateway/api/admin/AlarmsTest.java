@@ -213,6 +213,14 @@ final class AlarmsTest extends AdminFixture {
     }
 
     @Test
+    void aBusyFileSystemDoesNotBecomeNearlyFullWhenItsNodeStops() {
+        diskStatuses.add(status(0, Disk.State.HEALTHY, ""));
+        set(0, Disk.State.HEALTHY, 50);
+        stop(0);
+        expect(AlarmKind.NODE_DOWN, AlarmKind.REPAIR_BLOCKED, AlarmKind.VOLUMES_DEGRADED);
+    }
+
+    @Test
     void eachNodeThatStopsMakesItWorse() {
         stop(0);
         assertThat(expect(AlarmKind.NODE_DOWN, AlarmKind.REPAIR_BLOCKED, AlarmKind.VOLUMES_DEGRADED)

@@ -147,6 +147,16 @@ final class CausesTest extends AdminFixture {
     }
 
     @Test
+    void aGroupThatGrowsOntoNewHostsBlamesNoMetaserver() {
+        voters.removeLast();
+        JsonNode report = expect();
+        assertThat(report.get("summary").asString())
+                .startsWith("A metaserver is still getting its copy of the metadata (metadata group")
+                .contains(" UTC). Reads and writes work.");
+        assertThat(report.at("/notices/0/remedy").asString()).startsWith("Stop no host");
+    }
+
+    @Test
     void aDeadHostIsOneAlarmThatPromisesARebuildOnlyIfThereIsAPlace() throws Exception {
         NamedValue.ofText(metadata, ValueNames.LOST_AFTER).update(_ -> "600");
         stop(3);
