@@ -2,6 +2,7 @@ package io.coffer.common.repair;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -9,13 +10,16 @@ import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.UnsettledMember;
 import io.coffer.common.cluster.UnsettledMember.State;
 import io.coffer.common.cluster.Volume;
-import io.coffer.common.id.NodeId;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the conditions that block repair, and describes each in a sentence that names the operator's next step. */
@@ -35,17 +39,21 @@ final class Obstacles {
                     + ": bring nodes or disks back; 'admin verify' lists the affected objects."
                     + " If the disks will not return, run 'admin disk replace' and then 'admin volume lost'");
         }
-        String awaited = names(volumesOf(map, unsettled.stream())
-                .flatMap(volume -> awaitedDisks(map, volume))
-                .map(location -> location.disk().toString()));
+        String awaited = diskNames(
+                map,
+                volumesOf(map, unsettled.stream())
+                        .flatMap(volume -> awaitedDisks(map, volume))
+                        .map(Member.Location::disk));
         if (!awaited.isEmpty()) {
             found.add("the remaining copies cannot prove that they missed no write without disk " + awaited
                     + ": bring the disks back, or call them lost with 'admin disk replace' and run 'admin verify'");
         }
-        String targets = names(volumesOf(map, unsettled.stream())
-                .flatMap(volume ->
-                        volume.members().stream().filter(member -> Completeness.isAwaitedTarget(map, volume, member)))
-                .map(member -> member.disk().toString()));
+        String targets = diskNames(
+                map,
+                volumesOf(map, unsettled.stream())
+                        .flatMap(volume -> volume.members().stream()
+                                .filter(member -> Completeness.isAwaitedTarget(map, volume, member)))
+                        .map(Member::disk));
         if (!targets.isEmpty()) {
             found.add("members were moving to disk " + targets + ", which may have chunks that are needed:"
                     + " bring the disks back, or call them lost with 'admin disk replace' and run 'admin verify'");
@@ -62,11 +70,13 @@ final class Obstacles {
                     "no answer from " + away
                             + ": start it; its members are rebuilt only once it counts as lost, and if other disks have a place for them");
         }
-        String full = names(unsettled.stream()
-                .filter(member -> !isAbsent(member))
-                .map(member -> map.disks().get(member.member().disk()))
-                .filter(disk -> disk != null && disk.state() == Disk.State.READ_ONLY)
-                .map(disk -> label(map, disk.node()) + ":" + disk.path()));
+        String full = diskNames(
+                map,
+                unsettled.stream()
+                        .filter(member -> !isAbsent(member))
+                        .map(member -> map.disks().get(member.member().disk()))
+                        .filter(disk -> disk != null && disk.state() == Disk.State.READ_ONLY)
+                        .map(Disk::id));
         if (!full.isEmpty()) {
             found.add("members cannot be filled on " + full
                     + ", which is full or read-only: they move when another disk has room, so add a disk or make room");
@@ -196,9 +206,18 @@ final class Obstacles {
         return count == 1 ? "1 volume" : count + " volumes";
     }
 
-    private static String label(ClusterMap map, NodeId id) {
-        Node node = map.nodes().get(id);
-        return node == null ? id.toString() : node.label();
+    /** Names disks as {@code HOST:PATH}. One that has lost its path, or shares it with its successor, keeps its id. */
+    private static String diskNames(ClusterMap map, Stream<DiskId> disks) {
+        List<DiskId> ids = disks.distinct().toList();
+        Map<DiskId, String> names = new HashMap<>();
+        for (Host host : ids.isEmpty() ? List.<Host>of() : Host.allOf(map)) {
+            host.disks().stream().collect(Collectors.groupingBy(Disk::path)).forEach((path, there) -> {
+                if (!path.isEmpty() && there.size() == 1) {
+                    names.put(there.getFirst().id(), host.name() + ":" + path);
+                }
+            });
+        }
+        return names(ids.stream().map(id -> names.getOrDefault(id, id.toString())));
     }
 
     private static String names(Stream<String> names) {

@@ -90,8 +90,7 @@ class RepairOutlookTest {
         assertThat(outlook().state()).isEqualTo(State.RUNNING);
 
         copies(current(0).behindSince(5000), first, second);
-        assertHeldUpBy("the remaining copies cannot prove that they missed no write without disk "
-                + current(3).disk() + ", " + current(4).disk());
+        assertHeldUpBy("the remaining copies cannot prove that they missed no write without disk 3:/d, 4:/d");
         nodes.put(4, Node.State.UP);
         assertThat(outlook().state()).isEqualTo(State.RUNNING);
     }
@@ -104,9 +103,7 @@ class RepairOutlookTest {
         copies(current(0), moving);
         assertThat(outlook().obstacles()).noneMatch(obstacle -> obstacle.startsWith("members were moving"));
         copies(current(0).behindSince(5000), moving);
-        assertThat(outlook().obstacles())
-                .anyMatch(obstacle -> obstacle.startsWith(
-                        "members were moving to disk " + current(1).disk()));
+        assertThat(outlook().obstacles()).anyMatch(obstacle -> obstacle.startsWith("members were moving to disk 1:/d"));
     }
 
     @Test
@@ -115,9 +112,7 @@ class RepairOutlookTest {
                 current(0),
                 new Member(current(1).node(), current(1).disk(), 1, current(2).location(), false));
         nodes.put(0, Node.State.LOST);
-        assertThat(outlook().obstacles())
-                .anyMatch(obstacle -> obstacle.contains(
-                        "missed no write without disk " + current(0).disk() + ":"));
+        assertThat(outlook().obstacles()).anyMatch(obstacle -> obstacle.contains("missed no write without disk 0:/d:"));
 
         nodes.put(2, Node.State.LOST);
         assertHeldUpBy("too few members are left to rebuild 1 volume");
