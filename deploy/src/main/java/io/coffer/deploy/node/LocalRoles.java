@@ -6,6 +6,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Query;
@@ -178,6 +179,11 @@ public final class LocalRoles {
         @Override
         public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
             return current.get().query(group, query);
+        }
+
+        @Override
+        public Changes changes() {
+            return current.get().changes();
         }
 
         @Override
