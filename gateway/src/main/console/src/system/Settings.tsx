@@ -72,7 +72,9 @@ export function Settings() {
         <DataTable
           label={t.inEffect}
           rows={rowsOf(config, ({ items }) =>
-            items.filter(({ source, differs }) => source !== "DEFAULT" || differs).map((item, id) => ({ ...item, id })),
+            items
+              .filter(({ source, differs, identifying }) => !identifying && (source !== "DEFAULT" || differs))
+              .map((item, id) => ({ ...item, id })),
           )}
           rowKey={({ id }) => String(id)}
           empty={empty}

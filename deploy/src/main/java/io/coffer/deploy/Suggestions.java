@@ -2,6 +2,8 @@ package io.coffer.deploy;
 
 import io.coffer.deploy.cli.admin.Confirmation;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -18,6 +20,15 @@ final class Suggestions {
 
     private static final int MIN_PREFIX = 3;
 
+    /** Commands that people look for in another place. */
+    private static final Map<String, String> ELSEWHERE = Map.of(
+            "coffer admin disk add", "coffer disk add",
+            "coffer admin host add", "coffer admin token create --role host --bare",
+            "coffer disk list", "coffer admin disk list");
+
+    /** The words of other programs for {@code show}. */
+    private static final Set<String> SHOWING = Set.of("describe", "get", "info", "list", "ls");
+
     private Suggestions() {}
 
     static List<String> of(CommandSpec command, String word) {
@@ -25,6 +36,13 @@ final class Suggestions {
             return near(
                     word.split("=", 2)[0],
                     command.optionsMap().keySet().stream().filter(name -> name.startsWith("--")));
+        }
+        String elsewhere = ELSEWHERE.get(command.qualifiedName() + " " + word);
+        if (elsewhere != null) {
+            return List.of(elsewhere);
+        }
+        if (SHOWING.contains(word) && command.subcommands().containsKey("show")) {
+            return commands(command, "show");
         }
         if (command.parent() != null) {
             return commands(command, word);

@@ -84,6 +84,8 @@ final class CofferTest {
         "admin bucket delte,",
         "admin bucket delete b --forc,",
         "admin node udrain, coffer admin node undrain",
+        "admin disk add, coffer disk add",
+        "admin config get, coffer admin config show",
         "admin bucket make,"
     })
     void onlyNearAndHarmlessWordsAreSuggested(String line, @Nullable String meant) {

@@ -104,7 +104,8 @@ export const de: typeof en = {
   clusterSettingsText:
     "Eine Änderung wird zuerst getestet und gilt dann ohne Neustart auf allen Hosts. Kommas trennen die Einträge einer Liste.",
   inEffect: "Geltende Einstellungen",
-  inEffectText: "Alle anderen Einstellungen haben ihre Standardwerte. Geheimnisse sind verborgen.",
+  inEffectText:
+    "Alle anderen Einstellungen haben ihre Standardwerte oder bezeichnen einen Knoten. Geheimnisse sind verborgen.",
   noSettings: "Keine Einstellungen",
   noSettingsText: "Alle Einstellungen haben ihre Standardwerte.",
   section: "Abschnitt",

@@ -100,7 +100,7 @@ export const en = {
   clusterSettingsText:
     "A change is tested first, and then applies on all hosts without a restart. Commas separate the items of a list.",
   inEffect: "Settings in effect",
-  inEffectText: "All other settings have their defaults. Secrets are hidden.",
+  inEffectText: "All other settings have their defaults, or identify a node. Secrets are hidden.",
   noSettings: "No settings",
   noSettingsText: "All settings have their defaults.",
   section: "Section",

@@ -5,6 +5,8 @@ import java.util.Comparator;
 
 /** Finds what somebody who mistyped a name meant. */
 public final class Nearest {
+    private static final int SLIPS = 3;
+
     private Nearest() {}
 
     /** The end of a sentence about an unknown name. */
@@ -14,6 +16,13 @@ public final class Nearest {
                 .min(Comparator.comparingInt(name -> distance(unknown, name)))
                 .map(name -> "; the nearest known is " + name)
                 .orElse("");
+    }
+
+    /** The same for a name that may be right in another place, so that only a slip of the pen gets a hint. */
+    public static String hintIfClose(String unknown, Collection<String> known) {
+        return hint(
+                unknown,
+                known.stream().filter(name -> distance(unknown, name) <= SLIPS).toList());
     }
 
     /** How many letters must be put in, taken out or changed. */

@@ -177,7 +177,13 @@ public final class Store implements AutoCloseable {
 
     /** Lets a comparison fail if its change would need the S3 address, and that is unknown. */
     URI requireS3() throws IOException {
-        return s3.orElseThrow(() -> new IOException("give the store's S3 address with --s3"));
+        if (s3.isEmpty()) {
+            // It is only offered, because behind a tunnel or a proxy that address may lead to another store.
+            String own = findVisible("session").path("s3Address").asString("");
+            throw new IOException(
+                    "give the store's S3 address with --s3" + (own.isEmpty() ? "" : "; the store itself names " + own));
+        }
+        return s3.get();
     }
 
     /** A client of the S3 address within an account. */

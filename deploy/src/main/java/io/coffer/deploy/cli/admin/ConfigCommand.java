@@ -81,7 +81,11 @@ final class ConfigCommand extends Noun {
                             defaultValue = "",
                             description = "Show all keys of this section, or this key.")
                     String section,
-            @Option(names = "--all", description = "Also show the settings that have their defaults.") boolean all,
+            @Option(
+                            names = "--all",
+                            description =
+                                    "Also show the settings that have their defaults, and those that identify a node.")
+                    boolean all,
             @Option(names = "--differences", description = "Show only the settings that differ between hosts.")
                     boolean differences)
             throws AdminFailure {
@@ -107,11 +111,12 @@ final class ConfigCommand extends Noun {
             items.removeIf(item -> !all
                     && section.isEmpty()
                     && !item.path("differs").asBoolean()
-                    && item.path("source").asString("").equals("DEFAULT"));
+                    && (item.path("identifying").asBoolean()
+                            || item.path("source").asString("").equals("DEFAULT")));
             items.forEach(item -> describe((ObjectNode) item, hosts));
             admin.print(items, List.of("key", "value", "source", "roles", "hosts"));
             if (items.size() < before) {
-                admin.print("\nThe other settings have their defaults; --all lists them.");
+                admin.print("\nThe other settings have their defaults, or identify a node; --all lists them.");
             }
             printProblems(config);
         }

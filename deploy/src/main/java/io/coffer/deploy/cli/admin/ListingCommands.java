@@ -12,6 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The nouns that can only be listed: {@code coffer admin bucket|region list}, and the other commands about buckets. */
 final class ListingCommands {
@@ -82,9 +83,13 @@ final class ListingCommands {
 
         @Command(
                 name = "show",
-                description = "Show the owner, the versioning, the protection and the size of a bucket.")
+                description = "Show the owner, the versioning, the locks, the protection and the size of a bucket.")
         int show(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure {
-            admin.print(BucketSummary.read(admin, bucket).document());
+            ObjectNode shown = (ObjectNode) BucketSummary.read(admin, bucket).document();
+            if (!admin.printsJson()) {
+                shown.removeIf(value -> value.isString() && value.asString().isEmpty());
+            }
+            admin.print(shown);
             return 0;
         }
 

@@ -312,6 +312,11 @@ final class ApplyCommandTest {
         assertThat(admin("bucket", "create", "vaulted", "--object-lock", "--s3=" + server.s3()).code)
                 .isZero();
         assertThat(s3("ROOTKEY", "root-secret", "vaulted", "object-lock")).contains(">Enabled<");
+        assertThat(admin("bucket", "show", "vaulted").out)
+                .containsPattern("objectLock +true")
+                .doesNotContain("brokenRule");
+        assertThat(admin("bucket", "create", "unaddressed").err)
+                .contains("--s3; the store itself names " + server.s3());
     }
 
     @Test

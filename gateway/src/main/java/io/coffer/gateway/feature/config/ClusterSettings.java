@@ -121,8 +121,8 @@ public final class ClusterSettings {
         }
         probes.keySet().removeIf(section -> !prefix.isEmpty() && !SettingKeys.isWithin(section, prefix));
         if (probes.isEmpty()) {
-            throw SettingsException.invalid("this process has no server to test"
-                    + (prefix.isEmpty() ? "" : " in " + prefix) + ". In a cluster, call a gateway");
+            throw SettingsException.invalid("the settings of this node name no server to test"
+                    + (prefix.isEmpty() ? "" : " in " + prefix) + ". A metaserver has only those of the audit log");
         }
         return new SettingsOutcome(List.of(), run(probes), List.of(), List.of());
     }

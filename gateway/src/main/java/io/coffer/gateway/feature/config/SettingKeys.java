@@ -38,7 +38,8 @@ public record SettingKeys(List<SettingKey> all) {
     }
 
     private SettingsException unknown(String path) {
-        String hint = Nearest.hint(path, candidates(path).map(SettingKey::path).toList());
+        String hint =
+                Nearest.hintIfClose(path, candidates(path).map(SettingKey::path).toList());
         return SettingsException.invalid("the cluster cannot store " + path + hint
                 + ". Other settings, and all that name a file or a program, belong in the hosts' files");
     }

@@ -6,6 +6,7 @@ import io.coffer.common.config.GivenKeys;
 import io.coffer.gateway.store.peer.Omission;
 import io.coffer.gateway.store.peer.Peers;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * The reports of all nodes about their settings.
@@ -20,6 +22,9 @@ import java.util.function.Predicate;
  * @param silent the nodes that have not answered
  */
 public record SettingsSurvey(List<Report> reports, List<SilentNode> silent) {
+    private static final Pattern IDENTIFYING =
+            Pattern.compile("node\\.(name|location|directory|token|token-file)|initialize|(.*\\.)?advertise");
+
     /** The answer of one node. */
     public record Report(String host, NodeSettings settings) {}
 
@@ -30,7 +35,8 @@ public record SettingsSurvey(List<Report> reports, List<SilentNode> silent) {
      * One value of a key, and the hosts that have it.
      *
      * @param fixed whether the hosts' own configuration keeps the cluster from setting it
-     * @param differs whether other nodes of the same role have another value
+     * @param differs whether other nodes of the same role have another value, unless the key is identifying
+     * @param identifying whether the key says who a node is or how it has joined, so that nodes are meant to differ in it
      */
     public record SettingInEffect(
             String key,
@@ -38,6 +44,7 @@ public record SettingsSurvey(List<Report> reports, List<SilentNode> silent) {
             GivenKeys.Source source,
             boolean fixed,
             boolean differs,
+            boolean identifying,
             List<String> roles,
             List<String> hosts) {}
 
@@ -80,7 +87,7 @@ public record SettingsSurvey(List<Report> reports, List<SilentNode> silent) {
                 .toList();
     }
 
-    /** All values in the order of their keys. */
+    /** All values in the order of their keys and hosts. */
     public List<SettingInEffect> values() {
         Map<String, Map<Variant, List<Report>>> byKey = new TreeMap<>();
         Map<String, Integer> nodesOfRole = new HashMap<>();
@@ -94,16 +101,20 @@ public record SettingsSurvey(List<Report> reports, List<SilentNode> silent) {
         }
         List<SettingInEffect> all = new ArrayList<>();
         byKey.forEach((key, variants) -> {
-            boolean differs = differs(variants, nodesOfRole);
+            boolean identifying = IDENTIFYING.matcher(key).matches();
+            boolean differs = !identifying && differs(variants, nodesOfRole);
             variants.forEach((variant, having) -> all.add(new SettingInEffect(
                     key,
                     variant.value().shown(),
                     variant.value().source(),
                     variant.fixed(),
                     differs,
+                    identifying,
                     distinct(having, report -> report.settings().role()),
                     distinct(having, Report::host))));
         });
+        all.sort(Comparator.comparing(SettingInEffect::key)
+                .thenComparing(one -> one.hosts().getFirst()));
         return all;
     }
 

@@ -2,12 +2,14 @@ package io.coffer.gateway.api.admin.storage;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.Purge;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The answers of the admin interface about buckets. */
 final class BucketJson {
@@ -51,6 +53,11 @@ final class BucketJson {
             String region,
             String state,
             String versioning,
+            boolean objectLock,
+
+            @Meaning("The mode and the period for which new versions are locked; empty if none is set.")
+            String defaultRetention,
+
             String protection,
             int partitions,
             String created,
@@ -59,6 +66,7 @@ final class BucketJson {
                     "The rule for its owner's new buckets that its name breaks; empty if none. The bucket is served all the same.")
             String brokenRule) {
         static ListedBucket of(Bucket bucket, Map<AccountId, String> names, String protection, String brokenRule) {
+            ObjectLock lock = bucket.settings().partition().lock();
             return new ListedBucket(
                     bucket.qualifiedName(),
                     bucket.owner().value(),
@@ -66,10 +74,23 @@ final class BucketJson {
                     bucket.region(),
                     bucket.state().name(),
                     bucket.versioning().name(),
+                    lock.enabled(),
+                    describe(lock.defaultRetention()),
                     protection,
                     bucket.partitions().size(),
                     Times.text(bucket.createdMillis()),
                     brokenRule);
+        }
+
+        private static String describe(ObjectLock.@Nullable DefaultRetention retention) {
+            if (retention == null) {
+                return "";
+            }
+            int length = retention.days() + retention.years();
+            String period = length + (retention.years() > 0 ? " year" : " day") + (length == 1 ? "" : "s");
+            return retention.mode()
+                    + (length == 0 ? "" : " for " + period)
+                    + (retention.eventHold() == null ? "" : ", with an event hold");
         }
     }
 
