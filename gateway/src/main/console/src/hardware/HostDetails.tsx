@@ -3,8 +3,9 @@ import { CircleCheck, TriangleAlert } from "lucide-react";
 import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
 import { bytes, count, exactTime, sentence } from "../language/format";
-import { Snippet, shell } from "../ui/Command";
+import { AsCommand, Snippet, shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
+import { act } from "../ui/notices";
 import { common } from "../ui/texts";
 import { Facts, State } from "../ui/values";
 import { spaceOf } from "./inventory";
@@ -24,6 +25,7 @@ export function HostDetails({ host, inventory, open }: PanelProps & { host: Host
   const [used, total] = spaceOf(disks);
   const path = pathOf(host);
   const up = host.state === "UP";
+  const undrain = () => admin.POST("/v1/hosts/{host}/undrain", { params: { path } });
   return (
     <>
       <Facts
@@ -49,16 +51,23 @@ export function HostDetails({ host, inventory, open }: PanelProps & { host: Host
           open={open}
         />
       )}
-      <Drain
-        noun="Host"
-        name={host.name}
-        argument={host.name}
-        draining={host.task !== "" && host.task !== "MAINTENANCE"}
-        effect={t.host.drainEffect}
-        drain={(force) => admin.POST("/v1/hosts/{host}/drain", { params: { path, query: { force } } })}
-        undrain={() => admin.POST("/v1/hosts/{host}/undrain", { params: { path } })}
-        open={open}
-      />
+      {host.task === "AWAITING_SUCCESSOR" || host.task === "LEAVING" ? (
+        <Action label={t.host.keep} needs="UndrainHost" onClick={() => act(undrain, t.host.kept(host.name))}>
+          {t.host.keepEffect}
+          <AsCommand command={shell("coffer admin host undrain", host.name)} />
+        </Action>
+      ) : (
+        <Drain
+          noun="Host"
+          name={host.name}
+          argument={host.name}
+          draining={host.task === "DRAINING" || host.task === "DRAINED"}
+          effect={t.host.drainEffect}
+          drain={(force) => admin.POST("/v1/hosts/{host}/drain", { params: { path, query: { force } } })}
+          undrain={undrain}
+          open={open}
+        />
+      )}
       <Action
         label={t.host.replace}
         needs="ReplaceHost"

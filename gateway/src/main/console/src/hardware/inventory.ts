@@ -43,6 +43,7 @@ function inventoryOf(
   filling: Set<string>,
   drains: Schema["ListedDrain"][],
   faults: { nodeId: string }[],
+  lacksRoom: boolean,
 ): Inventory {
   const single = isSingle(nodes);
   const byNode = Map.groupBy(disks, (disk) => disk.nodeId);
@@ -60,7 +61,9 @@ function inventoryOf(
         // A single-node deployment keeps its chunks in a subdirectory of the path that the operator mounts.
         const path = single ? disk.path.replace(/\/disk$/, "") : disk.path;
         const drain = disk.draining ? drainOf.get(disk.diskId) : undefined;
-        const condition = conditionOfDisk(disk, node, fill, filling.has(disk.diskId), drain);
+        const found = conditionOfDisk(disk, node, fill, filling.has(disk.diskId), drain);
+        // Only the server can tell whether other files fill the disk, which raises no alarm.
+        const condition = found === "nearlyFull" && !lacksRoom ? "healthy" : found;
         return { ...disk, path, fill, drain, condition };
       })
       .sort((a, b) => Number(!a.path) - Number(!b.path) || inNaturalOrder(a.path, b.path)),
@@ -82,11 +85,12 @@ export function useInventory() {
     ...sensors.filter(isFaulty),
   ];
   const filling = members.filter(({ state }) => state === "REBUILDING" || state === "CATCHING_UP");
+  const filled = new Set(filling.map((member) => member.diskId));
+  const alarms = useAdmin("get", "/v1/health", undefined, SLOWLY).data?.alarms ?? [];
+  const lacksRoom = alarms.some(({ kind }) => kind === "DISK_NEARLY_FULL");
   return {
     data:
-      nodes.data &&
-      disks.data &&
-      inventoryOf(nodes.data.items, disks.data.items, new Set(filling.map((member) => member.diskId)), drains, faults),
+      nodes.data && disks.data && inventoryOf(nodes.data.items, disks.data.items, filled, drains, faults, lacksRoom),
     error: nodes.error ?? disks.error,
     refetch: () => Promise.all([nodes.refetch(), disks.refetch()]),
   };

@@ -276,6 +276,9 @@ export const de: typeof en = {
     leaving: "Der Host wird entfernt, sobald er nicht mehr gebraucht wird.",
     awaitsSuccessor: "Der Host wartet auf seinen Nachfolger. Tritt der nächste Host bei, wird er geleert und entfernt.",
     replace: "Ersetzen",
+    keep: "Host behalten",
+    keepEffect: "Bricht das Ersetzen oder Entfernen ab.",
+    kept: (name) => `${name} bleibt im Cluster.`,
     replaceTitle: (name) => `${name} ersetzen`,
     replaceEffect: "Legt die Beitrittszeile für seinen Nachfolger an.",
     replaceText:

@@ -268,6 +268,9 @@ export const en = {
     leaving: "The host is removed as soon as nothing needs it.",
     awaitsSuccessor: "The host awaits its successor, and is emptied and removed when the next host joins.",
     replace: "Replace",
+    keep: "Keep the host",
+    keepEffect: "Cancels its replacement or removal.",
+    kept: (name: string) => `${name} stays in the cluster.`,
     replaceTitle: (name: string) => `Replace ${name}`,
     replaceEffect: "Creates the join line for its successor.",
     replaceText:

@@ -266,6 +266,9 @@ export const ko: typeof en = {
     leaving: "더 이상 필요하지 않게 되면 호스트가 제거됩니다.",
     awaitsSuccessor: "후속 호스트를 기다리고 있습니다. 다음 호스트가 참여하면 이 호스트를 비우고 제거합니다.",
     replace: "교체",
+    keep: "호스트 유지",
+    keepEffect: "교체 또는 제거를 취소합니다.",
+    kept: (name) => `${name}을(를) 클러스터에 유지합니다.`,
     replaceTitle: (name) => `${name} 교체`,
     replaceEffect: "후속 호스트의 참여 명령을 만듭니다.",
     replaceText:

@@ -133,7 +133,7 @@ export const de: typeof en = {
   latency: "Latenz",
   median: "Median",
   errors: "Fehler",
-  space: "Speicherplatz",
+  space: "Speicherplatz, alle Dateien",
   used: "Belegt",
   total: "Gesamt",
   objects: "Objekte",

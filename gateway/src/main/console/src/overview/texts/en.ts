@@ -131,7 +131,7 @@ export const en = {
   latency: "Latency",
   median: "Median",
   errors: "Errors",
-  space: "Space",
+  space: "Disk space, all files",
   used: "Used",
   total: "Total",
   objects: "Objects",

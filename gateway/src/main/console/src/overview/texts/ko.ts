@@ -126,7 +126,7 @@ export const ko: typeof en = {
   latency: "지연 시간",
   median: "중앙값",
   errors: "오류",
-  space: "공간",
+  space: "디스크 공간(모든 파일)",
   used: "사용",
   total: "전체",
   objects: "객체",

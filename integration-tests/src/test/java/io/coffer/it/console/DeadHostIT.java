@@ -38,6 +38,10 @@ final class DeadHostIT {
                             cluster.adminStatus(0).path("summary").asString())
                     .isEqualTo("All is well. The data stay readable if any one host fails."));
 
+            assertThat(cluster.admin(0, "config", "show", "--differences").findValuesAsString("key"))
+                    .contains("s3.address")
+                    .doesNotContain("node.name");
+
             cluster.kill("node-3");
             await().atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofSeconds(1))
@@ -67,6 +71,8 @@ final class DeadHostIT {
                 assertThat(console.page().getByLabel("Needs attention").getByRole(AriaRole.LINK))
                         .hasCount(1);
 
+                replaceAndCancel(console, cluster);
+
                 cluster.kill("node-2");
                 String silent = "There is no answer from node-2-metaserver and node-3-metaserver.";
                 await().untilAsserted(() ->
@@ -74,5 +80,25 @@ final class DeadHostIT {
                 assertThat(console.text(silent)).isVisible();
             }
         }
+    }
+
+    private static void replaceAndCancel(Console console, ClusterProcesses cluster) throws Exception {
+        console.link("Host node-3").click();
+        assertThat(console.find(AriaRole.HEADING, "Roles")).isVisible();
+        console.assertAccessible();
+        console.button("Replace").click();
+        console.button("Create a join line").click();
+        assertThat(console.find(AriaRole.FIGURE, "Join line")).containsText("coffer join ");
+        console.button("Close").click();
+        assertThat(console.text("The host awaits its successor")).isVisible();
+        assertThat(task(cluster)).isEqualTo("AWAITING_SUCCESSOR");
+        console.button("Keep the host").click();
+        assertThat(console.button("Drain")).isVisible();
+        assertThat(task(cluster)).isEmpty();
+        console.button("Close").click();
+    }
+
+    private static String task(ClusterProcesses cluster) throws Exception {
+        return cluster.admin(0, "host", "show", "node-3").at("/host/task").asString();
     }
 }

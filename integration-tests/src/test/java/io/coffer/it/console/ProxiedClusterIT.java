@@ -70,7 +70,6 @@ class ProxiedClusterIT {
             console.assertAccessible();
             splitAndKeepWhole(console, bucket);
 
-            lookAfterAHost(console, store);
             drainADisk(console, store);
             steerRebalancing(console, store);
             replaceTheOnlyDisk(console, cluster, store);
@@ -303,22 +302,6 @@ class ProxiedClusterIT {
         console.assertAccessible();
         console.button("Close").click();
         withdraw(console, store, line.token().id());
-    }
-
-    private static void lookAfterAHost(Console console, Store store) {
-        String host = get(store, "hosts/dataserver-2").at("/host/name").asString();
-        console.go("/hardware").link("Host " + host).click();
-        assertThat(console.text("Roles")).isVisible();
-        console.assertAccessible();
-        console.button("Replace").click();
-        console.button("Create a join line").click();
-        JoinLine.parse(console.find(AriaRole.FIGURE, "Join line").innerText());
-        console.button("Close").click();
-        assertThat(console.text("The host awaits its successor")).isVisible();
-        console.button("Cancel the drain").click();
-        assertThat(console.button("Drain")).isVisible();
-        assertThat(get(store, "hosts/" + host).at("/host/task").asString()).isEmpty();
-        console.button("Close").click();
     }
 
     private static void withdraw(Console console, Store store, String id) {
