@@ -89,8 +89,8 @@ class FirstClusterPageIT {
                     String shown = first.sh(PAGE.commands("4. Check the cluster"));
                     assertThat(shown.lines().filter(row -> row.contains(" UP ")))
                             .as(shown)
-                            .hasSize(3 * HOSTS);
-                    assertThat(shown).containsPattern("redundancy +WHOLE");
+                            .hasSize(HOSTS);
+                    assertThat(shown).contains("All is well.").containsPattern("redundancy +WHOLE");
                     assertThat(first.sh("coffer admin health")).containsPattern("host +3 +1");
                 });
         assertThat(first.sh(PAGE.commands("5. Store an object"))).isEqualTo("hello");
