@@ -3,8 +3,10 @@ package io.coffer.deploy.cli.admin;
 import io.coffer.common.cluster.Host;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -24,6 +26,7 @@ final class HostNames {
     private final Map<String, Names> known = new HashMap<>();
 
     private boolean hasAsked;
+    private JsonNode nodes = MissingNode.getInstance();
 
     private HostNames(AdminClient client, boolean isWanted) {
         this.client = client;
@@ -57,6 +60,27 @@ final class HostNames {
         return items;
     }
 
+    /** Like {@link #addTo}, and {@linkplain #markUnreachable marks} the disks of nodes that are down. */
+    JsonNode addToDisks(JsonNode disks) {
+        addTo(disks);
+        markUnreachable(disks, nodes);
+        return disks;
+    }
+
+    /** The API keeps the last state that a disk has reported, which says nothing while its node is down. */
+    static void markUnreachable(JsonNode disks, JsonNode nodes) {
+        Set<JsonNode> down = nodes.valueStream()
+                .filter(node -> node.path("state").asString("").matches("DOWN|LOST"))
+                .map(node -> node.path("nodeId"))
+                .collect(Collectors.toSet());
+        for (JsonNode disk : disks) {
+            if (down.contains(disk.path("nodeId"))
+                    && !disk.path("state").asString("").equals("FAILED")) {
+                ((ObjectNode) disk).put("state", "UNREACHABLE");
+            }
+        }
+    }
+
     /** The name of a node that the API shows by its id. */
     String node(String idOrName) {
         readNodes();
@@ -68,7 +92,6 @@ final class HostNames {
             return;
         }
         hasAsked = true;
-        JsonNode nodes;
         try {
             nodes = client.list(Map.of(), "nodes");
         } catch (AdminFailure e) {

@@ -83,9 +83,10 @@ final class HostsCommand extends Noun {
         admin.print(shown.path("nodes"), List.of("role", "name", "state", "address"));
         ArrayNode disks = ((ObjectNode) shown).arrayNode();
         shown.path("disks").forEach(disk -> disks.add(withSizes(disk)));
+        HostNames.markUnreachable(disks, shown.path("nodes"));
         if (!disks.isEmpty()) {
             admin.print("");
-            admin.print(disks, List.of("path", "serial", "state", "size", "used", "reason"));
+            admin.print(disks, List.of("path", "serial", "state", "size", "used", "reason?"));
         }
         return 0;
     }

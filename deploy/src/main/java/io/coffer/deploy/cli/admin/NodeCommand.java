@@ -178,7 +178,7 @@ final class NodeCommand {
         @Command(name = "list", description = "List disks.")
         int list() throws AdminFailure {
             try (AdminClient client = admin.client()) {
-                JsonNode disks = HostNames.forTables(admin, client).addTo(client.list(Map.of(), "disks"));
+                JsonNode disks = HostNames.forTables(admin, client).addToDisks(client.list(Map.of(), "disks"));
                 if (!admin.printsJson()) {
                     disks.forEach(disk -> ((ObjectNode) disk).put("notes", notes(disk)));
                 }

@@ -29,6 +29,22 @@ final class HostsCommandTest extends AdminCommandFixture {
     }
 
     @Test
+    void theDiskOfADeadHostIsHealthyOnlyInJson() {
+        String node = "{\"nodeId\": \"a\", \"name\": \"data\", \"state\": \"DOWN\"}";
+        String disk = "{\"nodeId\": \"a\", \"path\": \"/disks/1\", \"state\": \"HEALTHY\"}";
+        answers.put("GET /v1/nodes", "{\"items\": [" + node + "]}");
+        answers.put("GET /v1/disks", "{\"items\": [" + disk + "]}");
+        answers.put(
+                "GET /v1/hosts/store-1",
+                "{\"host\": %s, \"nodes\": [%s], \"disks\": [%s]}".formatted(LEAVING, node, disk));
+        assertThat(run("disk", "list")).isZero();
+        assertThat(run("host", "show", "store-1")).isZero();
+        assertThat(out.toString()).contains("UNREACHABLE").doesNotContain("HEALTHY");
+        assertThat(run("disk", "list", "--json")).isZero();
+        assertThat(out.toString()).contains("HEALTHY");
+    }
+
+    @Test
     void aRemovalIsFollowedUntilItsNodesAreGone() {
         answers.put("POST /v1/hosts/store-1/remove", LEAVING);
         assertThat(run("host", "remove", "store-1", "--wait", "0s")).isEqualTo(1);
