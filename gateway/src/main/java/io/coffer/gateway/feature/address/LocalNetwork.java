@@ -37,7 +37,7 @@ public interface LocalNetwork {
     /** The addresses of all interfaces but the loopback. The primary address of a subnet comes first. */
     List<Link> links() throws IOException;
 
-    /** Whether a machine answers at an address of a local subnet. It may take a second. */
+    /** Whether a machine answers at an address of a local subnet. It may take ten seconds. */
     boolean answers(String address) throws IOException;
 
     boolean hasKeepalived();

@@ -1,7 +1,7 @@
 package io.coffer.gateway.feature.address;
 
 import io.coffer.common.address.SharedAddress;
-import io.coffer.gateway.feature.replication.link.Link;
+import io.coffer.common.io.ArpTable;
 import java.io.File;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -14,6 +14,9 @@ import java.util.List;
 /** The real network of this host. */
 final class SystemNetwork implements LocalNetwork {
     private static final int PROBE_MILLIS = 1000;
+
+    /** Linux drops the outdated entry of a neighbour eight seconds after the first packet to it. */
+    private static final int MAX_PROBES = 10;
 
     @Override
     public List<Link> links() throws SocketException {
@@ -29,9 +32,15 @@ final class SystemNetwork implements LocalNetwork {
         return links;
     }
 
+    /** Without privileges, the probe is a connection to the echo port. Routers and firewalls drop that, but must answer ARP. */
     @Override
     public boolean answers(String address) throws IOException {
-        return SharedAddress.parse(address).isReachable(PROBE_MILLIS);
+        for (int i = 0; i < MAX_PROBES && !SharedAddress.parse(address).isReachable(PROBE_MILLIS); i++) {
+            if (!ArpTable.read().knows(address)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override
