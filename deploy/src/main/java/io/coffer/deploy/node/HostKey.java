@@ -26,9 +26,6 @@ record HostKey(Node self, FileSystem keys, AccountKeys accounts, SecureRandom ra
     private static final Logger LOG = LoggerFactory.getLogger(HostKey.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    /** The random end of an id tells a host from its successor, and keeps users from taking the id first. */
-    private static final int RANDOM_CHARACTERS = 6;
-
     private static final int MAX_NAME = 63;
 
     /** Makes the first attempt at once, so that a started metaserver normally has its key, and returns the job for the further ones. */
@@ -53,7 +50,7 @@ record HostKey(Node self, FileSystem keys, AccountKeys accounts, SecureRandom ra
         }
         RootCredentials drawn = RootCredentials.generate(random);
         RootCredentials made = new RootCredentials(
-                AccessKey.HOST_KEY_ID + hostName() + "_" + drawn.accessKey().substring(0, RANDOM_CHARACTERS),
+                AccessKey.HOST_KEY_ID + hostName() + "_" + drawn.accessKey().substring(0, AccessKey.HOST_KEY_RANDOM),
                 drawn.secretKey(),
                 true);
         // The file comes first, so that a full disk changes nothing in the cluster.

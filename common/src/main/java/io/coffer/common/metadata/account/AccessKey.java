@@ -36,6 +36,9 @@ public record AccessKey(
     /** The ids of the keys of hosts begin with this and the host's name, so that every log of a request names the host. */
     public static final String HOST_KEY_ID = "root@";
 
+    /** The number of random characters at the end of such an id, which tell a host from its successor. */
+    public static final int HOST_KEY_RANDOM = 6;
+
     private static final String HOST_KEY = "root on the host of the metaserver ";
 
     /**
@@ -89,6 +92,11 @@ public record AccessKey(
     /** The description of the key with which root on a metaserver's host manages the cluster. */
     public static String hostKeyOf(NodeId metaserver) {
         return HOST_KEY + metaserver;
+    }
+
+    /** Whether a log would seem to name a host by this id. */
+    public static boolean looksLikeHostKey(String id) {
+        return id.matches(HOST_KEY_ID + ".+_[A-Z0-9]{" + HOST_KEY_RANDOM + "}");
     }
 
     /** Whether it is the key of a host. It belongs to its site, and ends with its metaserver. */

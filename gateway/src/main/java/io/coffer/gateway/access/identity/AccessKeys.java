@@ -133,6 +133,8 @@ public final class AccessKeys {
     public Issued create(Caller caller, AccountId account, String user, Wanted wanted) throws RequestException {
         String id = wanted.accessKey.isEmpty() ? texts.accessKey() : wanted.accessKey;
         EntityLimits.valid(ACCESS_KEY.matcher(id).matches(), "An access key has 3 to 128 letters, digits and _+.@-");
+        EntityLimits.valid(
+                !AccessKey.looksLikeHostKey(id), "Access keys of the form root@HOST_ABC123 belong to hosts.");
         String secret = secret(wanted.secret);
         AccessKey key = new AccessKey(
                 id,

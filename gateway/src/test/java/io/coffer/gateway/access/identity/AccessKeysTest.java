@@ -104,6 +104,18 @@ final class AccessKeysTest extends IdentityFixture {
     }
 
     @Test
+    void nobodyCanMakeAKeyThatPassesForThatOfAHost() throws Exception {
+        assertThatThrownBy(() -> here.keys()
+                        .create(
+                                OPERATOR,
+                                root.id(),
+                                "",
+                                new AccessKeys.Wanted("root@store-2_K3J7QX", "", "", "", "", 0, true)))
+                .hasMessageContaining("belong to hosts");
+        here.keys().create(OPERATOR, root.id(), "", new AccessKeys.Wanted("root@example.com", "", "", "", "", 0, true));
+    }
+
+    @Test
     void aRootKeyWhoseIdIsTakenLeavesTheOneBeforeIt() throws Exception {
         AccountKeys accounts = new AccountKeys(
                 new MetadataService(group, clock, Random::new, Duration.ofMillis(50)), sealer, new SecureRandom());
