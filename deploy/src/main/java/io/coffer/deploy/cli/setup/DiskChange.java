@@ -132,7 +132,8 @@ final class DiskChange {
                                 known.stream()
                                         .filter(disk -> disk.serial().equals(name)
                                                 || disk.id().equals(name))
-                                        .map(ClusterDisks.Known::path),
+                                        .map(ClusterDisks.Known::path)
+                                        .filter(this::isMeantForDisks),
                                 survey.placesOf(name).stream())
                         .toList();
         List<Path> found = candidates.stream()
@@ -163,6 +164,13 @@ final class DiskChange {
                     + unit.configuration() + " lacks: compare that file with 'coffer admin disk list'");
         }
         return Optional.of(path);
+    }
+
+    /** The service reports the paths of its disks, and must not make root unmount any other. */
+    private boolean isMeantForDisks(Path path) {
+        return configured.containsKey(path)
+                || (path.equals(path.normalize())
+                        && machine.path(DiskFormatter.MOUNTS).equals(path.getParent()));
     }
 
     private String withoutHost(String name) throws SetupException, ConfigException {
