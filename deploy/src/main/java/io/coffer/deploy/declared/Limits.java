@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /** Declared quotas and rate limits. Only the limits that a file names are set, and the others are kept. */
 final class Limits {
+    private static final Pattern SIZE = Pattern.compile("\\d+ [KMGTPE]?i?B");
+
     private Limits() {}
 
     record Quota(
@@ -128,8 +131,15 @@ final class Limits {
         });
     }
 
+    /** Shortens the sizes in a change of limits. Programs read the long form in JSON. */
+    static String forPeople(String item, String change) {
+        return item.matches("(quota|rate-limit) of .*")
+                ? SIZE.matcher(change)
+                        .replaceAll(size -> DataSize.parse(size.group()).shortest())
+                : change;
+    }
+
     private static String text(String field, long value) {
-        return field + " "
-                + (field.startsWith("bytes") ? DataSize.ofBytes(value).shortest() : value);
+        return field + " " + (field.startsWith("bytes") ? DataSize.ofBytes(value) : value);
     }
 }

@@ -30,7 +30,7 @@ public final class Plan {
      */
     public record Change(Action action, String item, String from, String to) {
         public String text() {
-            String detail = from.isEmpty() ? to : from + " -> " + to;
+            String detail = Limits.forPeople(item, from.isEmpty() ? to : from + " -> " + to);
             return (action.name().toLowerCase(Locale.ROOT) + " " + item + (detail.isEmpty() ? "" : ": " + detail))
                     .replaceAll("\\p{Cc}", "?");
         }

@@ -110,9 +110,19 @@ final class ShellsIT {
         assertThat(deletions).containsExactly("scripted", "confirmed");
     }
 
-    /** Returns the output of the terminal. */
+    @Test
+    void aProgramThatProvidesATerminalGetsNoQuestion() throws Exception {
+        Files.createSymbolicLink(home.resolve("coffer"), CofferCommand.program());
+        assertThat(atTerminal("exec coffer admin key delete remote", "")).doesNotContain("[y/N]");
+        assertThat(deletions).containsExactly("remote");
+    }
+
     private String type(String shell, String keys) throws IOException, InterruptedException {
-        String command = Map.of("bash", "bash --norc", "zsh", "zsh -f").getOrDefault(shell, "fish --no-config");
+        return atTerminal(Map.of("bash", "bash --norc", "zsh", "zsh -f").getOrDefault(shell, "fish --no-config"), keys);
+    }
+
+    /** Returns the output of the terminal. */
+    private String atTerminal(String command, String keys) throws IOException, InterruptedException {
         Path screen = home.resolve("screen");
         ProcessBuilder builder = CofferCommand.process(
                         List.of("timeout", "120", "script", "--quiet", "--command", command, "/dev/null"))

@@ -141,7 +141,7 @@ public final class AdminCommand implements Callable<Integer> {
             paramLabel = "KEY",
             scope = ScopeType.INHERIT,
             description =
-                    "The access key. Default: COFFER_ACCESS_KEY, COFFER_ROOT_ACCESS_KEY, the key of the store in this directory or of this host, or AWS_ACCESS_KEY_ID")
+                    "The access key. Default: COFFER_ACCESS_KEY, COFFER_ROOT_ACCESS_KEY, a root key in this directory or on this host, AWS_ACCESS_KEY_ID, or the key of this host")
     private @Nullable String accessKey;
 
     @Option(
@@ -351,14 +351,20 @@ public final class AdminCommand implements Callable<Integer> {
         return environment;
     }
 
-    /** The variables of AWS come last, because people set them for S3 in shells in which they administer the store beside them. */
+    /**
+     * The variables of AWS yield to a root key pair, because people set them for S3 in shells in which they administer the store beside them. They do
+     * not yield to the key of a joined host, which appears with an upgrade and would make root of a script that has its own key.
+     */
     private AdminCredentials credentials(URI address) throws AdminFailure {
         AdminCredentials found =
                 accessKey != null && secretKey != null ? AdminCredentials.NONE : AdminCredentials.ofCoffer(environment);
         if (found.isEmpty() && accessKey == null && secretKey == null) {
             Optional<RootCredentials> kept = NearbyStore.credentials(working, address);
             Optional<HostDefaults> host = hostDefaults();
-            if (kept.isEmpty() && host.isPresent()) {
+            if (kept.isEmpty()
+                    && host.isPresent()
+                    && (host.get().hasRootPair()
+                            || AdminCredentials.ofAws(environment).isEmpty())) {
                 kept = host.get().key();
             }
             found = kept.isPresent()

@@ -57,6 +57,10 @@ public record HostDefaults(String address, String ca, String keyDirectory) {
                 .formatted(address, ca, keyDirectory);
     }
 
+    boolean hasRootPair() {
+        return new File(keyDirectory, RootCredentials.KEYS + "/" + RootCredentials.FILE).canRead();
+    }
+
     /** The key of this host, or else the root account's pair. Empty if the host has neither, or if the caller may not read them. */
     public Optional<RootCredentials> key() throws AdminFailure {
         File keys = new File(keyDirectory, RootCredentials.KEYS);
@@ -64,9 +68,7 @@ public record HostDefaults(String address, String ca, String keyDirectory) {
             Optional<RootCredentials> own = new File(keys, RootCredentials.HOST_FILE).canRead()
                     ? RootCredentials.ofHost(RealFileSystem.portable(keys.getPath()))
                     : Optional.empty();
-            return own.isEmpty() && new File(keys, RootCredentials.FILE).canRead()
-                    ? RootCredentials.keptIn(keyDirectory)
-                    : own;
+            return own.isEmpty() && hasRootPair() ? RootCredentials.keptIn(keyDirectory) : own;
         } catch (IOException | StartException e) {
             throw new AdminFailure("can't read the key in " + keys + ": " + e.getMessage());
         }

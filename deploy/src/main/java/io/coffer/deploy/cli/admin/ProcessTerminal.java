@@ -12,6 +12,9 @@ final class ProcessTerminal implements Terminal {
     /** These programs stay between the shell and the command that was typed after their name. */
     private static final Set<String> PREFIXES = Set.of("sudo", "doas", "runuser", "time");
 
+    private static final Set<String> SHELLS =
+            Set.of("sh", "ash", "dash", "bash", "ksh", "mksh", "zsh", "csh", "tcsh", "fish");
+
     private static final int PARENT_FIELD = 1;
     private static final int GROUP_FIELD = 2;
 
@@ -21,7 +24,10 @@ final class ProcessTerminal implements Terminal {
         return console != null && console.isTerminal();
     }
 
-    /** An interactive shell makes each command the leader of a new process group, whereas the commands of a script stay in the script's group. */
+    /**
+     * An interactive shell makes each command the leader of a new process group, whereas the commands of a script stay in the script's group. A command
+     * that gets its own terminal, as from {@code ssh -t}, leads a group too, but its parent is no shell.
+     */
     @Override
     public boolean isTypedCommand() {
         if (!isPresent()) {
@@ -33,10 +39,11 @@ final class ProcessTerminal implements Terminal {
                     && PREFIXES.contains(parent(typed).name())) {
                 typed = parent(typed);
             }
-            return field(typed, GROUP_FIELD) == typed.pid();
+            return field(typed, GROUP_FIELD) == typed.pid()
+                    && SHELLS.contains(parent(typed).name());
         } catch (IOException e) {
-            // Without Linux' /proc, the terminal alone decides.
-            return true;
+            // The parent is outside the container or hidden, and a question must never stop a program.
+            return false;
         }
     }
 

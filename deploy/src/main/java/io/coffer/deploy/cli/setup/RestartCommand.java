@@ -7,6 +7,8 @@ import io.coffer.deploy.config.CombinedConfig;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -87,8 +89,11 @@ public final class RestartCommand implements Callable<Integer> {
     private void awaitTurn(String node) throws SetupException {
         String[] words = {"upgrade", "next", node, "--wait", wait};
         StringWriter answer = new StringWriter();
+        // A key for S3 in root's shell would displace the key of the host.
+        Map<String, String> environment = new HashMap<>(machine.environment());
+        environment.keySet().removeIf(name -> name.startsWith("AWS_"));
         CommandLine next = new AdminCommand(
-                        machine.environment(),
+                        environment,
                         machine.root().toFile(),
                         machine.path(HostDefaults.DIRECTORY).toFile())
                 .commandLine(words)

@@ -453,6 +453,25 @@ final class AdminCommandTest extends AdminCommandFixture {
     }
 
     @Test
+    void theKeyOfAJoinedHostDoesNotDisplaceThatOfAScript() throws IOException {
+        answers.put("GET /v1/whoami", "{}");
+        Path metaserver = working.resolve("var/metaserver");
+        Files.writeString(
+                working.resolve(HostDefaults.FILE),
+                new HostDefaults(environment.getOrDefault("COFFER_ADMIN", ""), "", metaserver.toString()).text());
+        environment.clear();
+        Path keys = Files.createDirectories(metaserver.resolve("keys"));
+        Files.writeString(keys.resolve("host"), "access-key: HOST\nsecret-key: the-secret\n");
+        assertThat(run("whoami")).isZero();
+
+        environment.putAll(Map.of("AWS_ACCESS_KEY_ID", "AWS", "AWS_SECRET_ACCESS_KEY", "wrong"));
+        assertThat(run("whoami")).isEqualTo(1);
+
+        Files.copy(keys.resolve("host"), keys.resolve("root"));
+        assertThat(run("whoami")).isZero();
+    }
+
+    @Test
     void aMissingCertificateFileIsTold() {
         assertThat(run("status", "--ca", "/nowhere/ca.pem")).isEqualTo(1);
         assertThat(err.toString()).startsWith("can't read certificates from /nowhere/ca.pem");

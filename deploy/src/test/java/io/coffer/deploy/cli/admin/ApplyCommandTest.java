@@ -325,6 +325,8 @@ final class ApplyCommandTest {
                 .contains("bytes 1.5 TB");
         assertThat(apply("tenants: [{name: sized, quota: {bytes: 1.5GiB}}]", "--dry-run").out)
                 .contains("bytes 1.5 GiB");
+        assertThat(apply("tenants: [{name: sized, quota: {bytes: 1.5GiB}}]", "--dry-run", "--json").out)
+                .contains("\"to\":\"bytes 1536 MiB\"");
     }
 
     @Test
