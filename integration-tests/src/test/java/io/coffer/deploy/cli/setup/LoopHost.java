@@ -53,7 +53,8 @@ final class LoopHost {
             Files.createDirectories(path(directory));
         }
         Files.createSymbolicLink(path("proc"), Path.of("/proc"));
-        Files.writeString(path("etc/machine-id"), "loop-host");
+        // The UUIDs of the disks follow from it, and XFS mounts no duplicate of another run.
+        Files.writeString(path("etc/machine-id"), path("").toString());
         Files.writeString(path("etc/fstab"), "# The operator's.\n");
     }
 
