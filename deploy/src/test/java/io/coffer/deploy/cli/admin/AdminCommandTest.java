@@ -351,6 +351,19 @@ final class AdminCommandTest extends AdminCommandFixture {
     }
 
     @Test
+    void anEarlierGatewayGetsTheIdOfADisk() {
+        answers.put("GET /v1/disks", """
+                {"items": [{"diskId": "a", "node": "n1", "path": "/d"}, {"diskId": "b", "node": "n2", "path": "/d"}]}""");
+        for (String request : List.of("PUT /v1/disks/n2%3A/d/locate", "DELETE /v1/disks//d")) {
+            answers.put(request, "!{\"error\": {\"code\": \"NoSuchPath\", \"message\": \"nothing\"}}");
+        }
+        assertThat(run("disk", "locate", "n2:/d")).isZero();
+        assertThat(requests.getLast()).isEqualTo("PUT /v1/disks/b/locate");
+        assertThat(run("disk", "remove", "/d")).isEqualTo(1);
+        assertThat(err.toString()).contains("2 disks have the path '/d'");
+    }
+
+    @Test
     void aConversionTakesAnS3AddressAndNamesAMissingBucket() {
         answers.put("POST /v1/buckets/fotos/convert", "!{\"error\":{\"code\":\"NoSuchBucket\",\"message\":\"None.\"}}");
         assertThat(run("protection", "convert", "s3://fotos/", "ec-4+2")).isEqualTo(1);
