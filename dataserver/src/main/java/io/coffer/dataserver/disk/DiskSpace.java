@@ -2,6 +2,7 @@ package io.coffer.dataserver.disk;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
@@ -124,14 +125,17 @@ final class DiskSpace {
         }
     }
 
-    /** An idle disk that is pulled, or whose file system has shut down, has no write that would reveal it. */
+    /**
+     * An idle disk that is pulled, or whose file system has shut down, has no write that would reveal it. Only I/O errors count, because a lack of
+     * descriptors fails this call on all disks at once.
+     */
     private FileSystem.Space sampleOrGiveUp() throws ChunkException {
         try {
             FileSystem.Space now = sample();
             failedChecks = 0;
             return now;
         } catch (ChunkException e) {
-            if (++failedChecks >= MAX_FAILED_CHECKS) {
+            if (DamagedFileException.isBadSector(e) && ++failedChecks >= MAX_FAILED_CHECKS) {
                 health.unwritable("its file system answers with errors: " + e.getMessage());
             }
             throw e;
