@@ -14,6 +14,7 @@ import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.background.SystemGroup;
+import io.coffer.deploy.config.NodeConfig;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -24,7 +25,8 @@ public final class DataserverVoice implements AutoCloseable {
     private final RemoteMetadataClient client;
     private final SystemGroup group;
 
-    public DataserverVoice(NodeIdentity identity, List<HostPort> metaservers) {
+    public DataserverVoice(NodeIdentity identity, NodeConfig config) throws IOException {
+        List<HostPort> metaservers = new StoredSeeds(config.files()).after(config.metaservers());
         this.node = identity.node();
         this.client = new RemoteMetadataClient(
                 JoinedNode.connector(new ClusterTls(() -> identity)),

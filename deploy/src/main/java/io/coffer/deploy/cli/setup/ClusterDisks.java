@@ -66,9 +66,10 @@ sealed interface ClusterDisks extends AutoCloseable {
         NodeConfig config = unit.dataserver().node();
         NodeIdentity identity = NodeIdentity.load(config.keys())
                 .orElseThrow(() -> new SetupException("this host has no dataserver that has joined a cluster"));
-        return withHostKey(unit.machine(), identity.node())
-                .orElseGet(
-                        () -> new AsDataserver(new DataserverVoice(identity, config.metaservers()), identity.node()));
+        Optional<ClusterDisks> byKey = withHostKey(unit.machine(), identity.node());
+        return byKey.isPresent()
+                ? byKey.get()
+                : new AsDataserver(new DataserverVoice(identity, config), identity.node());
     }
 
     /** Empty also if the admin API is down with the service, or refuses the key. */

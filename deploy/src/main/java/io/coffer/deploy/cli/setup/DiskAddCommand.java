@@ -56,6 +56,9 @@ final class DiskAddCommand implements Callable<Integer> {
                     "The disk to take out, as HOST:PATH, path or serial number. A failed one is declared lost, and a working one is drained.")
     private String replace = "";
 
+    @Option(names = "--force", description = "Take a failed disk out even if it may hold the last copies of some data.")
+    private boolean force;
+
     @Option(names = "--yes", description = "Ask nothing, and carry out the plan.")
     private boolean yes;
 
@@ -100,7 +103,7 @@ final class DiskAddCommand implements Callable<Integer> {
                     InterruptedException {
         DiskUnit unit = DiskUnit.find(machine);
         try (ClusterDisks cluster = ClusterDisks.open(unit)) {
-            DiskChange change = new DiskChange(unit, cluster, dialogue);
+            DiskChange change = new DiskChange(unit, cluster, dialogue, force);
             DiskChange.Plan plan = change.plan(directories, format, wipe, replace);
             if (lists) {
                 dialogue.say("Name a disk with --format SERIAL, --wipe SERIAL or --disk DIRECTORY.");

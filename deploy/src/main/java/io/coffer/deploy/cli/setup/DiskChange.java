@@ -32,6 +32,7 @@ final class DiskChange {
     private final Machine machine;
     private final ClusterDisks cluster;
     private final Dialogue dialogue;
+    private final boolean givesUpLastCopies;
     private final DiskFormatter formatter;
     private final List<ClusterDisks.Known> known;
 
@@ -47,12 +48,13 @@ final class DiskChange {
         }
     }
 
-    DiskChange(DiskUnit unit, ClusterDisks cluster, Dialogue dialogue)
+    DiskChange(DiskUnit unit, ClusterDisks cluster, Dialogue dialogue, boolean givesUpLastCopies)
             throws SetupException, ConfigException, InterruptedException {
         this.unit = unit;
         this.machine = unit.machine();
         this.cluster = cluster;
         this.dialogue = dialogue;
+        this.givesUpLastCopies = givesUpLastCopies;
         this.formatter = new DiskFormatter(machine);
         this.known = cluster.list();
         unit.paths().forEach(path -> configured.put(DiskPaths.canonical(path), path));
@@ -91,7 +93,10 @@ final class DiskChange {
         if (!taken.isEmpty() || plan.old.isPresent()) {
             unit.edited(entries(plan.directories()), entries(plan.old.stream().toList()));
         }
-        plan.old.ifPresent(this::describe);
+        if (plan.old.isPresent()) {
+            checkLastCopies(known, plan.old.get());
+            describe(plan.old.get());
+        }
         return plan;
     }
 
@@ -202,8 +207,7 @@ final class DiskChange {
 
     private void describe(Path old) {
         List<ClusterDisks.Known> there = at(known, old);
-        boolean works = works(known, old);
-        String plan = works
+        String plan = works(known, old)
                 ? " still works, so it is drained, and is taken out only when it is empty."
                 : there.isEmpty()
                         ? " is no disk of the cluster, and is taken out of the configuration and /etc/fstab."
@@ -213,8 +217,21 @@ final class DiskChange {
         if (unit.isSingle()) {
             dialogue.say("Taking it out restarts " + unit.name() + ".");
         }
-        if (!works && there.stream().anyMatch(disk -> disk.unreadable() > 0)) {
-            dialogue.warn("data", "some objects cannot be read without " + old + ": bring it back if you can");
+        if (holdsLastCopies(known, old)) {
+            dialogue.warn("data", "some objects cannot be read without " + old + ": keep its drive");
+        }
+    }
+
+    private static boolean holdsLastCopies(List<ClusterDisks.Known> disks, Path path) {
+        return !works(disks, path) && at(disks, path).stream().anyMatch(disk -> disk.unreadable() > 0);
+    }
+
+    /** A failed disk may still be readable, or may work again after a restart. */
+    private void checkLastCopies(List<ClusterDisks.Known> disks, Path old) throws SetupException {
+        if (!givesUpLastCopies && holdsLastCopies(disks, old)) {
+            throw new SetupException(old
+                    + " is kept, because it may hold the last copies of some data. Bring it or the other absent disks back,"
+                    + " add the new disk without --replace, or give it up with --force");
         }
     }
 
@@ -287,6 +304,8 @@ final class DiskChange {
 
     private void retire(Path old) throws SetupException, ConfigException, IOException, InterruptedException {
         List<ClusterDisks.Known> there = at(cluster.list(), old);
+        // It may have failed since the plan was made.
+        checkLastCopies(there, old);
         if (works(there, old)) {
             // It may have come back after its entry was removed.
             unit.edit(entries(List.of(old)), List.of());

@@ -88,7 +88,6 @@ final class DiskAddIT {
         aFailedDiskIsReplacedDespiteInterruptions(host);
         aHostWithoutAKeyReplacesADiskToo(host);
         aWorkingDiskIsDrained(host);
-        aPathThatCannotBeUsedRaisesAnAlarm(host);
 
         // None of the disks that the object was written to has kept its data.
         curl(host, "-o", host.path("received").toString(), url + "/one");
@@ -98,7 +97,21 @@ final class DiskAddIT {
                 .content()
                 .startsWith("# The operator's.\n")
                 .hasLineCount(3);
+
+        theLastCopiesAreGivenUpOnlyByForce(host);
+        aPathThatCannotBeUsedRaisesAnAlarm(host);
         assertThat(host.starts).isOne();
+    }
+
+    private void theLastCopiesAreGivenUpOnlyByForce(LoopHost host) throws Exception {
+        LoopHost.REAL.run("xfs_io", "-x", "-c", "shutdown", host.path("disks/1").toString());
+        fail(host, "disks/2");
+        patiently().untilAsserted(() -> assertThat(disks(host)).contains("1 FAILED"));
+        String disk = host.path("disks/2").toString();
+        assertThat(host.add("--yes", "--replace", disk).err()).contains("may hold the last copies");
+        assertThat(host.path("etc/fstab")).content().contains(disk);
+        assertThat(host.path("etc/coffer/node.yaml")).content().contains(disk);
+        assertThat(succeed(host.add("--yes", "--force", "--replace", disk))).contains("is declared lost");
     }
 
     private static void badRequestsChangeNothing(LoopHost host) {
