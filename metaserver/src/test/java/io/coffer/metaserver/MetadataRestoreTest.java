@@ -8,6 +8,7 @@ import static io.coffer.metaserver.Servers.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -17,6 +18,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
@@ -38,6 +40,7 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.ObjectCommand.DeleteObject;
 import io.coffer.common.metadata.object.ObjectQuery;
@@ -185,6 +188,38 @@ final class MetadataRestoreTest {
                         get(client.query(GroupId.SYSTEM, new ClusterQuery.GetDocument(ValueNames.HELD_ORPHANS)));
                 assertThat(HeldOrphans.decode(held.value()).restoredMillis()).isEqualTo(NOW);
             }
+        }
+    }
+
+    @Test
+    void aHostThatWasToBeReplacedIsNotSucceededByItsOwnGateway() throws Exception {
+        MetadataRestore restore = MetadataRestore.begin(RealFileSystem.at(temp).subdirectory("new"));
+        Node data = new Node(new NodeId(new UUID(1, 1)), "s/r/a", "a:1");
+        try (MetaServer server = open(temp.resolve("old"))) {
+            MetadataClient client = server.client();
+            found(client);
+            get(client.submit(
+                    GroupId.SYSTEM, request(), new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4)));
+            get(client.submit(GroupId.SYSTEM, request(), new NodeCommand.RegisterNode(data)));
+            get(client.submit(
+                    GroupId.SYSTEM,
+                    request(),
+                    new NodeCommand.SetDeparture(List.of(data.id()), Node.Departure.AWAITING_SUCCESSOR)));
+            try (MetadataImages images = server.takeImages()) {
+                copy(images, restore.files());
+            }
+        }
+        restore(restore);
+        try (MetaServer server = open(temp.resolve("new"))) {
+            Node gateway = new Node(
+                    new NodeId(new UUID(2, 1)), Node.Role.GATEWAY, "g", "s/r/a", "a:2", "", Node.State.UP, false);
+            get(server.client().submit(GroupId.SYSTEM, request(), new NodeCommand.RegisterNode(gateway)));
+            assertThat(get(server.client().query(GroupId.SYSTEM, new ClusterQuery.GetClusterMap()))
+                            .map()
+                            .nodes()
+                            .values())
+                    .hasSize(2)
+                    .allMatch(node -> node.location().equals("s/r/a") && !node.isDeparting());
         }
     }
 

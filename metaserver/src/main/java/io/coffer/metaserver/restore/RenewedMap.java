@@ -54,6 +54,19 @@ final class RenewedMap {
     }
 
     /**
+     * An operator may have cancelled a replacement or removal since the backup. Besides, the gateway of such a host registers as a new node, and
+     * would succeed its own host. Drains continue, because they can be undone.
+     */
+    void cancelDepartures() {
+        for (NodeId id : before.nodes().keySet()) {
+            Node node = tx.get(ClusterRows.NODES, ClusterRows.node(id));
+            if (node != null && node.isDeparting() && !node.isSuperseded()) {
+                tx.put(ClusterRows.NODES, ClusterRows.node(id), node.withDeparture(Node.Departure.STAYING));
+            }
+        }
+    }
+
+    /**
      * Takes in the nodes and disks that were found, and puts each volume where its chunks are.
      *
      * @param needed coded volumes that are added unless the backup has them

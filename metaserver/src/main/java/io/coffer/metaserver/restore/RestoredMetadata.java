@@ -233,6 +233,7 @@ public final class RestoredMetadata implements AutoCloseable {
             AccountIndexes.raiseVersion(system, version);
             needed.putAll(successors.choose());
             successors.replace(map.adopt(survey, needed), nowMillis);
+            map.cancelDepartures();
             Map<GroupId, Map<Long, StoredPartition>> partitions =
                     new RenewedCluster(system, this::store, nowMillis).renew(notes, sealer, survey.unknown());
             long newestMillis = bucketGroups().stream()
