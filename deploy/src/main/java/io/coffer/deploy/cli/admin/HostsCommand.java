@@ -243,10 +243,17 @@ final class HostsCommand extends Noun {
     /** A successor may take the name, so the nodes identify the host. */
     private static Optional<JsonNode> find(AdminClient client, JsonNode host) throws AdminFailure {
         List<JsonNode> nodes = host.path("nodeIds").valueStream().toList();
-        return client.list(Map.of(), "hosts")
-                .valueStream()
-                .filter(other -> other.path("nodeIds").valueStream().anyMatch(nodes::contains))
-                .findFirst();
+        try {
+            return client.list(Map.of(), "hosts")
+                    .valueStream()
+                    .filter(other -> other.path("nodeIds").valueStream().anyMatch(nodes::contains))
+                    .findFirst();
+        } catch (AdminFailure e) {
+            // The gateway that answered may have left with its host.
+            throw new AdminFailure(
+                    "the cluster continues, and 'coffer admin host list' on another host shows the result."
+                            + " The progress cannot be read here any more: " + e.getMessage());
+        }
     }
 
     private void report(JsonNode host) {

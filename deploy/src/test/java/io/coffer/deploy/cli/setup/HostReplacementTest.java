@@ -95,6 +95,41 @@ final class HostReplacementTest {
         eventually(() -> check(successor));
     }
 
+    @Test
+    void aHostIsDrainedAndRemovedAndAnotherIsReplacedByAStranger() throws Exception {
+        found("ec-4+2");
+        assertThat(second.admin("host", "drain", "store-1").err()).contains("coffer admin host replace store-1");
+        FakeHost fourth = fresh("store-4");
+        succeed(fourth.join(
+                "--yes",
+                succeed(second.admin("token", "create", "--role", "host", "--bare"))
+                        .out()
+                        .strip()));
+        eventually(() -> assertThat(ask("disk", "list")).hasSize(8));
+
+        eventually(() -> assertThat(ask("host", "drain", "store-1").path("task").asString())
+                .startsWith("DRAIN"));
+        assertThat(second.admin("host", "remove", "store-3").exitCode()).isEqualTo(1);
+        store("meanwhile");
+        assertThat(ask("host", "drain", "store-1", "--wait", "4min")
+                        .path("task")
+                        .asString())
+                .isEqualTo("DRAINED");
+        assertThat(ask("host", "undrain", "store-1").path("task").asString()).isEmpty();
+
+        assertThat(ask("host", "remove", "store-1", "--wait", "4min")
+                        .path("task")
+                        .asString())
+                .isEqualTo("REMOVED");
+        assertThat(first.awaitExit()).isEqualTo(REMOVED);
+        awaitWhole("store-2", "store-3", "store-4");
+
+        succeed(fresh("store-5").join("--yes", replace("store-3")));
+        awaitWhole("store-2", "store-4", "store-5");
+        second.close();
+        eventually(() -> check(fourth));
+    }
+
     private void found(String protection) throws Exception {
         first = fresh("store-1");
         first.environment.putAll(Map.of("COFFER_ROOT_ACCESS_KEY", ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", SECRET_KEY));

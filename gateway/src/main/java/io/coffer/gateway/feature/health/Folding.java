@@ -41,7 +41,7 @@ final class Folding {
     /** The time for a new or restarted member of a metadata group to catch up. */
     private static final Duration LONGEST_CATCH_UP = Duration.ofMinutes(15);
 
-    /** The drain of a replaced host begins with the first node of its successor, whose disks follow within this time. */
+    /** The drain of a replaced host begins with a node of its successor, whose disks follow within this time. */
     private static final Duration JOINING = Duration.ofMinutes(5);
 
     /** A job may fail for this long before the failure of the hardware is noticed. */

@@ -172,6 +172,7 @@ final class HostRoutesTest extends AdminFixture {
         group.tell(
                 new NodeCommand.RegisterNode(node('m', Node.Role.METASERVER, 9).renamed("m1", "s/r/h1")));
         refused(run("POST", "/v1/hosts/h1/replace", "{}"), 409, "AlreadyReplaced");
+        refused(run("POST", "/v1/hosts/h1/remove", ""), 409, "AlreadyReplaced");
         assertThat(ok("GET", "/v1/hosts/h1~old", "").at("/host/task").asString())
                 .isEqualTo("LEAVING");
     }

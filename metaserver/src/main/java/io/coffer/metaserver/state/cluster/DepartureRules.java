@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rules for hosts that are replaced or removed (decision 0068). They never give up a disk: a leaving host stays on the map while a volume
@@ -59,8 +60,8 @@ final class DepartureRules {
     }
 
     /**
-     * Lets a new node succeed the departing hosts whose names or location it has. The first node of any other new host succeeds one host that awaits
-     * a successor, preferably one that is down.
+     * Lets a new node succeed the departing hosts whose names or location it has. Any other new host succeeds one host that awaits a successor,
+     * preferably one that is down, as soon as it has that host's {@link #mainRole}.
      */
     static void succeed(Transaction tx, Node newcomer) {
         List<Node> nodes = tx.all(ClusterRows.NODES, Keys.letter('n'));
@@ -77,15 +78,31 @@ final class DepartureRules {
         for (String host : displaced) {
             supersede(tx, at(departing, host));
         }
-        if (displaced.isEmpty() && at(nodes, location).isEmpty()) {
+        boolean isFirstOfRole = at(nodes, location).stream().noneMatch(node -> node.role() == newcomer.role());
+        if (displaced.isEmpty() && isFirstOfRole && departing.stream().noneMatch(node -> precedes(node, newcomer))) {
             departing.stream()
                     .filter(node -> node.departure() == Departure.AWAITING_SUCCESSOR)
+                    .filter(node -> mainRole(at(departing, Host.locationOf(node))) == newcomer.role())
                     .min(Comparator.comparing((Node node) -> node.state() == Node.State.UP)
                             .thenComparing(Host::locationOf))
                     .map(node -> at(departing, Host.locationOf(node)))
                     .orElse(List.of())
                     .forEach(node -> NodeRules.put(tx, depart(node, Departure.LEAVING)));
         }
+    }
+
+    /** A running host must not be drained for a gateway, or for a successor whose dataserver never starts. */
+    private static Node.Role mainRole(List<Node> host) {
+        return Stream.of(Node.Role.DATASERVER, Node.Role.METASERVER)
+                .filter(role -> host.stream().anyMatch(node -> node.role() == role))
+                .findFirst()
+                .orElse(Node.Role.GATEWAY);
+    }
+
+    /** Whether an earlier node of the newcomer's host has already succeeded a node. */
+    private static boolean precedes(Node node, Node newcomer) {
+        return node.location().startsWith(Host.locationOf(newcomer) + Node.SUPERSEDED)
+                || node.name().startsWith(newcomer.name() + Node.SUPERSEDED);
     }
 
     private static void supersede(Transaction tx, List<Node> host) {

@@ -115,7 +115,10 @@ public final class NodeRules {
         if (!c.draining() && node.departure() == Node.Departure.LEAVING) {
             throw new RefusedException(
                     Refusal.INVALID_ARGUMENT,
-                    node.label() + " is leaving with its host; 'coffer admin host undrain' cancels that");
+                    node.label() + " is leaving with its host"
+                            + (node.isSuperseded()
+                                    ? ", whose successor has joined"
+                                    : "; 'coffer admin host undrain' cancels that"));
         }
         put(tx, node.withDraining(c.draining()));
         return Reply.DONE;

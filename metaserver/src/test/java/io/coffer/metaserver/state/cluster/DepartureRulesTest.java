@@ -116,6 +116,24 @@ final class DepartureRulesTest {
     }
 
     @Test
+    void aHostWithoutADataserverSucceedsNoHostThatHasOne() {
+        depart(1, Departure.AWAITING_SUCCESSOR);
+        metadata.tell(new NodeCommand.RegisterNode(nodes(3, "c").getFirst()));
+        assertThat(state(1)).allMatch(node -> node.endsWith("AWAITING_SUCCESSOR"));
+        start(3, "c");
+        assertThat(state(1)).allMatch(node -> node.endsWith("LEAVING draining"));
+    }
+
+    @Test
+    void aSuccessorByNameSucceedsNoSecondHost() {
+        stop(2);
+        depart(1, Departure.AWAITING_SUCCESSOR);
+        depart(2, Departure.AWAITING_SUCCESSOR);
+        start(3, "b");
+        assertThat(state(1)).allMatch(node -> node.endsWith("AWAITING_SUCCESSOR"));
+    }
+
+    @Test
     void theSuccessorOfOneOfFiveMetaserversGetsItsPlace() {
         start(3, "c");
         start(4, "d");

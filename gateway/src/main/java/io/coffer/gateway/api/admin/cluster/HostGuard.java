@@ -48,7 +48,7 @@ record HostGuard(ClusterMap map, Host host) {
         }
     }
 
-    /** After its successor has joined, a repeated replacement names the successor. */
+    /** After its successor has joined, a repeated replacement or removal names the successor. */
     void requireNoPredecessor() throws AdminException {
         boolean runs = host.nodes().stream().allMatch(node -> node.state() == Node.State.UP && !node.isDeparting());
         for (Host other : Host.allOf(map)) {

@@ -133,6 +133,9 @@ final class HostOperations {
         Host host = HardwareNames.host(map, request.path("host"));
         HostGuard guard = new HostGuard(map, host);
         guard.requireCluster();
+        if (leaves && !force) {
+            guard.requireNoPredecessor();
+        }
         guard.requireMajorities();
         if (leaves) {
             metadata.requireVersion(KnownVersions.RELEASE_0_4, "Removals of hosts");
