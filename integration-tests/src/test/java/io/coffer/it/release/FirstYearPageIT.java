@@ -16,6 +16,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -179,11 +183,24 @@ class FirstYearPageIT {
                 """, Release.assumeDeb().toString());
         List<String> lines = lines("Upgrade");
         assertThat(lines).hasSizeLessThanOrEqualTo(2);
-        for (String name : rack.keySet()) {
-            host(name).copy(temp.resolve("coffer-new.deb"), "coffer-new.deb");
-            type(lines.stream().map(line -> line.replaceFirst("store-1", name)).toList());
-            host(name).sh("test -e $(dirname $(readlink /proc/" + mainProcess(name) + "/exe))/../../lib/next");
+        Instant began = Instant.now();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Callable<String>> upgrades = rack.keySet().stream()
+                    .<Callable<String>>map(name -> () -> {
+                        host(name).copy(temp.resolve("coffer-new.deb"), "coffer-new.deb");
+                        type(lines.stream()
+                                .map(line -> line.replaceFirst("store-1", name))
+                                .toList());
+                        return host(name)
+                                .sh("test -e $(dirname $(readlink /proc/" + mainProcess(name)
+                                        + "/exe))/../../lib/next");
+                    })
+                    .toList();
+            for (Future<String> upgrade : threads.invokeAll(upgrades)) {
+                upgrade.get();
+            }
         }
+        note("causes during the upgrade: " + causesSince(began));
         awaitHealth(HOSTS);
         assertThat(query("max_over_time(ALERTS{alertstate='firing',severity='critical'}[1d])"))
                 .isEmpty();

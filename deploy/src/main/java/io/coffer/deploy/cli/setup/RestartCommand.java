@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.setup;
 
 import io.coffer.common.config.ConfigException;
 import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.deploy.cli.admin.AdminFailure;
 import io.coffer.deploy.cli.admin.HostDefaults;
 import io.coffer.deploy.config.CombinedConfig;
 import java.io.PrintWriter;
@@ -11,12 +12,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.random.RandomGenerator;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer restart}. */
 @Command(
@@ -24,6 +27,12 @@ import picocli.CommandLine.Spec;
         description =
                 "Restart this host's service as soon as the cluster can spare it, after an upgrade or a change of its settings.")
 public final class RestartCommand implements Callable<Integer> {
+    /** The length of the maintenance, which outlasts a command that is interrupted. */
+    private static final String RESERVATION = "15min";
+
+    private static final int MAX_ATTEMPTS = 20;
+    private static final long MAX_PAUSE_MILLIS = 3000;
+
     private final Machine machine;
 
     @Spec
@@ -78,38 +87,78 @@ public final class RestartCommand implements Callable<Integer> {
         // A mistake in the file must be found while the old process still serves.
         CombinedConfig config = files.load();
         NodeService service = new NodeService(machine.programs());
-        if (!force && service.isRunning()) {
-            awaitTurn(config.node(config.process().roles().getFirst()).name());
-        }
+        String node = config.node(config.process().roles().getFirst()).name();
+        boolean reserved = !force && service.isRunning() && awaitTurn(node);
         dialogue.change("Restarting " + NodeService.UNIT);
         service.restartUntilReady();
+        if (reserved) {
+            Answer resumed = admin("host", "resume", node);
+            if (!resumed.succeeded()) {
+                throw new SetupException("this host is ready, but stays in maintenance for up to " + RESERVATION
+                        + ", or until 'coffer admin host resume " + node + "': " + resumed.text());
+            }
+        }
         dialogue.say("This host is ready.");
     }
 
-    private void awaitTurn(String node) throws SetupException {
-        String[] words = {"upgrade", "next", node, "--wait", wait};
-        StringWriter answer = new StringWriter();
+    /** Waits until the cluster can spare the host. Returns whether it has put the host into maintenance, so that no other one is stopped meanwhile. */
+    private boolean awaitTurn(String node) throws SetupException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            require(admin("upgrade", "next", node, "--wait", wait));
+            Answer shown = admin("host", "show", node, "--json");
+            // Release 0.3.0 has no routes for hosts. An operator's own maintenance stays as it is.
+            if (shown.code().equals("NoSuchPath") || isInMaintenance(require(shown))) {
+                return false;
+            }
+            Answer begun = admin("host", "maintain", node, "--for", RESERVATION);
+            if (begun.succeeded() || attempt == MAX_ATTEMPTS) {
+                return require(begun).succeeded();
+            }
+            // Another host was quicker, perhaps after some nodes of this one had been marked.
+            admin("host", "resume", node);
+            Thread.sleep(RandomGenerator.getDefault().nextLong(MAX_PAUSE_MILLIS));
+        }
+    }
+
+    private static boolean isInMaintenance(Answer shown) {
+        return !JsonMapper.shared()
+                .readTree(shown.text())
+                .at("/host/maintenanceUntil")
+                .asString("")
+                .isEmpty();
+    }
+
+    private static Answer require(Answer answer) throws SetupException {
+        if (!answer.succeeded()) {
+            throw new SetupException(
+                    "this host was not restarted, because the cluster has not confirmed that it can spare it. "
+                            + "'coffer restart --force' restarts it anyway.\n"
+                            + answer.text());
+        }
+        return answer;
+    }
+
+    /** @param code the error code of the admin API; empty if it gave none */
+    private record Answer(boolean succeeded, String code, String text) {}
+
+    private Answer admin(String... words) {
         // A key for S3 in root's shell would displace the key of the host.
         Map<String, String> environment = new HashMap<>(machine.environment());
         environment.keySet().removeIf(name -> name.startsWith("AWS_"));
-        CommandLine next = new AdminCommand(
+        StringWriter output = new StringWriter();
+        CommandLine command = new AdminCommand(
                         environment,
                         machine.root().toFile(),
                         machine.path(HostDefaults.DIRECTORY).toFile())
                 .commandLine(words)
-                .setOut(new PrintWriter(answer))
-                .setParameterExceptionHandler((wrong, _) -> note(answer, wrong))
-                .setExecutionExceptionHandler((failure, _, _) -> note(answer, failure));
-        if (next.execute(words) != ExitCode.OK) {
-            throw new SetupException(
-                    "this host was not restarted, because the cluster has not confirmed that it can spare it. "
-                            + "'coffer restart --force' restarts it anyway.\n"
-                            + answer.toString().strip());
+                .setOut(new PrintWriter(output));
+        try {
+            int exitCode = AdminCommand.execute(command.parseArgs(words));
+            return new Answer(exitCode == ExitCode.OK, "", output.toString().strip());
+        } catch (CommandLine.PicocliException e) {
+            return e.getCause() instanceof AdminFailure failure
+                    ? new Answer(false, failure.code(), String.valueOf(failure.getMessage()))
+                    : new Answer(false, "", String.valueOf(e.getMessage()));
         }
-    }
-
-    private static int note(StringWriter answer, Exception failure) {
-        answer.append(failure.getMessage());
-        return ExitCode.SOFTWARE;
     }
 }
