@@ -50,7 +50,8 @@ public final class ScrapeService {
         if (!given.regionMatches(true, 0, BEARER, 0, BEARER.length())
                 || !scrapes.token().accepts(given.substring(BEARER.length()))) {
             throw AdminException.denied(
-                    "this needs the current bearer token, which 'coffer admin scrape-config' prints");
+                    "this needs the current bearer token, which 'coffer admin scrape-config' prints."
+                            + " A gateway checks it against the metadata at least once after its start");
         }
     }
 

@@ -27,12 +27,15 @@ public final class ScrapeToken {
     /** The time that a scrape waits for the stored generation, before it uses the last known one. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
+    private static final Duration FIRST_PATIENCE = Duration.ofSeconds(8);
+
     private final MetadataService metadata;
     private final NamedValue<String, RequestException> stored;
     private final Sealer sealer;
     private final InstantSource clock;
 
-    private volatile long oldestValid;
+    /** No token is valid before the first reading, because any of them may have been revoked. */
+    private volatile long oldestValid = Long.MAX_VALUE;
 
     /** Guarded by this. */
     private CompletableFuture<Boolean> reading = CompletableFuture.completedFuture(true);
@@ -68,9 +71,10 @@ public final class ScrapeToken {
                 token.getBytes(StandardCharsets.US_ASCII), tokenOf(generation).getBytes(StandardCharsets.US_ASCII))) {
             return false;
         }
+        Duration patience = oldestValid == Long.MAX_VALUE ? FIRST_PATIENCE : PATIENCE;
         refresh()
                 .copy()
-                .completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         return generation >= oldestValid;
     }

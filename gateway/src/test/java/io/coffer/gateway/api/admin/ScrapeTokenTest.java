@@ -47,8 +47,17 @@ final class ScrapeTokenTest extends AdminFixture {
         String next = token("{\"newToken\": true}");
 
         assertThat(token("{}")).isEqualTo(next);
-        await().until(() -> !other.accepts(old));
+        await().until(() -> other.accepts(next) && !other.accepts(old));
         group.intercept(Interceptor.silent());
         assertThat(other.accepts(next)).isTrue();
+    }
+
+    @Test
+    void aGatewayThatKnowsNothingOfRevocationsAcceptsNoToken() {
+        String token = token("{}");
+        group.intercept(Interceptor.unavailable());
+
+        assertThat(new ScrapeToken(metadata, sealer.sealer(), clock).accepts(token))
+                .isFalse();
     }
 }
