@@ -134,7 +134,7 @@ final class Components {
                     gateway.alarmDelivery().test(destination, settings.store());
                     return "The server has accepted a test message.";
                 }));
-        return new Component.Candidate(probes, _ -> gateway.alarmDelivery().configure(settings));
+        return new Component.Candidate(probes, _ -> gateway.alarmDelivery().configure(settings, !stored.isEmpty()));
     }
 
     private Component.Candidate federation(Map<String, String> stored) throws ConfigException, StartException {

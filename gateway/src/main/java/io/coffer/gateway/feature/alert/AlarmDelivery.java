@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Sends alarms to the destinations of this gateway, and reports on those of all gateways. Thread-safe, except for the job's step. */
 public final class AlarmDelivery implements Measured {
@@ -64,6 +66,7 @@ public final class AlarmDelivery implements Measured {
      * @param standingIn whether the gateway cannot store the ledger, and takes part in elections
      * @param hasUnstored whether it has sent messages that the ledger lacks
      * @param announced the ids of the alarms that the destination knows, as far as this gateway can tell
+     * @param source the source of its settings; null for the host, as in the answers of release 0.3.0
      */
     public record State(
             String node,
@@ -73,7 +76,8 @@ public final class AlarmDelivery implements Measured {
             String failure,
             boolean standingIn,
             boolean hasUnstored,
-            Set<String> announced) {}
+            Set<String> announced,
+            @Nullable String source) {}
 
     /** The destinations of the gateways that have answered. */
     public record States(List<State> states, List<Omission> omissions) {}
@@ -94,17 +98,21 @@ public final class AlarmDelivery implements Measured {
         this.clock = clock;
         this.topic = peers.serve(new Peers.Topic<>(
                 "alarm-destinations", Question.class, Answer.class, _ -> new Answer(own()), Runnable::run));
-        configure(settings);
+        configure(settings, false);
     }
 
-    /** Replaces the destinations and the delays. The {@link #job} must be made anew. */
-    public void configure(Settings settings) {
+    /**
+     * Replaces the destinations and the delays. The {@link #job} must be made anew.
+     *
+     * @param fromCluster whether the settings are stored in the cluster, rather than on this host
+     */
+    public void configure(Settings settings, boolean fromCluster) {
         List<Channel> next = new ArrayList<>();
         for (Destination destination : settings.destinations()) {
             Channel channel = known.computeIfAbsent(
                     destination.name(),
                     _ -> new Channel(destination, settings.store(), peers.self(), metadata, metrics));
-            channel.redirect(destination, settings.store());
+            channel.redirect(destination, settings.store(), fromCluster);
             next.add(channel);
         }
         times.setDelays(settings.criticalAfter(), settings.warningAfter());
@@ -153,7 +161,9 @@ public final class AlarmDelivery implements Measured {
             // The sender may have reached the metadata again, which this gateway has yet to notice.
             boolean hasSent = message.ended().isEmpty() && other.announced().containsAll(began);
             boolean precedes = other.standingIn() && other.failure().isEmpty() && SENDER_FIRST.compare(other, own) < 0;
-            if (other.destination().equals(own.destination()) && (hasSent || precedes)) {
+            boolean isSame =
+                    other.destination().equals(own.destination()) && Objects.equals(other.source(), own.source());
+            if (isSame && (hasSent || precedes)) {
                 return false;
             }
         }

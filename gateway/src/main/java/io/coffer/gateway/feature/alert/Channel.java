@@ -44,7 +44,6 @@ final class Channel {
 
     private final Peers.Peer self;
     private final MetadataService metadata;
-    private final NamedValue<Ledger, RequestException> stored;
     private final LongAdder sent;
     private final LongAdder failures;
 
@@ -56,6 +55,9 @@ final class Channel {
 
     /** The last ledger that was read, with the unstored changes. */
     private volatile Ledger known = Ledger.EMPTY;
+
+    /** Whether the cluster's settings name the destination, rather than this host's. */
+    private volatile boolean ofCluster;
 
     private volatile Destination destination;
     private volatile String store;
@@ -69,15 +71,19 @@ final class Channel {
         this.store = store;
         this.self = self;
         this.metadata = metadata;
-        this.stored = new NamedValue<>(
-                metadata, ValueNames.ALARM_LEDGER + destination.name(), Ledger.EMPTY, Ledger::decode, Ledger::encode);
         MetricSet own = metrics.labelled("destination", destination.name());
         this.sent = own.counter("coffer.alarm.messages.sent", "Alarm messages that a destination has accepted");
         this.failures = own.counter("coffer.alarm.messages.failed", "Attempts to send an alarm message that failed");
     }
 
-    /** Sends later messages to another destination of the same name, which inherits the announced and the undelivered alarms. */
-    void redirect(Destination other, String storeName) {
+    /** Sends later messages to another destination of the same name. It inherits the announced alarms if its settings have the same source. */
+    void redirect(Destination other, String storeName, boolean fromCluster) {
+        if (fromCluster != ofCluster) {
+            ofCluster = fromCluster;
+            known = Ledger.EMPTY;
+            unstored.clear();
+            hasUnstored = false;
+        }
         destination = other;
         store = storeName;
         failure = "";
@@ -137,7 +143,8 @@ final class Channel {
             if (standingIn || !metadata.hasReached(KnownVersions.RELEASE_0_3)) {
                 return false;
             }
-            known = stored.update(ledger -> change.apply(ledger.with(unstored))).value();
+            known = stored().update(ledger -> change.apply(ledger.with(unstored)))
+                    .value();
             unstored.clear();
             hasUnstored = false;
             return true;
@@ -145,6 +152,12 @@ final class Channel {
             LOG.debug("the announced alarms cannot be stored now", e);
             return false;
         }
+    }
+
+    /** The cluster's destination has its own ledger. Otherwise an admin key could take the messages from the hosts that name another one. */
+    private NamedValue<Ledger, RequestException> stored() {
+        String name = ValueNames.ALARM_LEDGER + (ofCluster ? "cluster-" : "") + destination.name();
+        return new NamedValue<>(metadata, name, Ledger.EMPTY, Ledger::decode, Ledger::encode);
     }
 
     private Message changes(AlarmTimes times, long now) {
@@ -199,6 +212,7 @@ final class Channel {
                 failure,
                 standingIn,
                 hasUnstored,
-                known.announced().keySet());
+                known.announced().keySet(),
+                ofCluster ? "cluster" : null);
     }
 }

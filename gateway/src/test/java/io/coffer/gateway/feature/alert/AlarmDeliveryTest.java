@@ -34,6 +34,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two gateways with the same destination, in simulated time. */
 class AlarmDeliveryTest {
@@ -173,11 +175,26 @@ class AlarmDeliveryTest {
         pass(16);
         raise(DOWN);
         first.delivery.configure(
-                new AlarmDelivery.Settings("New", Duration.ofMinutes(1), Duration.ofMinutes(15), List.of(second)));
+                new AlarmDelivery.Settings("New", Duration.ofMinutes(1), Duration.ofMinutes(15), List.of(second)),
+                false);
         pass(5);
         assertThat(titles())
                 .startsWith("[Lab] WARNING NODE_DOWN: data-1", "[New] WARNING NODE_DOWN: data-2")
                 .hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDestinationInTheClusterTakesNoMessageFromThatOfAHost(boolean reachable) {
+        first.delivery.configure(
+                new AlarmDelivery.Settings("Stored", Duration.ZERO, Duration.ZERO, List.of(first)), true);
+        raise(DOWN);
+        if (!reachable) {
+            first.sees = UNREACHABLE;
+            second.sees = UNREACHABLE;
+        }
+        pass(20);
+        assertThat(received).extracting(Message::store).containsExactly("Stored", "Lab");
     }
 
     @Test
