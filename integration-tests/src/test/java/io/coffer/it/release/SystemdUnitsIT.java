@@ -38,8 +38,12 @@ class SystemdUnitsIT {
         }
     }
 
+    private static Stream<Path> unitsOfJvms() throws IOException {
+        return units().stream().filter(unit -> !unit.getFileName().toString().startsWith("coffer-address."));
+    }
+
     @ParameterizedTest
-    @MethodSource("units")
+    @MethodSource("unitsOfJvms")
     void aServerThatRanOutOfMemoryIsStartedAgain(Path unit) throws Exception {
         assertThat(Files.readAllLines(unit))
                 .contains("Restart=always")
@@ -50,7 +54,7 @@ class SystemdUnitsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("units")
+    @MethodSource("unitsOfJvms")
     void anEarlyStopIsCleanCrashReportsAreKeptAndDisksAreWaitedFor(Path unit) throws Exception {
         String text = Files.readString(unit);
         assertThat(text.lines()).contains("SuccessExitStatus=143");
