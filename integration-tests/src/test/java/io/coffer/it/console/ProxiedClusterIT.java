@@ -320,7 +320,8 @@ class ProxiedClusterIT {
         assertThat(console.text("The old disk was declared lost")).isVisible();
         cluster.restart(disk.get("node").asString());
 
-        assertThat(console.text("Redundancy is back")).isVisible();
+        // The volumes are whole again, but the only metaserver cannot be spared.
+        assertThat(console.text("Data without redundancy")).isVisible();
         assertThat(console.text("Needs attention")).isHidden();
         console.assertAccessible();
     }
@@ -335,6 +336,8 @@ class ProxiedClusterIT {
 
         console.link("Hardware").click();
         console.link("What to do").click();
+        // The panel of the host leads to that of its node.
+        console.page().locator("[role=dialog] a[href*='node=']").first().click();
         console.button("Mark as lost").click();
         assertThat(console.text(effect)).isVisible();
         console.button("Mark as lost").click();
