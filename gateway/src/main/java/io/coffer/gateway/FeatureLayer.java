@@ -195,8 +195,8 @@ final class FeatureLayer implements Measured {
 
         backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
         usage = measured(new TrafficRecorder(metadata, clock, parts.secrets().nextLong()));
-        StorageSampler storageSampler =
-                measured(new StorageSampler(metadata, store.maps, store.protections.configured(), clock));
+        StorageSampler storageSampler = measured(
+                new StorageSampler(metadata, store.bucketService, store.maps, store.protections.configured(), clock));
         jobs.add(at -> storageSampler.job(at.share()));
         jobs.add(at -> new UsageRetention(metadata, at.share()).job());
 

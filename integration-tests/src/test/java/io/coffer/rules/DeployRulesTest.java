@@ -24,7 +24,7 @@ final class DeployRulesTest {
     @ParameterizedTest
     @CsvSource({
         "config, config",
-        "declared, declared client",
+        "declared, declared client config",
         "hardware, hardware config",
         "role, role config backup observe declared client hardware",
         "single, single role config backup observe",

@@ -5,6 +5,8 @@ import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.admin.AdminFailure;
 import io.coffer.deploy.cli.admin.HostDefaults;
 import io.coffer.deploy.config.CombinedConfig;
+import io.coffer.gateway.core.json.JsonException;
+import io.coffer.gateway.core.json.JsonReader;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -19,7 +21,6 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer restart}. */
 @Command(
@@ -120,12 +121,15 @@ public final class RestartCommand implements Callable<Integer> {
         }
     }
 
-    private static boolean isInMaintenance(Answer shown) {
-        return !JsonMapper.shared()
-                .readTree(shown.text())
-                .at("/host/maintenanceUntil")
-                .asString("")
-                .isEmpty();
+    private static boolean isInMaintenance(Answer shown) throws SetupException {
+        try {
+            return !JsonReader.tree(shown.text())
+                    .at("/host/maintenanceUntil")
+                    .asString("")
+                    .isEmpty();
+        } catch (JsonException e) {
+            throw new SetupException("the cluster's description of this host is not readable: " + e.getMessage());
+        }
     }
 
     private static Answer require(Answer answer) throws SetupException {

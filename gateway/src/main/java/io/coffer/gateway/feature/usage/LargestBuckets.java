@@ -1,14 +1,12 @@
 package io.coffer.gateway.feature.usage;
 
 import io.coffer.common.id.BucketId;
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,13 +23,13 @@ final class LargestBuckets implements Measured {
                     .thenComparing(Map.Entry::getKey);
 
     private final MetricSet metrics = new MetricSet();
-    private final MetadataService metadata;
+    private final BucketService buckets;
     private volatile Map<BucketId, Sized> largest = Map.of();
 
     private record Sized(String name, Quantity size) {}
 
-    LargestBuckets(MetadataService metadata) {
-        this.metadata = metadata;
+    LargestBuckets(BucketService buckets) {
+        this.buckets = buckets;
         metrics.onScrape(scrape -> largest.values().forEach(bucket -> {
             MetricSet series = scrape.labelled("bucket", bucket.name());
             series.gauge(
@@ -45,7 +43,7 @@ final class LargestBuckets implements Measured {
         }));
     }
 
-    void update(Map<BucketId, Quantity> sizes) throws RefusedException, RequestException {
+    void update(Map<BucketId, Quantity> sizes) throws RequestException {
         PriorityQueue<Map.Entry<BucketId, Quantity>> top = new PriorityQueue<>(SMALLEST_FIRST);
         for (Map.Entry<BucketId, Quantity> entry : sizes.entrySet()) {
             if (entry.getValue().bytes() > 0 && top.add(entry) && top.size() > COUNT) {
@@ -60,20 +58,9 @@ final class LargestBuckets implements Measured {
     }
 
     /** Empty if the bucket was deleted meanwhile. */
-    private Optional<String> nameOf(BucketId id) throws RefusedException, RequestException {
+    private Optional<String> nameOf(BucketId id) throws RequestException {
         Sized known = largest.get(id);
-        if (known != null) {
-            return Optional.of(known.name());
-        }
-        try {
-            return Optional.of(
-                    metadata.query(new BucketQuery.GetBucketById(id)).bucket().qualifiedName());
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_BUCKET) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return known != null ? Optional.of(known.name()) : buckets.find(id).map(Bucket::qualifiedName);
     }
 
     @Override

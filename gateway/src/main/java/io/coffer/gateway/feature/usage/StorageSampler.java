@@ -22,6 +22,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -53,12 +54,17 @@ public final class StorageSampler implements Measured {
 
     private record Sizes(Map<BucketId, Quantity> buckets, long currentObjects) {}
 
-    public StorageSampler(MetadataService metadata, ClusterMapCache maps, String defaultPolicy, InstantSource clock) {
+    public StorageSampler(
+            MetadataService metadata,
+            BucketService bucketService,
+            ClusterMapCache maps,
+            String defaultPolicy,
+            InstantSource clock) {
         this.metadata = metadata;
         this.maps = maps;
         this.defaultPolicy = defaultPolicy;
         this.clock = clock;
-        this.largest = new LargestBuckets(metadata);
+        this.largest = new LargestBuckets(bucketService);
     }
 
     @Override

@@ -16,8 +16,10 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.usage.StorageSampler;
 import io.coffer.gateway.feature.usage.TrafficRecorder;
 import io.coffer.gateway.feature.usage.UsageRetention;
+import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
 import io.coffer.metaserver.machine.TestGroup;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -32,7 +34,11 @@ abstract class UsageFixture extends TenantsFixture {
 
     final TrafficRecorder recorder = recorder(clock);
     final StorageSampler sampler = new StorageSampler(
-            metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), "replica-3", clock);
+            metadata,
+            new BucketService(metadata, new BucketCache(metadata, clock)),
+            new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY),
+            "replica-3",
+            clock);
 
     void upgrade() throws RequestException {
         group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));

@@ -33,9 +33,11 @@ import io.coffer.common.metadata.usage.UsageSubject;
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.access.meter.Meter;
 import io.coffer.gateway.access.meter.RequestClass;
+import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.object.BucketService;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.Outcome;
 import io.coffer.metaserver.command.TestBatches;
@@ -137,7 +139,11 @@ final class UsageScaleTest {
                 meters.add(createBucket(i));
             }
             StorageSampler sampler = new StorageSampler(
-                    metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), "ec-4+2", clock);
+                    metadata,
+                    new BucketService(metadata, new BucketCache(metadata, clock)),
+                    new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY),
+                    "ec-4+2",
+                    clock);
             timed("first sample", () -> sampler.sample(() -> _ -> true));
             assertThat(sampler.metrics().series()).hasSize(2 * LargestBuckets.COUNT);
             long before = groups.systemBytes();
