@@ -26,7 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class RandomRequestsIT {
     private static final int REQUESTS = 3000;
 
