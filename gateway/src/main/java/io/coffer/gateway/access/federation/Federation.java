@@ -85,7 +85,7 @@ public final class Federation {
                         .toList());
     }
 
-    /** Replaces the directory and the providers. The {@link #job} must be made anew. */
+    /** Replaces the directory and the providers. The caller must then recreate the {@link #job}. */
     public void configure(Sources sources) {
         configured = wire(sources);
     }

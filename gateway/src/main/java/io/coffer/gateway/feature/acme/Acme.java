@@ -64,7 +64,7 @@ public final class Acme implements Measured {
         this.watch = new AcmeWatch(ledger, secrets);
     }
 
-    /** Loads the stored certificates. It does not call the authority. The {@link #jobs} must be made anew. */
+    /** Loads the stored certificates. It does not call the authority. The caller must then recreate the {@link #jobs}. */
     public void configure(AcmeSettings settings, Trust trust) {
         configured = new Configured(settings, trust);
         watch.configure(settings);

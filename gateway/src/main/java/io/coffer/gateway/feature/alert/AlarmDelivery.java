@@ -102,7 +102,7 @@ public final class AlarmDelivery implements Measured {
     }
 
     /**
-     * Replaces the destinations and the delays. The {@link #job} must be made anew.
+     * Replaces the destinations and the delays. The caller must then recreate the {@link #job}.
      *
      * @param fromCluster whether the settings are stored in the cluster, rather than on this host
      */
