@@ -1,5 +1,6 @@
 package io.coffer.metaserver;
 
+import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.metadata.Command;
@@ -171,7 +172,7 @@ final class MetadataSpace {
             case ObjectCommand<?> aboutObjects -> adds(aboutObjects);
             case UploadCommand<?> aboutUploads -> !(aboutUploads instanceof UploadCommand.AbortUpload);
             case PartitionCommand.OpenPartition _,
-                    RenewSeals _,
+                    RenewSeals _, RollBackKeys _,
                     UpdateSearchIndex _,
                     SplitCommand.ForkGroup _,
                     UsageCommand.RecordTraffic _,

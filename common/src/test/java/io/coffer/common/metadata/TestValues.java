@@ -91,7 +91,7 @@ public final class TestValues {
             String policy,
             List<Partition> partitions,
             BucketSettings settings) {
-        return new Bucket(id, name, owner, region, createdMillis, state, policy, partitions, settings, "", false);
+        return new Bucket(id, name, owner, region, createdMillis, state, policy, partitions, settings, "", false, null);
     }
 
     /** A bucket of which nothing is set but versioning. */

@@ -110,7 +110,7 @@ final class BucketFinisher implements Step {
         try {
             switch (bucket.state()) {
                 case CREATING -> create(bucket);
-                case ACTIVE -> applySettings(bucket);
+                case ACTIVE, DELETED -> applySettings(calls, bucket);
                 case DELETING -> {
                     if (!isPurged(bucket)) {
                         delete(bucket);
@@ -139,12 +139,12 @@ final class BucketFinisher implements Step {
                     partition.group(),
                     new OpenPartition(bucket.id(), partition, bucket.settings().partition()));
         }
-        noteApplied(bucket);
+        noteApplied(calls, bucket);
         calls.tell(GroupId.SYSTEM, new ActivateBucket(bucket.id()));
         LOG.info("finished the creation of bucket {}", bucket.qualifiedName());
     }
 
-    private void applySettings(Bucket bucket)
+    static void applySettings(Calls calls, Bucket bucket)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         for (Partition partition : bucket.partitions()) {
             if (bucket.settings().hasChangeLog()) {
@@ -157,11 +157,11 @@ final class BucketFinisher implements Step {
                     new ApplySettings(
                             bucket.id(), partition.id(), bucket.settings().partition()));
         }
-        noteApplied(bucket);
+        noteApplied(calls, bucket);
         LOG.info("told the partitions of bucket {} its settings", bucket.qualifiedName());
     }
 
-    private void noteApplied(Bucket bucket)
+    private static void noteApplied(Calls calls, Bucket bucket)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         if (bucket.settings().isPending()) {
             calls.tell(

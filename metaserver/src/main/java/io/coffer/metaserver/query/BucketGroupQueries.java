@@ -1,5 +1,7 @@
 package io.coffer.metaserver.query;
 
+import io.coffer.common.metadata.recovery.HistoryQuery;
+import io.coffer.metaserver.state.recovery.HistoryQueries;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -166,7 +168,7 @@ public final class BucketGroupQueries implements GroupQueries {
             case ChangeQuery<?> q -> ChangeQueries.answer(reader, q);
             case SplitQuery<?> q -> SplitQueries.answer(reader, q, store.requests()::perSecond);
             case SearchQuery<?> q -> new SearchQueries(SearchQueries.CANDIDATES, steppedOver).answer(reader, q);
-            case FindSeen q -> ReplicaRules.answer(reader, q);
+            case HistoryQuery<?> q -> HistoryQueries.answer(reader, q, new Steps(steppedOver)); case FindSeen q -> ReplicaRules.answer(reader, q);
             case GetUsage q -> BucketQueries.usage(reader, q);
             case GetAllowances q -> AllowanceRules.answer(reader, q);
             case ListPartitionSizes q -> UsageQueries.partitionSizes(reader, q);

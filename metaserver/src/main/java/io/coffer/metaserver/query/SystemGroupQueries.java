@@ -1,5 +1,7 @@
 package io.coffer.metaserver.query;
 
+import io.coffer.metaserver.state.bucket.WindowRules;
+import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.cluster.ClusterMapDelta;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Query;
@@ -138,7 +140,7 @@ public final class SystemGroupQueries implements GroupQueries {
             case ListConversions q -> ConversionRules.list(reader, q);
             case GetSplitStatus(GroupId child) -> LayoutRules.status(reader, child);
             case RateQuery q -> RateRules.answer(reader, q);
-            case QuotaQuery q -> QuotaRules.answer(reader, q);
+            case WindowQuery q -> WindowRules.answer(reader, q); case QuotaQuery q -> QuotaRules.answer(reader, q);
             case UsageQuery<?> q -> UsageQueries.answer(reader, q);
             case AccountQuery<?> q -> AccountQueries.answer(reader, q);
             case IdentityQuery<?> q -> IdentityQueries.answer(reader, q);

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.restore;
 
+import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.metaserver.state.content.Content;
@@ -93,7 +94,7 @@ public final class LostVersions {
                     report(
                             lost,
                             new Lost(
-                                    metadata.nameOf(Keys.numberOf(row)),
+                                    metadata.nameOf(HistoryRows.bucketOf(row).value()),
                                     Keys.text(current ? ObjectRows.objectKey(row) : Keys.escapedKey(row), 0),
                                     current ? "" : version.id().toString()));
                 }

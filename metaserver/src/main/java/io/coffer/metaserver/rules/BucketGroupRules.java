@@ -1,5 +1,7 @@
 package io.coffer.metaserver.rules;
 
+import io.coffer.metaserver.state.object.RollbackRules;
+import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
@@ -97,14 +99,13 @@ public final class BucketGroupRules implements GroupRules {
     private static boolean isUncharged(Transaction tx, StoredPartition stored, Command<?> command) {
         return switch (command) {
             case TransferCommand.ReceiveRename c ->
-                c.uncharged()
-                        && c.source() != null
+                c.uncharged() && !stored.settings().window().isOn() && c.source() != null
                         && TransferCommand.ReceiveRename.freesSource(
                                 c.source(),
                                 stored.settings().versioning(c.rename().versioning()));
             case UploadCommand.CreateUpload c -> c.attributes().headers().containsKey(TransferCommand.UNCHARGED_HEADER);
             case UploadCommand.PutPart c -> UploadRules.isUncharged(tx, c);
-            default -> false;
+            case RollBackKeys c -> c.uncharged(); default -> false;
         };
     }
 
@@ -128,7 +129,7 @@ public final class BucketGroupRules implements GroupRules {
                     case UploadCommand.PutPart c -> c.partition();
                     case UploadCommand.CompleteUpload _, UploadCommand.AbortUpload _ -> null;
                 };
-            case ReplicaCommand.PutReplica c -> c.partition();
+            case ReplicaCommand.PutReplica c -> c.partition(); case RollBackKeys c -> c.partition();
             case TransferCommand.ReceiveRename c -> c.rename().partition();
             case TransferCommand.ReceiveCompose c -> c.compose().partition();
             case TransferCommand.ReceiveCopy c -> c.put().partition();
@@ -152,7 +153,7 @@ public final class BucketGroupRules implements GroupRules {
             case UpdateSearchIndex c -> SearchRules.update(tx, stamp, c);
             case ReplicaCommand<?> c -> replicas.apply(tx, stamp, c);
             case TransferCommand<?> c -> transfers.apply(tx, stamp, c);
-            case SplitCommand c -> splits.apply(tx, stamp, c);
+            case RollBackKeys c -> RollbackRules.apply(tx, stamp, c); case SplitCommand c -> splits.apply(tx, stamp, c);
             case ReclaimCommand<?> c -> reclaim.apply(tx, stamp, c);
             default -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a command of a bucket group");
         };

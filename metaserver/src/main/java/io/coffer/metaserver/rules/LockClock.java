@@ -1,5 +1,6 @@
 package io.coffer.metaserver.rules;
 
+import io.coffer.metaserver.state.StateLimits;
 /**
  * The clock by which retention periods end. Setting a host's clock must not end a retention, so this clock advances by the leader's
  * monotonic time and never passes the time of day. Time without a leader, such as downtime or an election, is not counted at once:
@@ -7,7 +8,7 @@ package io.coffer.metaserver.rules;
  * never early.
  */
 public final class LockClock {
-    private static final long CATCH_UP_PART = 50;
+    
 
     private LockClock() {}
 
@@ -23,6 +24,6 @@ public final class LockClock {
             return stampMicros;
         }
         long watched = Math.max(0, elapsedMicros);
-        return Math.max(before, Math.min(stampMicros, before + watched + watched / CATCH_UP_PART));
+        return Math.max(before, Math.min(stampMicros, before + StateLimits.onLockClock(watched)));
     }
 }

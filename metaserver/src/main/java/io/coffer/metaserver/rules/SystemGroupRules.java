@@ -1,5 +1,7 @@
 package io.coffer.metaserver.rules;
 
+import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.metaserver.state.bucket.WindowRules;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Refusal;
@@ -59,7 +61,7 @@ public final class SystemGroupRules implements GroupRules {
             case AccountCommand<?> c -> AccountRules.apply(tx, stamp, c);
             case IdentityCommand c -> IdentityRules.apply(tx, stamp, c);
             case BucketCommand<?> c -> BucketRules.apply(tx, stamp, c);
-            case ProtectionCommand c -> ProtectionRules.apply(tx, c);
+            case WindowCommand c -> WindowRules.apply(tx, stamp, c); case ProtectionCommand c -> ProtectionRules.apply(tx, c);
             case ConversionCommand c -> ConversionRules.apply(tx, stamp, c);
             case LayoutCommand<?> c -> LayoutRules.apply(tx, c);
             case SetRates c -> RateRules.apply(tx, c);

@@ -37,7 +37,10 @@ public final class Stamp {
         return start / MICROS_PER_MILLI;
     }
 
-    /** The moment by which retentions end: see {@code LockClock}. */
+    /** The same in microseconds. No other command of the group has it. */
+public long nowMicros() { return start; }
+
+/** The moment by which retentions end: see {@code LockClock}. */
     public long lockMillis() {
         return lockClock / MICROS_PER_MILLI;
     }

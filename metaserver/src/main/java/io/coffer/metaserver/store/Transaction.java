@@ -143,7 +143,10 @@ public final class Transaction implements Reader {
         return new Transaction(store);
     }
 
-    /** Whether any row of these families was changed. */
+    /** Whether this transaction has written or deleted a row. It reads nothing from the store. */
+public boolean hasChanged(Table<?> table, byte[] key) { return family(table.family()).containsKey(key); }
+
+/** Whether any row of these families was changed. */
     public boolean touches(Family... families) {
         for (Family family : families) {
             TreeMap<byte[], Change<?>> rows = changes.get(family);

@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.bucket;
 
+import org.jspecify.annotations.Nullable;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param partitions in key order; together they cover every key exactly once
  * @param tenant the tenant in which its name is unique, which is that of its owner; empty if the name is unique in the cluster
  * @param anyCase whether every spelling of its name means it, and not only that of its creator
+ * @param view null unless it shows another bucket at a past moment
  */
 public record Bucket(
         BucketId id,
@@ -30,13 +32,16 @@ public record Bucket(
         List<Partition> partitions,
         BucketSettings settings,
         String tenant,
-        boolean anyCase) {
+        boolean anyCase, @Nullable BucketView view) {
+/** Stands between the former name of a deleted bucket and its id. No client can use it in a name. */
+private static final char BEFORE_ID = '~';
+
     /** A bucket's life. Only {@link #ACTIVE} buckets exist for S3 clients, and those that are being deleted until they are. */
     public enum State {
         CREATING,
-        ACTIVE,
-        DELETING
-    }
+        ACTIVE, DELETING,
+/** It is gone for clients, and is named {@code NAME~ID} until its recovery window ends. */
+DELETED }
 
     public Bucket {
         partitions = List.copyOf(partitions);
@@ -48,11 +53,10 @@ public record Bucket(
     }
 
     /**
-     * The bucket's name for a sender in this tenant: its plain name, or its {@link #qualifiedName} if it is in another
-     * tenant.
+     * The {@link #resourceName} for a sender in this tenant, which is qualified if the bucket is in another tenant.
      */
     public String nameIn(String sendersTenant) {
-        return tenant.equals(sendersTenant) ? name : qualifiedName();
+        return tenant.equals(sendersTenant) ? resourceName() : new BucketName(tenant, resourceName()).toString();
     }
 
     /** Whether this is a spelling of its name, without a tenant. */
@@ -69,7 +73,39 @@ public record Bucket(
         return anyCase ? BucketName.fold(name).startsWith(BucketName.fold(prefix)) : name.startsWith(prefix);
     }
 
-    public Versioning versioning() {
+    /** The name by which policies know it: that of its bucket for a view, and the former one for a deleted bucket. */
+public String resourceName() {
+ if (view != null) { return view.bucket(); }
+ return state == State.DELETED ? name.substring(0, name.lastIndexOf(BEFORE_ID)) : name;
+}
+
+public boolean isView() { return view != null; }
+
+/** Whether it is neither a view nor deleted. */
+public boolean isLive() { return view == null && state != State.DELETED; }
+
+/** The moment that a view shows; 0 for any other bucket. */
+public long momentMicros() { return view == null ? 0 : view.momentMicros(); }
+
+public RecoveryWindow window() { return settings.partition().window(); }
+
+/** This bucket as it was at a moment, for reading. */
+public Bucket at(long momentMicros) { return viewedAs(name, momentMicros); }
+
+public Bucket viewedAs(String viewName, long momentMicros) { return renamed(viewName, State.ACTIVE, new BucketView(resourceName(), momentMicros)); }
+
+public Bucket asDeleted() { return renamed(deletedPrefix(name) + id.value(), State.DELETED, null); }
+
+public Bucket asUndeleted() { return renamed(resourceName(), State.ACTIVE, null); }
+
+/** The beginning of the names of all deleted buckets that had this name. */
+public static String deletedPrefix(String formerName) { return formerName + BEFORE_ID; }
+
+private Bucket renamed(String newName, State newState, @Nullable BucketView newView) {
+ return new Bucket(id, newName, owner, region, createdMillis, newState, policy, partitions, settings, tenant, anyCase, newView);
+}
+
+public Versioning versioning() {
         return settings.partition().versioning();
     }
 
@@ -84,19 +120,19 @@ public record Bucket(
 
     public Bucket withPolicy(String newPolicy) {
         return new Bucket(
-                id, name, owner, region, createdMillis, state, newPolicy, partitions, settings, tenant, anyCase);
+                id, name, owner, region, createdMillis, state, newPolicy, partitions, settings, tenant, anyCase, view);
     }
 
     public Bucket withPartitions(List<Partition> others) {
-        return new Bucket(id, name, owner, region, createdMillis, state, policy, others, settings, tenant, anyCase);
+        return new Bucket(id, name, owner, region, createdMillis, state, policy, others, settings, tenant, anyCase, view);
     }
 
     /**
      * Orders the deletions of a bucket whose partitions cannot be closed in one step. A deletion that gives up raises the fence before it reopens them,
-     * so no other deletion can finish with a partition that is open again. 0 for a bucket of one partition.
+     * so no other deletion can finish with a partition that is open again. 0 for a bucket of one partition that was never brought back.
      */
     public long deletionFence() {
-        return partitions.size() > 1 ? settings.revision() + 1 : 0;
+        return partitions.size() > 1 || window().undeletedMillis() != 0 ? settings.revision() + 1 : 0;
     }
 
     /** A group holds at most one partition of a bucket. */
@@ -122,12 +158,12 @@ public record Bucket(
 
     public Bucket withState(State newState) {
         return new Bucket(
-                id, name, owner, region, createdMillis, newState, policy, partitions, settings, tenant, anyCase);
+                id, name, owner, region, createdMillis, newState, policy, partitions, settings, tenant, anyCase, view);
     }
 
     public Bucket withSettings(BucketSettings newSettings) {
         return new Bucket(
-                id, name, owner, region, createdMillis, state, policy, partitions, newSettings, tenant, anyCase);
+                id, name, owner, region, createdMillis, state, policy, partitions, newSettings, tenant, anyCase, view);
     }
 
     public ValueMessages.Bucket toMessage() {
@@ -141,7 +177,7 @@ public record Bucket(
                         switch (state) {
                             case CREATING -> ValueMessages.BucketState.CREATING;
                             case ACTIVE -> ValueMessages.BucketState.ACTIVE;
-                            case DELETING -> ValueMessages.BucketState.DELETING;
+                            case DELETING -> ValueMessages.BucketState.DELETING; case DELETED -> ValueMessages.BucketState.BUCKET_DELETED;
                         })
                 .setVersioning(versioning().toMessage())
                 .setPolicy(policy)
@@ -152,7 +188,7 @@ public record Bucket(
         if (settings != null) {
             m.setSettings(settings);
         }
-        return m.build();
+        if (view != null) { m.setView(view.toMessage()); } return m.build();
     }
 
     public static Bucket fromMessage(ValueMessages.Bucket m) {
@@ -166,7 +202,7 @@ public record Bucket(
                 switch (m.getState()) {
                     case CREATING -> State.CREATING;
                     case ACTIVE -> State.ACTIVE;
-                    case DELETING -> State.DELETING;
+                    case DELETING -> State.DELETING; case BUCKET_DELETED -> State.DELETED;
                     case UNRECOGNIZED -> throw new IllegalArgumentException("unknown bucket state");
                 },
                 m.getPolicy(),
@@ -175,6 +211,6 @@ public record Bucket(
                         ? BucketSettings.fromMessage(versioning, m.getSettings())
                         : BucketSettings.of(versioning),
                 m.getTenant(),
-                m.getAnyCase());
+                m.getAnyCase(), m.hasView() ? BucketView.fromMessage(m.getView()) : null);
     }
 }

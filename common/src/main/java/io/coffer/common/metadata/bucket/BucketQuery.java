@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Queries about the names, settings, documents and purges of buckets. */
 public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R> {
-    /** The bucket that is stored under a {@link BucketName#folded} name, in any state; NO_SUCH_BUCKET. */
+    /** The bucket or view that is stored under a {@link BucketName#folded} name, in any state; NO_SUCH_BUCKET. */
     record GetBucket(String foldedName) implements BucketQuery<BucketReply> {
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
@@ -22,8 +22,12 @@ public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R>
         }
     }
 
-    /** The bucket with an id, in any state; NO_SUCH_BUCKET. It needs version 6 of the cluster. */
-    record GetBucketById(BucketId bucket) implements BucketQuery<BucketReply> {}
+    /**
+ * The bucket with an id; NO_SUCH_BUCKET. It needs version 6 of the cluster.
+ *
+ * @param deleted whether a deleted bucket in its recovery window is found too
+ */
+record GetBucketById(BucketId bucket, boolean deleted) implements BucketQuery<BucketReply> { public GetBucketById(BucketId bucket) { this(bucket, false); } }
 
     /**
      * Buckets by name.
@@ -33,16 +37,19 @@ public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R>
      * @param after the {@link Bucket#qualifiedName} behind which the page starts; empty for the beginning
      * @param region only of this region; empty for all
      * @param limit at most 10,000
+ * @param views whether views are listed too
+ * @param deleted whether deleted buckets in their recovery windows are listed too
      */
-    record ListBuckets(@Nullable AccountId owner, String prefix, String after, String region, int limit)
-            implements BucketQuery<BucketsReply> {
+    record ListBuckets(@Nullable AccountId owner, String prefix, String after, String region, int limit, boolean views, boolean deleted) implements BucketQuery<BucketsReply> {
+public ListBuckets(@Nullable AccountId owner, String prefix, String after, String region, int limit) { this(owner, prefix, after, region, limit, false, false); }
+
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
             QueryMessages.ListBuckets.Builder m = envelope.getListBucketsBuilder()
                     .setPrefix(prefix)
                     .setAfter(after)
                     .setRegion(region)
-                    .setLimit(limit);
+                    .setLimit(limit).setViews(views).setDeleted(deleted);
             if (owner != null) {
                 m.setOwner(IdCodec.encode(owner));
             }
@@ -54,7 +61,7 @@ public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R>
                     m.getPrefix(),
                     m.getAfter(),
                     m.getRegion(),
-                    m.getLimit());
+                    m.getLimit(), m.getViews(), m.getDeleted());
         }
     }
 

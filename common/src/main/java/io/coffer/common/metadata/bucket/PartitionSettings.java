@@ -12,7 +12,7 @@ import java.util.List;
  * @param quotas the ids of the quotas that the bucket counts towards
  */
 public record PartitionSettings(
-        Versioning versioning, ObjectLock lock, long revision, PolicyChange policyChange, List<Long> quotas) {
+        Versioning versioning, ObjectLock lock, long revision, PolicyChange policyChange, List<Long> quotas, RecoveryWindow window) {
     /** The settings of a partition that has never received any. */
     public static final PartitionSettings UNTOLD = new PartitionSettings(Versioning.UNVERSIONED, ObjectLock.OFF, 0);
 
@@ -21,7 +21,7 @@ public record PartitionSettings(
     }
 
     public PartitionSettings(Versioning versioning, ObjectLock lock, long revision) {
-        this(versioning, lock, revision, PolicyChange.NONE, List.of());
+        this(versioning, lock, revision, PolicyChange.NONE, List.of(), RecoveryWindow.NONE);
     }
 
     /**
@@ -42,7 +42,7 @@ public record PartitionSettings(
         if (!lock.equals(ObjectLock.OFF)) {
             m.setLock(lock.toMessage());
         }
-        return m.build();
+        if (!window.equals(RecoveryWindow.NONE)) { m.setWindow(window.toMessage()); } return m.build();
     }
 
     public static PartitionSettings fromMessage(ValueMessages.PartitionSettings m) {
@@ -51,6 +51,6 @@ public record PartitionSettings(
                 ObjectLock.fromMessage(m.getLock()),
                 m.getRevision(),
                 new PolicyChange(m.getConvertedMillis(), m.getConverting()),
-                m.getQuotasList());
+                m.getQuotasList(), RecoveryWindow.fromMessage(m.getWindow()));
     }
 }

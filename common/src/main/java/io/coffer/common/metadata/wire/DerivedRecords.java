@@ -1,5 +1,8 @@
 package io.coffer.common.metadata.wire;
 
+import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.common.metadata.recovery.HistoryQuery;
+import io.coffer.common.metadata.recovery.WindowQuery;
 import com.google.protobuf.MessageLite;
 import io.coffer.common.codec.EnvelopeField;
 import io.coffer.common.metadata.Command;
@@ -59,7 +62,7 @@ final class DerivedRecords {
             ChangeQuery.class,
             ClusterCommand.class,
             ClusterQuery.class,
-            ConversionCommand.class,
+            ConversionCommand.class, HistoryQuery.class,
             IdentityCommand.class,
             IdentityQuery.class,
             LayoutCommand.class,
@@ -81,7 +84,7 @@ final class DerivedRecords {
             TierQuery.class,
             UsageCommand.class,
             UsageQuery.class,
-            VolumeCommand.class);
+            VolumeCommand.class, WindowCommand.class, WindowQuery.class);
 
     /** The packages with records in files of their own. */
     private static final List<String> SUBJECTS = List.of(
@@ -94,7 +97,7 @@ final class DerivedRecords {
             "object",
             "quota",
             "rate",
-            "reclaim",
+            "reclaim", "recovery",
             "replica",
             "rewrite",
             "search",

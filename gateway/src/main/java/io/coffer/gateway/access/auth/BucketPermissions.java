@@ -200,7 +200,9 @@ final class BucketPermissions implements ResourceRules {
             // The operation tells so. The permit keeps it from what has come meanwhile, which nobody has decided about.
             return toAccountIf(cluster.access.mayKnowWhatIsMissing(request));
         }
-        AccessControlList acl = version.attributes().acl();
+        if (bucket.isView() && !(owner && isOthersAffair(action))) {
+// Deleting or replacing an object revokes its grants, and a view must not revive them.
+return Grant.NONE; } AccessControlList acl = version.attributes().acl();
         Grant listed = byList(who, acl, onObject);
         boolean aboutGrants = onObject == Permission.READ_ACP || onObject == Permission.WRITE_ACP;
         return listed.naming() != Naming.NONE ? listed : toAccountIf(ownsObject(who) && (acl == null || aboutGrants));

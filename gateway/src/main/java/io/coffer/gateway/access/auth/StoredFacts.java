@@ -125,7 +125,7 @@ public final class StoredFacts implements ResourceFacts {
     @Override
     public @Nullable Bucket bucket(String name, String tenant) throws RequestException {
         try {
-            return metadata.bucket(name, tenant);
+            return metadata.bucketOrView(name, tenant);
         } catch (RequestException e) {
             if (e.error() == RequestError.NO_SUCH_BUCKET) {
                 return null;

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.s3;
 
+import io.coffer.gateway.core.sender.Identity;
 import io.coffer.common.metadata.bucket.Origin;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Operation;
@@ -10,13 +11,13 @@ import io.coffer.gateway.store.metadata.RequestOrigin;
 import java.io.IOException;
 import java.util.Objects;
 
-/** Names a request in the change log of its bucket. */
+/** Names a request in the change log and the history of its bucket. */
 final class Attribution {
     private static final int MAX_AGENT_CHARS = 256;
 
     private Attribution() {}
 
-    /** Runs an operation in a bucket that has a change log. */
+    /** Runs an operation in a bucket that has a change log or a recovery window. */
     static S3Response handle(Operation operation, Request request, String hostId) throws RequestException, IOException {
         String agent = Objects.requireNonNullElse(request.headers().first("user-agent"), "");
         Origin origin = new Origin(
@@ -26,12 +27,12 @@ final class Attribution {
                 request.id(),
                 hostId,
                 agent.substring(0, Math.min(agent.length(), MAX_AGENT_CHARS)));
-        S3Response response = RequestOrigin.during(origin, () -> operation.handle(request));
+        String accessKey = request.identity() instanceof Identity.Signed signed ? signed.accessKey() : ""; S3Response response = RequestOrigin.during(origin, accessKey, () -> operation.handle(request));
         return response.content() instanceof S3Response.Content.Slow(S3Response.SlowDocument document)
                 ? new S3Response(
                         response.status(),
                         response.headers(),
-                        new S3Response.Content.Slow(() -> RequestOrigin.during(origin, document::make)),
+                        new S3Response.Content.Slow(() -> RequestOrigin.during(origin, accessKey, document::make)),
                         response.refusedPart())
                 : response;
     }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.s3;
 
+import io.coffer.gateway.store.metadata.RequestOrigin;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -450,7 +451,7 @@ public final class S3Service implements ExchangeHandler, Measured {
             body.time(System.nanoTime());
         }
         Permit permit = spec.decidesItself() ? access.requirePossible(question) : access.require(question);
-        SwitchGate.requireOffered(spec.name(), request, bucket);
+        SwitchGate.requireOffered(spec.name(), request, bucket); if (bucket != null && bucket.isView()) { ViewGate.requireRead(spec.name(), request.method()); }
         ChecksumGate.check(request, spec);
         RequestClass kind = classOf(spec, request.method());
         if (spec.decidesItself() && place.isForeign()) {
@@ -490,10 +491,10 @@ public final class S3Service implements ExchangeHandler, Measured {
             throws RequestException, IOException {
         Request request = decided;
         Bucket bucket = decided.authorizedBucket();
-        boolean hasChangeLog = bucket != null && bucket.settings().hasChangeLog();
+        boolean isAttributed = bucket != null && RequestOrigin.isRecordedBy(bucket);
         for (int decisions = 1; ; decisions++) {
             try {
-                return hasChangeLog ? Attribution.handle(operation, request, hostId) : operation.handle(request);
+                return isAttributed ? Attribution.handle(operation, request, hostId) : operation.handle(request);
             } catch (RequestException e) {
                 boolean again = e.error() == RequestError.SERVICE_UNAVAILABLE
                         && !request.permit().equals(Permit.ANY)

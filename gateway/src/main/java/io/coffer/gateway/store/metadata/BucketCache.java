@@ -57,7 +57,7 @@ public final class BucketCache {
     }
 
     /**
-     * The bucket that a client means, as it is now: see {@link MetadataService#bucket(String, String)}. NoSuchBucket.
+     * The bucket that a client means, as it is now: see {@link MetadataService#bucketOrView}. NoSuchBucket.
      *
      * @param tenant that of the host name, or else of the sender's account; null or empty for none
      */
@@ -96,14 +96,11 @@ public final class BucketCache {
 
     /**
      * Like {@link #getCached(String, String)}, for a host that serves a bucket to visitors. Under a tenant's host name only the
-     * buckets of its own accounts are found, so that other tenants cannot publish there.
+     * buckets of its own accounts are found, so that other tenants cannot publish there. A view is never published.
      */
     public Bucket getPublished(String name, @Nullable String tenant) throws RequestException {
         Bucket bucket = getCached(name, tenant);
-        if (tenant == null
-                || tenant.isEmpty()
-                || tenant.equals(bucket.tenant())
-                || tenant.equals(tenantOf(bucket.owner()))) {
+        if (!bucket.isView() && (tenant == null || tenant.isEmpty() || tenant.equals(bucket.tenant()) || tenant.equals(tenantOf(bucket.owner())))) {
             return bucket;
         }
         throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", name);
@@ -160,7 +157,8 @@ public final class BucketCache {
         }
     }
 
-    private void remember(Seen found) {
+    /** The watch reports the changes of a bucket only under its own name, so views are never cached. */
+private void remember(Seen found) { if (!found.bucket.isLive()) { return; }
         seen.merge(new BucketName(found.bucket.tenant(), found.bucket.name()).folded(), found, BucketCache::newer);
     }
 

@@ -80,7 +80,7 @@ final class BucketLookups {
             refused = null;
             begun.incrementAndGet();
             try {
-                Bucket bucket = metadata.bucket(name, tenant);
+                Bucket bucket = metadata.bucketOrView(name, tenant);
                 found = bucket;
                 return bucket;
             } catch (RequestException e) {

@@ -9,7 +9,9 @@ import java.io.IOException;
 
 /** Carries the origin of a request to the commands that its thread submits. */
 public final class RequestOrigin {
-    private static final ThreadLocal<Origin> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<Sender> CURRENT = new ThreadLocal<>();
+
+private record Sender(Origin origin, String accessKey) {}
 
     /** The work of a request. */
     @FunctionalInterface
@@ -19,8 +21,11 @@ public final class RequestOrigin {
 
     private RequestOrigin() {}
 
-    public static <T> T during(Origin origin, Task<T> task) throws RequestException, IOException {
-        CURRENT.set(origin);
+/** Whether the bucket records the origins of its changes. */
+public static boolean isRecordedBy(Bucket bucket) { return bucket.settings().hasChangeLog() || bucket.window().isOn(); }
+
+    public static <T> T during(Origin origin, String accessKey, Task<T> task) throws RequestException, IOException {
+        CURRENT.set(new Sender(origin, accessKey));
         try {
             return task.run();
         } finally {
@@ -30,9 +35,9 @@ public final class RequestOrigin {
 
     /** @param version a version that the cluster is known to have reached */
     static PartitionRef addTo(Bucket bucket, PartitionRef partition, int version) {
-        Origin origin = bucket.settings().hasChangeLog() ? CURRENT.get() : null;
-        return origin == null
-                ? partition
-                : partition.causedBy(version >= KnownVersions.RELEASE_0_4 ? origin : origin.brief());
+        Sender sender = isRecordedBy(bucket) ? CURRENT.get() : null;
+if (sender == null) { return partition; }
+PartitionRef signed = bucket.window().isOn() ? partition.signedBy(sender.accessKey()) : partition;
+return bucket.settings().hasChangeLog() ? signed.causedBy(version >= KnownVersions.RELEASE_0_4 ? sender.origin() : sender.origin().brief()) : signed;
     }
 }

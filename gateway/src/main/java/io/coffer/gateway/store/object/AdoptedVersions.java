@@ -37,7 +37,7 @@ final class AdoptedVersions {
 
     private @Nullable OldStores of(Bucket bucket) throws RequestException {
         OldStores old = stores;
-        return old != null && old.isAdopting(bucket) ? old : null;
+        return old != null && !bucket.isView() && old.isAdopting(bucket) ? old : null;
     }
 
     private OldStores required() {

@@ -187,7 +187,7 @@ public final class BucketService {
     }
 
     /**
-     * A page of buckets in every state, by name.
+     * A page of buckets by name, without views and deleted buckets.
      *
      * @param owner null for all accounts
      * @param after a qualified name; empty for the first page
@@ -195,8 +195,15 @@ public final class BucketService {
      */
     public BucketsReply list(@Nullable AccountId owner, String prefix, String after, String region, int limit)
             throws RequestException {
-        try {
-            return metadata.query(new BucketQuery.ListBuckets(owner, prefix, after, region, limit));
+        return list(new BucketQuery.ListBuckets(owner, prefix, after, region, limit)); }
+
+/** The same with views, for the listings of clients. */
+public BucketsReply listWithViews(AccountId owner, String prefix, String after, String region, int limit) throws RequestException { return list(new BucketQuery.ListBuckets(owner, prefix, after, region, limit, true, false)); }
+
+/** The same with the deleted buckets that recovery windows keep, for work on stored data. */
+public BucketsReply listWithDeleted(@Nullable AccountId owner, String prefix, String after, int limit) throws RequestException { return list(new BucketQuery.ListBuckets(owner, prefix, after, "", limit, false, true)); }
+
+private BucketsReply list(BucketQuery.ListBuckets query) throws RequestException { try { return metadata.query(query);
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
@@ -211,10 +218,10 @@ public final class BucketService {
         };
     }
 
-    /** The counters of the partitions that a bucket has by now. There are none for closed partitions, or for a bucket that is not open yet or gone. */
+    /** The counters of the partitions that a bucket has by now. There are none for a view, for closed partitions, or for a bucket that is not open yet or gone. */
     public List<UsageReply> usage(Bucket bucket) throws RequestException {
         try {
-            return metadata.following(bucket, this::counters);
+            return bucket.isView() ? List.of() : metadata.following(bucket, this::counters);
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.WRONG_PARTITION) {
                 throw Refusals.toS3(e);
@@ -334,9 +341,12 @@ public final class BucketService {
         return find(new BucketQuery.GetBucketById(id));
     }
 
-    /** The bucket with this name in any spelling and any state. */
+    /** Also finds a deleted bucket in its recovery window. */
+public Optional<Bucket> findEvenDeleted(BucketId id) throws RequestException { return find(new BucketQuery.GetBucketById(id, true)); }
+
+/** The bucket with this name in any spelling, unless it is a view or deleted. */
     public Optional<Bucket> find(BucketName name) throws RequestException {
-        return find(new BucketQuery.GetBucket(name.folded()));
+        return find(new BucketQuery.GetBucket(name.folded())).filter(Bucket::isLive);
     }
 
     private Optional<Bucket> find(SystemGroupQuery<BucketReply> query) throws RequestException {

@@ -218,7 +218,7 @@ final class Shipments {
             return commit.run(nothing());
         }
         Partition partition = MetadataService.partitionOf(metadata.newest(to.bucket()), to.key());
-        if (to.from().id().equals(to.bucket().id()) && partition.contains(source.key())) {
+        if (!to.from().isView() && to.from().id().equals(to.bucket().id()) && partition.contains(source.key())) {
             try {
                 return commit.run(new Payload.Shared(
                         MetadataService.ref(to.bucket(), partition),

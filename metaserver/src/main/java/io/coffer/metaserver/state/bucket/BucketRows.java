@@ -1,5 +1,7 @@
 package io.coffer.metaserver.state.bucket;
 
+import io.coffer.common.metadata.recovery.WindowState;
+import io.coffer.proto.metadata.RecoveryMessages;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
@@ -47,7 +49,13 @@ public final class BucketRows {
             ConversionProgress::toMessage,
             ConversionProgress::fromMessage);
 
-    private BucketRows() {}
+    /** By {@link #window}. */
+public static final Table<WindowState> WINDOWS = Table.ofMessages(Family.BUCKETS, RecoveryMessages.WindowState.parser(), WindowState::toMessage, WindowState::fromMessage);
+
+private BucketRows() {}
+
+/** A row of {@link Family#BUCKETS}: all of them begin with {@link Keys#letter} w. */
+public static byte[] window(BucketId bucket) { return bucketRow('w', bucket); }
 
     /** A row of {@link Family#BUCKETS}: all of them begin with {@link Keys#letter} c. */
     public static byte[] conversion(BucketId bucket) {

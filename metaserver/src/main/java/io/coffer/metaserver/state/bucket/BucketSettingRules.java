@@ -81,7 +81,7 @@ final class BucketSettingRules {
 
     /** Only as far as there are revisions, and never back. */
     static Reply noteApplied(Transaction tx, NoteSettingsApplied c) throws RefusedException {
-        StoredBucket stored = BucketRules.require(tx, c.bucket());
+        StoredBucket stored = BucketRules.requireEvenDeleted(tx, c.bucket());
         BucketSettings settings = stored.bucket().settings();
         long applied = Math.min(c.revision(), settings.revision());
         return applied <= settings.applied()

@@ -83,7 +83,7 @@ public final class ConversionRules {
                 ConversionProgress progress = rows.value();
                 if ((progress.stage() == ConversionProgress.Stage.CONVERTED) == finished) {
                     found.add(new Conversion(
-                            BucketRules.require(reader, BucketRows.bucketOfRow(rows.key()))
+                            BucketRules.requireEvenDeleted(reader, BucketRows.bucketOfRow(rows.key()))
                                     .bucket(),
                             progress));
                 }

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.bucket;
 
+import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Refusal;
@@ -35,14 +36,14 @@ public final class PartitionRules {
 
     public Reply apply(Transaction tx, Stamp stamp, PartitionCommand<?> command) throws RefusedException {
         return switch (command) {
-            case PartitionCommand.OpenPartition c -> open(tx, c);
-            case PartitionCommand.ApplySettings c -> applySettings(tx, c);
+            case PartitionCommand.OpenPartition c -> open(tx, stamp, c);
+            case PartitionCommand.ApplySettings c -> applySettings(tx, stamp, c);
             case PartitionCommand.ClosePartition c -> close(tx, stamp, c);
             case PartitionCommand.ReopenPartition c -> reopen(tx, stamp, c);
         };
     }
 
-    Reply open(Transaction tx, OpenPartition c) throws RefusedException {
+    Reply open(Transaction tx, Stamp stamp, OpenPartition c) throws RefusedException {
         byte[] row = Keys.partition(c.partition().id());
         StoredPartition stored = tx.get(BucketRows.PARTITIONS, row);
         if (stored == null) {
@@ -51,10 +52,7 @@ public final class PartitionRules {
             }
             RenameUse renames =
                     ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4) ? RenameUse.NONE : RenameUse.UNKNOWN;
-            tx.put(
-                    BucketRows.PARTITIONS,
-                    row,
-                    new StoredPartition(c.bucket(), c.partition(), false, 0, c.settings()).withRenames(renames));
+            StoredPartition opened = new StoredPartition(c.bucket(), c.partition(), false, 0, c.settings()).withRenames(renames); tx.put(BucketRows.PARTITIONS, row, opened); Histories.follow(tx, stamp, RecoveryWindow.NONE, opened);
         } else if (stored.gone()) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
         } else if (stored.closed()) {
@@ -62,16 +60,16 @@ public final class PartitionRules {
         } else if (!stored.bucket().equals(c.bucket()) || !stored.partition().equals(c.partition())) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the partition was opened otherwise");
         } else {
-            takeSettings(tx, row, stored, c.settings());
+            takeSettings(tx, stamp, row, stored, c.settings());
         }
         return Reply.DONE;
     }
 
     /** A closed partition takes them as well: it may be reopened. */
-    static Reply applySettings(Transaction tx, ApplySettings c) throws RefusedException {
+    static Reply applySettings(Transaction tx, Stamp stamp, ApplySettings c) throws RefusedException {
         byte[] row = Keys.partition(c.partition());
         StoredPartition stored = Partitions.find(tx, new PartitionRef(c.bucket(), c.partition(), 0));
-        takeSettings(tx, row, stored, c.settings());
+        takeSettings(tx, stamp, row, stored, c.settings());
         return Reply.DONE;
     }
 
@@ -103,12 +101,16 @@ public final class PartitionRules {
         return reply;
     }
 
-    private static void takeSettings(Transaction tx, byte[] row, StoredPartition stored, PartitionSettings settings) {
+    private static void takeSettings(Transaction tx, Stamp stamp, byte[] row, StoredPartition stored, PartitionSettings settings) {
         if (settings.revision() > stored.settings().revision()) {
             Quantity used = Usage.of(tx, stored.partition().id()).charge(tx);
             AllowanceRules.count(tx, stored.settings().quotas(), Quantity.ZERO.minus(used));
             AllowanceRules.count(tx, settings.quotas(), used);
-            tx.put(BucketRows.PARTITIONS, row, stored.withSettings(settings));
+            StoredPartition changed = stored.withSettings(settings);
+tx.put(BucketRows.PARTITIONS, row, changed);
+Histories.follow(tx, stamp, stored.settings().window(), changed);
+long undeleted = settings.window().undeletedMillis();
+if (undeleted > stored.settings().window().undeletedMillis()) { reopen(tx, stamp, changed, undeleted, settings.revision() + 1); }
         }
     }
 
@@ -124,7 +126,9 @@ public final class PartitionRules {
         if (stored.gone()) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
         }
-        if (c.fence() != 0 && c.fence() < stored.deletionFence()) {
+        // A late command of a deletion that was undone may have no fence.
+boolean needsFence = !stored.closed() && stored.settings().window().undeletedMillis() != 0;
+if ((c.fence() != 0 || needsFence) && c.fence() < stored.deletionFence()) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the deletion was given up");
         }
         Usage usage = tx.get(BucketRows.COUNTERS, row);
@@ -158,15 +162,15 @@ public final class PartitionRules {
     }
 
     static Reply reopen(Transaction tx, Stamp stamp, ReopenPartition c) throws RefusedException {
-        byte[] row = Keys.partition(c.partition());
         StoredPartition stored = Partitions.find(tx, new PartitionRef(c.bucket(), c.partition(), 0));
         if (c.fence() != 0 && c.fence() <= stored.deletionFence()) {
             return Reply.DONE;
         }
-        tx.put(BucketRows.PARTITIONS, row, stored.reopened(c.endedPurge()).fenced(c.fence()));
+        reopen(tx, stamp, stored, c.endedPurge(), c.fence()); return Reply.DONE; }
+
+private static void reopen(Transaction tx, Stamp stamp, StoredPartition stored, long endedPurge, long fence) {
+tx.put(BucketRows.PARTITIONS, Keys.partition(stored.partition().id()), stored.reopened(endedPurge).fenced(fence));
         if (stored.logged()) {
-            BucketLog.setClosed(tx, stamp, stored.bucket(), false);
-        }
-        return Reply.DONE;
+            BucketLog.setClosed(tx, stamp, stored.bucket(), false); }
     }
 }

@@ -24,9 +24,9 @@ public final class PartitionScope {
     private final Transaction tx;
     private final Stamp stamp;
     private final StoredPartition partition;
-    private final Origin origin;
+    private final Origin origin; private final String accessKey;
 
-    private PartitionScope(Transaction tx, Stamp stamp, StoredPartition partition, Origin origin) {
+    private PartitionScope(Transaction tx, Stamp stamp, StoredPartition partition, Origin origin, String accessKey) { this.accessKey = accessKey;
         this.origin = origin;
         this.tx = tx;
         this.stamp = stamp;
@@ -36,7 +36,7 @@ public final class PartitionScope {
     /** Refuses what the partition doesn't hold any more, or never held. */
     public static PartitionScope enter(Transaction tx, Stamp stamp, PartitionRef ref) throws RefusedException {
         return new PartitionScope(
-                tx, stamp, Partitions.require(tx, ref), Objects.requireNonNullElse(ref.origin(), Origin.UNKNOWN));
+                tx, stamp, Partitions.require(tx, ref), Objects.requireNonNullElse(ref.origin(), Origin.UNKNOWN), ref.accessKey());
     }
 
     public static PartitionScope enter(Transaction tx, Stamp stamp, PartitionRef ref, String key)
@@ -48,7 +48,7 @@ public final class PartitionScope {
 
     /** Returns the scope of a closed partition, which no other command uses any more. */
     public static PartitionScope ofClosed(Transaction tx, Stamp stamp, StoredPartition partition) {
-        return new PartitionScope(tx, stamp, partition, Origin.UNKNOWN);
+        return new PartitionScope(tx, stamp, partition, Origin.UNKNOWN, "");
     }
 
     /** Returns the scope of the same partition, whose writes allow for replicas from now on. */
@@ -58,7 +58,7 @@ public final class PartitionScope {
         }
         StoredPartition logged = partition.withLogged(true);
         tx.put(BucketRows.PARTITIONS, Keys.partition(partition.partition().id()), logged);
-        return new PartitionScope(tx, stamp, logged, origin);
+        return new PartitionScope(tx, stamp, logged, origin, accessKey);
     }
 
     /** Records that a client relies on an operation that is atomic only within a partition. Automatic cuts then need the owner's consent. */
@@ -97,7 +97,10 @@ public final class PartitionScope {
         return origin;
     }
 
-    public BucketId bucket() {
+    /** See {@link PartitionRef#accessKey}. */
+public String accessKey() { return accessKey; }
+
+public BucketId bucket() {
         return partition.bucket();
     }
 

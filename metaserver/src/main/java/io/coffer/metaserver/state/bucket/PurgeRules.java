@@ -24,7 +24,7 @@ final class PurgeRules {
             throw new RefusedException(Refusal.NO_SUCH_BUCKET);
         }
         if (!isUnderWay(tx, c.bucket())) {
-            BucketRules.put(tx, stored.withState(Bucket.State.DELETING));
+            BucketRules.markDeleting(tx, stored);
             tx.put(BucketRows.PURGES, BucketRows.purge(c.bucket()), new StoredPurge(stamp.nowMillis(), 0, 0, 0, false));
         }
         return Reply.DONE;

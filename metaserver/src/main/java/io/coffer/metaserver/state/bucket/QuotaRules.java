@@ -108,14 +108,14 @@ public final class QuotaRules {
             case QuotaHolder.OfAccount(AccountId account) ->
                 AccountRules.require(tx, account).account().name();
             case QuotaHolder.OfBucket(BucketId bucket) ->
-                BucketRules.require(tx, bucket).bucket().qualifiedName();
+                BucketRules.requireEvenDeleted(tx, bucket).bucket().qualifiedName();
         };
     }
 
     /** Gives the ledger an entry for each group that may hold buckets of the holder. */
     private static Quota withGroups(Transaction tx, Quota quota) throws RefusedException {
         List<GroupId> groups = quota.holder() instanceof QuotaHolder.OfBucket(BucketId bucket)
-                ? BucketRules.require(tx, bucket).bucket().partitions().stream()
+                ? BucketRules.requireEvenDeleted(tx, bucket).bucket().partitions().stream()
                         .map(Partition::group)
                         .toList()
                 : BucketRules.groups(tx);
@@ -141,7 +141,7 @@ public final class QuotaRules {
 
     /** A quota that is not charged yet has its next epoch ahead anyway. */
     private static Reply beginEpochs(Transaction tx, BucketId bucket) throws RefusedException {
-        for (long id : BucketRules.require(tx, bucket).bucket().quotas()) {
+        for (long id : BucketRules.requireEvenDeleted(tx, bucket).bucket().quotas()) {
             Quota quota = Ledgers.get(tx, id);
             if (quota != null && quota.charged()) {
                 put(tx, quota.inNextEpoch(true));
@@ -156,7 +156,7 @@ public final class QuotaRules {
     }
 
     private static Reply charge(Transaction tx, BucketId id) throws RefusedException {
-        StoredBucket stored = BucketRules.require(tx, id);
+        StoredBucket stored = BucketRules.requireEvenDeleted(tx, id);
         List<Quota> quotas = new ArrayList<>();
         addLimiting(tx, new QuotaHolder.OfBucket(id), quotas);
         quotas.addAll(of(tx, AccountRules.require(tx, stored.bucket().owner()).account()));
@@ -251,7 +251,7 @@ public final class QuotaRules {
                     tenantOf(
                             reader,
                             new QuotaHolder.OfAccount(
-                                    BucketRules.require(reader, bucket).bucket().owner()));
+                                    BucketRules.requireEvenDeleted(reader, bucket).bucket().owner()));
             };
         } catch (RefusedException _) {
             return "";

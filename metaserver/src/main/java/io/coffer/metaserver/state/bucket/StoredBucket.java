@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.bucket;
 
+import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.proto.metadata.RowMessages;
@@ -10,7 +11,9 @@ import io.coffer.proto.metadata.RowMessages;
  * @param foldedName the form in which its name is unique, under which it is stored
  */
 public record StoredBucket(Bucket bucket, String foldedName) {
-    public StoredBucket withState(Bucket.State state) {
+    static StoredBucket of(Bucket bucket) { return new StoredBucket(bucket, new BucketName(bucket.tenant(), bucket.name()).folded()); }
+
+public StoredBucket withState(Bucket.State state) {
         return new StoredBucket(bucket.withState(state), foldedName);
     }
 

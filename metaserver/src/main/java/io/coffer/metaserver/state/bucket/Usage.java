@@ -19,6 +19,8 @@ import java.util.Objects;
  * @param uploadBytes the size of the parts of uploads in progress
  * @param surplusParts the parts of those uploads beyond the number that their bytes would fill at the least size of a
  *     part
+ * @param keptVersions the removed versions and delete markers that a recovery window keeps
+ * @param keptBytes their size, without that of versions whose bytes another version has taken over
  */
 public record Usage(
         long objects,
@@ -27,11 +29,11 @@ public record Usage(
         long uploads,
         long versionBytes,
         long uploadBytes,
-        long surplusParts) {
+        long surplusParts, long keptVersions, long keptBytes) {
     public static final Usage NONE = new Usage(0, 0, 0, 0, 0, 0);
 
     public Usage(long objects, long versions, long deleteMarkers, long uploads, long versionBytes, long uploadBytes) {
-        this(objects, versions, deleteMarkers, uploads, versionBytes, uploadBytes, 0);
+        this(objects, versions, deleteMarkers, uploads, versionBytes, uploadBytes, 0, 0, 0);
     }
 
     public Usage {
@@ -41,9 +43,9 @@ public record Usage(
                 || uploads < 0
                 || versionBytes < 0
                 || uploadBytes < 0
-                || surplusParts < 0) {
+                || surplusParts < 0 || keptVersions < 0 || keptBytes < 0) {
             throw new IllegalArgumentException("counters below zero: " + objects + ", " + versions + ", "
-                    + deleteMarkers + ", " + uploads + ", " + versionBytes + ", " + uploadBytes + ", " + surplusParts);
+                    + deleteMarkers + ", " + uploads + ", " + versionBytes + ", " + uploadBytes + ", " + surplusParts + ", " + keptVersions + ", " + keptBytes);
         }
     }
 
@@ -55,7 +57,7 @@ public record Usage(
     /** A version more or less: {@code count} is 1 or -1. */
     public Usage plusVersion(boolean deleteMarker, long size, int count) {
         return deleteMarker
-                ? new Usage(objects, versions, deleteMarkers + count, uploads, versionBytes, uploadBytes, surplusParts)
+                ? new Usage(objects, versions, deleteMarkers + count, uploads, versionBytes, uploadBytes, surplusParts, keptVersions, keptBytes)
                 : new Usage(
                         objects,
                         versions + count,
@@ -63,7 +65,7 @@ public record Usage(
                         uploads,
                         versionBytes + count * size,
                         uploadBytes,
-                        surplusParts);
+                        surplusParts, keptVersions, keptBytes);
     }
 
     /** A current object and its version, more or less at once: {@code count} is 1 or -1. */
@@ -75,12 +77,12 @@ public record Usage(
                 uploads,
                 versionBytes + count * size,
                 uploadBytes,
-                surplusParts);
+                surplusParts, keptVersions, keptBytes);
     }
 
     /** A version became current, or ceased to be. */
     public Usage plusCurrent(int count) {
-        return new Usage(objects + count, versions, deleteMarkers, uploads, versionBytes, uploadBytes, surplusParts);
+        return new Usage(objects + count, versions, deleteMarkers, uploads, versionBytes, uploadBytes, surplusParts, keptVersions, keptBytes);
     }
 
     public Usage plusUploads(long count, long bytes, long surplus) {
@@ -91,12 +93,14 @@ public record Usage(
                 uploads + count,
                 versionBytes,
                 uploadBytes + bytes,
-                surplusParts + surplus);
+                surplusParts + surplus, keptVersions, keptBytes);
     }
 
-    /** Its versions, delete markers and uploads. */
+    public Usage plusKept(long count, long bytes) { return new Usage(objects, versions, deleteMarkers, uploads, versionBytes, uploadBytes, surplusParts, keptVersions + count, keptBytes + bytes); }
+
+/** Its versions, delete markers, uploads and kept versions. */
     public long rows() {
-        return versions + deleteMarkers + uploads;
+        return versions + deleteMarkers + uploads + keptVersions;
     }
 
     /** Adds other counters or takes them away: {@code count} is 1 or -1. */
@@ -108,16 +112,16 @@ public record Usage(
                 uploads + count * other.uploads,
                 versionBytes + count * other.versionBytes,
                 uploadBytes + count * other.uploadBytes,
-                surplusParts + count * other.surplusParts);
+                surplusParts + count * other.surplusParts, keptVersions + count * other.keptVersions, keptBytes + count * other.keptBytes);
     }
 
     public Usage withoutUploads() {
-        return new Usage(objects, versions, deleteMarkers, 0, versionBytes, 0);
+        return new Usage(objects, versions, deleteMarkers, 0, versionBytes, 0, 0, keptVersions, keptBytes);
     }
 
     /** Its bytes and objects. An upload counts as an object from its start, so that no quota refuses its completion. */
     public Quantity quantity() {
-        return new Quantity(versionBytes + uploadBytes, versions + uploads);
+        return new Quantity(versionBytes + uploadBytes + keptBytes, versions + uploads);
     }
 
     /** The use that quotas count in a group. */
@@ -146,7 +150,7 @@ public record Usage(
                 .setUploads(uploads)
                 .setVersionBytes(versionBytes)
                 .setUploadBytes(uploadBytes)
-                .setSurplusParts(surplusParts)
+                .setSurplusParts(surplusParts).setKeptVersions(keptVersions).setKeptBytes(keptBytes)
                 .build();
     }
 
@@ -158,6 +162,6 @@ public record Usage(
                 row.getUploads(),
                 row.getVersionBytes(),
                 row.getUploadBytes(),
-                row.getSurplusParts());
+                row.getSurplusParts(), row.getKeptVersions(), row.getKeptBytes());
     }
 }

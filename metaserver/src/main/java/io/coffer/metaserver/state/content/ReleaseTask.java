@@ -28,6 +28,9 @@ public sealed interface ReleaseTask {
     /** The record that a version is restored, unless it was prolonged. */
     record RestoreRow(BucketId bucket, long slot) implements ReleaseTask {}
 
-    /** The uploads that were in progress when a partition was closed. */
+    /** The history that has left the recovery window of a bucket, unless a task of a later generation has replaced this one. */
+record History(BucketId bucket, long generation) implements ReleaseTask {}
+
+/** The uploads that were in progress when a partition was closed. */
     record PartitionUploads(PartitionId partition) implements ReleaseTask {}
 }

@@ -41,7 +41,12 @@ final class KeyRange {
         return b == null || Arrays.compareUnsigned(a, b) >= 0 ? a : b;
     }
 
-    BucketId bucket() {
+    /** The part of this range from a key on. */
+KeyRange from(byte[] start) { return new KeyRange(bucket, later(from, start), to); }
+
+byte[] from() { return from; }
+
+BucketId bucket() {
         return bucket;
     }
 

@@ -142,7 +142,7 @@ final class VersionCursor implements LineCursor<ObjectVersion> {
     }
 
     /** The row it stands on, or where it stopped; null at the end. */
-    private static byte @Nullable [] position(Rows<?> rows) {
+    static byte @Nullable [] position(Rows<?> rows) {
         return rows.valid() ? rows.key() : rows.stoppedAt();
     }
 

@@ -143,7 +143,10 @@ public final class ContentRules {
 
     /** The version whose bytes a payload shares. */
     static StoredVersion source(PartitionScope scope, Payload.Shared shared) throws RefusedException {
-        PartitionScope from = PartitionScope.enter(scope.tx(), scope.stamp(), shared.partition(), shared.key());
+        if (shared.partition().isPast()) {
+ return ObjectQueries.find(scope.tx(), shared.partition(), shared.key(), new VersionSelector.Exact(shared.version())).version();
+}
+PartitionScope from = PartitionScope.enter(scope.tx(), scope.stamp(), shared.partition(), shared.key());
         StoredVersion source = new KeyVersions(from, shared.key()).find(new VersionSelector.Exact(shared.version()));
         if (source == null || source.deleteMarker()) {
             throw new RefusedException(Refusal.SOURCE_CHANGED);
@@ -219,7 +222,7 @@ public final class ContentRules {
     }
 
     /** Gives up a removed version's content: inline bytes at once, since no reader comes back for them; the rest later. */
-    static void retire(PartitionScope scope, String key, StoredVersion version) {
+    public static void retire(PartitionScope scope, String key, StoredVersion version) {
         if (Content.isInline(version.content())) {
             deleteInline(scope.tx(), version.content());
             return;

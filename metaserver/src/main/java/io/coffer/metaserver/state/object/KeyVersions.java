@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Invariants: the newest version is in {@code objects} exactly if it is an object, and all others are in {@code versions}. A key
  * has at most one null version, and if that is in {@code versions}, {@code null_versions} points to it. If the newest version is a
- * delete marker, {@code markers} points to it. Every change of a key passes here, and is added to the bucket's change log.
+ * delete marker, {@code markers} points to it. Every change of a key passes here, and is added to the bucket's change log and history.
  */
 public final class KeyVersions {
     private static final int MAX_LOGGED_TYPE_CHARS = 256;
@@ -34,6 +34,9 @@ public final class KeyVersions {
     private final VersionReader reader;
     private final ObjectChange.Cause cause;
 
+/** Null without a recovery window. */
+private final @Nullable KeyHistory history;
+
     public KeyVersions(PartitionScope scope, String key) {
         this(scope, key, ObjectChange.Cause.BY_CLIENT);
     }
@@ -43,8 +46,14 @@ public final class KeyVersions {
         this.scope = scope;
         this.key = key;
         tx = scope.tx();
-        reader = new VersionReader(tx, scope.bucket(), Keys.utf8(key));
-    }
+        reader = new VersionReader(tx, scope.bucket(), Keys.utf8(key)); history = scope.partition().settings().window().isOn() ? new KeyHistory(scope, key, cause) : null; }
+
+/** Notes that a new version of the partition has all bytes of this one, whose removal is therefore no loss. */
+void handOn(long sequence) { if (history != null) { history.handOn(sequence); } }
+
+private StoredVersion arrive(StoredVersion version) { return history == null ? version : history.arrive(version); }
+
+private void endTenure(@Nullable StoredVersion newest) { if (history != null && newest != null) { history.endTenure(newest); } }
 
     /** The newest version if it is an object. */
     public @Nullable StoredVersion current() {
@@ -68,7 +77,7 @@ public final class KeyVersions {
         return found == null ? null : found.version();
     }
 
-    private static boolean selects(VersionSelector selector, StoredVersion version) {
+    static boolean selects(VersionSelector selector, StoredVersion version) {
         return switch (selector) {
             case VersionSelector.Latest() -> true;
             case VersionSelector.Foreign(String id) -> id.equals(version.id().foreign());
@@ -118,8 +127,7 @@ public final class KeyVersions {
         StoredVersion newest = newest();
         if (newest == null || newest.sequence() < version.sequence()) {
             add(version, kind);
-        } else {
-            putOther(version);
+        } else { putOther(arrive(version));
             Revisits.noteVersion(scope, key, version.attributes());
             noteLock(version);
             scope.count(key, usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
@@ -149,7 +157,7 @@ public final class KeyVersions {
 
     private void makeNewest(StoredVersion version, ObjectChange.Kind kind) throws RefusedException {
         StoredVersion current = current();
-        boolean hidden = current == null && newestMarker() != null;
+        StoredVersion newest = current != null ? current : newestMarker(); boolean hidden = current == null && newest != null; endTenure(newest);
         if (version.nullVersion()) {
             if (current != null && current.nullVersion()) {
                 LockRules.requireUnlocked(scope, current, false);
@@ -164,15 +172,13 @@ public final class KeyVersions {
         }
         SealFences.moved(tx, version.content());
         Revisits.noteVersion(scope, key, version.attributes());
-        if (version.deleteMarker()) {
-            putOther(version);
-            tx.put(ObjectRows.MARKERS, reader.objectRow(), version.sequence());
+        if (version.deleteMarker()) { putOther(arrive(version)); tx.put(ObjectRows.MARKERS, reader.objectRow(), version.sequence());
             scope.count(key, usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
         } else {
             if (hidden) {
                 tx.delete(ObjectRows.MARKERS, reader.objectRow());
             }
-            tx.put(ObjectRows.OBJECTS, reader.objectRow(), version);
+            tx.put(ObjectRows.OBJECTS, reader.objectRow(), arrive(version));
             scope.count(key, usage -> usage.plusObject(version.size(), 1));
         }
         log(kind, version);
@@ -276,7 +282,7 @@ public final class KeyVersions {
         StoredVersion current = current();
         if (current != null) {
             if (current.sequence() == version.sequence()) {
-                removeCurrent(current);
+                endTenure(current); removeCurrent(current);
                 promoteBefore(version);
             } else {
                 removeOther(version);
@@ -285,7 +291,7 @@ public final class KeyVersions {
         }
         StoredVersion marker = newestMarker();
         removeOther(version);
-        if (marker != null && marker.sequence() == version.sequence()) {
+        if (marker != null && marker.sequence() == version.sequence()) { endTenure(marker);
             tx.delete(ObjectRows.MARKERS, reader.objectRow());
             promoteBefore(version);
         }
@@ -317,7 +323,7 @@ public final class KeyVersions {
                     ObjectRows.NULL_VERSIONS,
                     ObjectRows.foreignId(reader.objectRow(), version.id().foreign()));
         }
-        ContentRules.retire(scope, key, version);
+        if (history == null) { ContentRules.retire(scope, key, version); } else { history.keep(version); }
     }
 
     /** The newest version is gone: the one before it becomes the current object, or the marker that hides all others. */
@@ -342,7 +348,7 @@ public final class KeyVersions {
     private void moveToOthers(StoredVersion current) {
         tx.delete(ObjectRows.OBJECTS, reader.objectRow());
         SealFences.moved(tx, current.content());
-        putOther(current);
+        putOther(current); if (history != null) { history.countLoss(current); }
         scope.count(key, usage -> usage.plusCurrent(-1));
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -81,8 +82,8 @@ public final class ObjectQueries {
     /** @throws RefusedException NO_SUCH_KEY, NO_SUCH_VERSION, or what {@link Partitions} says */
     public static VersionReader.Found find(Reader reader, PartitionRef ref, String key, VersionSelector selector)
             throws RefusedException {
-        StoredPartition partition = Partitions.require(reader, ref, key);
-        VersionReader.Found found = new VersionReader(reader, partition.bucket(), Keys.utf8(key)).find(selector);
+        StoredPartition partition = Partitions.holding(Partitions.requireReadable(reader, ref), key);
+        VersionReader.Found found = ref.isPast() ? new PastVersions(reader, partition.bucket(), Keys.utf8(key), ref.momentMicros()).find(selector) : new VersionReader(reader, partition.bucket(), Keys.utf8(key)).find(selector);
         if (found == null) {
             throw missing(selector);
         }
@@ -143,7 +144,12 @@ public final class ObjectQueries {
     private static @Nullable Content content(Reader reader, ReadRuns q) throws RefusedException {
         StoredPartition partition = Partitions.find(reader, q.partition());
         long sequence = q.version().sequence();
-        VersionReader versions = new VersionReader(reader, partition.bucket(), Keys.utf8(q.key()));
+        if (q.partition().isPast()) {
+ Histories.requireMoment(reader, partition, q.partition().momentMicros());
+ StoredVersion past = new PastVersions(reader, partition.bucket(), Keys.utf8(q.key()), q.partition().momentMicros()).find(sequence);
+ return past == null ? null : past.content();
+}
+VersionReader versions = new VersionReader(reader, partition.bucket(), Keys.utf8(q.key()));
         StoredVersion current = versions.current();
         if (current != null && current.sequence() == sequence) {
             return current.content();
@@ -152,7 +158,11 @@ public final class ObjectQueries {
         if (other != null) {
             return other.content();
         }
-        Retired retired = reader.get(ContentRows.RETIRED, Keys.number(sequence));
+        if (Histories.find(reader, partition.bucket()) != null) {
+ List<StoredVersion> kept = reader.all(HistoryRows.KEPT, HistoryRows.kept(versions.versionRow(sequence)));
+ if (!kept.isEmpty()) { return kept.getLast().content(); }
+}
+Retired retired = reader.get(ContentRows.RETIRED, Keys.number(sequence));
         return retired != null
                         && partition.bucket().equals(retired.bucket())
                         && retired.key().equals(q.key())

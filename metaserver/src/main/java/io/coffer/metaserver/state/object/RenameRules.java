@@ -40,7 +40,7 @@ final class RenameRules {
         SourceClaims.requireUnreserved(scope, c.source());
         PutReply reply = add(scope, c, source, () -> ContentRules.share(scope, source.sharedContent()));
         Revisits.noteMove(scope, c.source(), c.key());
-        deleteSource(scope, c);
+        KeyVersions sources = new KeyVersions(scope, c.source()); sources.handOn(source.sequence()); deleteSource(scope, sources, c);
         remember(scope, c.token(), reply, null);
         return reply;
     }
@@ -127,9 +127,9 @@ final class RenameRules {
         return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
     }
 
-    static void deleteSource(PartitionScope scope, RenameObject c) throws RefusedException {
+    static void deleteSource(PartitionScope scope, KeyVersions sources, RenameObject c) throws RefusedException {
         scope.noteRename();
         DeleteRules.deleteCurrent(
-                scope, new KeyVersions(scope, c.source()), scope.versioning(c.versioning()), c.owner(), false);
+                scope, sources, scope.versioning(c.versioning()), c.owner(), false);
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.metadata.tier.ClassMark;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.AccountId;
@@ -38,7 +39,7 @@ public record StoredVersion(
         @Nullable StoredChecksum checksum,
         ObjectAttributes attributes,
         Content content,
-        Provenance provenance) {
+        Provenance provenance, HistoryMark mark) {
     private static final long MICROS_PER_MILLI = 1000;
     private static final String STORAGE_CLASS = "x-amz-storage-class";
     private static final int MD5_BYTES = 16;
@@ -61,7 +62,7 @@ public record StoredVersion(
     /** Decodes the fields that listings show: no content, and of the attributes only the storage class. */
     static final View.Decoder<StoredVersion> SUMMARY = bytes -> {
         RowMessages.VersionRow row = parse(bytes);
-        return fromRow(row, storageClass(row), Content.EMPTY);
+        return fromRow(row, storageClass(row.getStorageClass()), Content.EMPTY);
     };
 
     /** All that is known of a version but where its bytes are. */
@@ -99,12 +100,12 @@ public record StoredVersion(
                 checksum,
                 attributes,
                 content,
-                Provenance.NONE);
+                Provenance.NONE, HistoryMark.NONE);
     }
 
     public StoredVersion withProvenance(Provenance now) {
         return new StoredVersion(
-                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, attributes, content, now);
+                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, attributes, content, now, mark);
     }
 
     /** The content, for another version that is to share it. SOURCE_CHANGED while its bytes are in an adopted store. */
@@ -122,15 +123,31 @@ public record StoredVersion(
 
     public StoredVersion withAttributes(ObjectAttributes now) {
         return new StoredVersion(
-                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, now, content, provenance);
+                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, now, content, provenance, mark);
     }
 
     public StoredVersion withContent(Content now) {
         return new StoredVersion(
-                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, attributes, now, provenance);
+                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, attributes, now, provenance, mark);
     }
 
-    public VersionId id() {
+    StoredVersion withMark(HistoryMark now) { return new StoredVersion(sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, attributes, content, provenance, now); }
+
+StoredVersion withId(long newSequence, boolean isNull) { return new StoredVersion(newSequence, isNull, deleteMarker, owner, etag, size, parts, checksum, attributes, content, provenance, mark); }
+
+/** The version with only those attributes that {@link #SUMMARY} decodes. */
+public StoredVersion summary() { return withAttributes(storageClass(ClassMark.nameIn(attributes))); }
+
+/** Two versions of a key with the same identity have the same bytes. Neither an id nor an ETag proves that, because a replica brings its own. */
+long identity() {
+ if (mark.original() != 0) { return mark.original(); }
+ return mark.arrivedMicros() != 0 ? mark.arrivedMicros() : sequence;
+}
+
+/** The bytes for which it counts while a recovery window keeps it. */
+public long keptBytes() { return mark.handedOn() ? 0 : size; }
+
+public VersionId id() {
         return provenance.id(sequence);
     }
 
@@ -172,7 +189,7 @@ public record StoredVersion(
                 .setDeleteMarker(deleteMarker)
                 .setOwner(IdCodec.encode(owner))
                 .setSize(size)
-                .setParts(parts);
+                .setParts(parts).setArrivedMicros(mark.arrivedMicros()).setOriginal(mark.original()).setHandedOn(mark.handedOn());
         String base = baseEtag(etag, parts);
         if (base != null) {
             row.setEtag(PackedFields.hex(base));
@@ -215,7 +232,7 @@ public record StoredVersion(
                 row.hasChecksum() ? PackedFields.decodeChecksum(row.getChecksum()) : null,
                 attributes,
                 content,
-                row.hasProvenance() ? Provenance.fromMessage(row.getProvenance()) : Provenance.NONE);
+                row.hasProvenance() ? Provenance.fromMessage(row.getProvenance()) : Provenance.NONE, HistoryMark.of(row.getArrivedMicros(), row.getOriginal(), row.getHandedOn()));
     }
 
     /** The hexadecimal part of an ETag as S3 makes them; null for any other. */
@@ -263,7 +280,7 @@ public record StoredVersion(
 
     private static ObjectAttributes attributesOf(RowMessages.VersionRow row) {
         if (row.getAttributes().isEmpty()) {
-            return storageClass(row);
+            return storageClass(row.getStorageClass());
         }
         ObjectAttributes rest = PackedFields.decodeAttributes(row.getAttributes());
         if (row.getStorageClass().isEmpty()) {
@@ -274,10 +291,9 @@ public record StoredVersion(
         return rest.withHeaders(headers);
     }
 
-    private static ObjectAttributes storageClass(RowMessages.VersionRow row) {
-        return row.getStorageClass().isEmpty()
+    private static ObjectAttributes storageClass(String name) { return name.isEmpty()
                 ? ObjectAttributes.EMPTY
-                : new ObjectAttributes(Map.of(STORAGE_CLASS, row.getStorageClass()), Map.of());
+                : new ObjectAttributes(Map.of(STORAGE_CLASS, name), Map.of());
     }
 
     private static Content contentOf(RowMessages.VersionRow row) {

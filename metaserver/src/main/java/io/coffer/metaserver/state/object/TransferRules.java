@@ -89,7 +89,7 @@ public final class TransferRules {
 
         SourceClaims.release(scope, c);
         if (isCurrent) {
-            RenameRules.deleteSource(scope, c);
+            RenameRules.deleteSource(scope, new KeyVersions(scope, c.source()), c);
         }
         return Reply.DONE;
     }
@@ -158,7 +158,7 @@ public final class TransferRules {
                 given.checksum(),
                 given.attributes(),
                 Content.EMPTY,
-                given.provenance());
+                given.provenance(), HistoryMark.NONE);
     }
 
     private Content take(PartitionScope scope, PartitionRef writer, ObjectVersion version, @Nullable Payload payload)

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.reclaim;
 
+import io.coffer.metaserver.state.recovery.HistoryExpiry;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.UploadId;
@@ -137,7 +138,7 @@ public final class ReclaimRules {
                     done(1);
                     yield true;
                 }
-                case ReleaseTask.ChainEnd(long chain, long end) -> releaseEnd(chain, end);
+                case ReleaseTask.History history -> { done(HistoryExpiry.run(tx, stamp, history, left)); yield true; } case ReleaseTask.ChainEnd(long chain, long end) -> releaseEnd(chain, end);
                 case ReleaseTask.AssemblyParts(UploadId upload) -> releaseAssembly(upload);
                 case ReleaseTask.PartitionUploads(PartitionId partition) -> abortUploads(partition);
             };

@@ -1,5 +1,9 @@
 package io.coffer.metaserver.state.split;
 
+import io.coffer.metaserver.state.bucket.Histories;
+import io.coffer.common.metadata.recovery.BucketActivity;
+import io.coffer.metaserver.state.object.HistoryRows;
+import io.coffer.proto.metadata.RecoveryMessages;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.bucket.Partition;
@@ -74,7 +78,7 @@ final class Division {
         boolean whole = successors.size() == 1;
         for (Partition successor : successors) {
             if (successor.group().equals(self)) {
-                keep(stored.continuedAs(successor), whole ? usage : half(usage));
+                keep(stored.continuedAs(successor), whole ? usage : half(usage)); keepHistory(stored.bucket(), successor, isChild && !whole);
             } else {
                 Leftovers.add(tx, stored.bucket(), successor, whole);
                 if (whole && stored.logged()) {
@@ -84,7 +88,19 @@ final class Division {
         }
     }
 
-    private Usage half(Usage whole) {
+    /** @param leavesActivity whether the other side goes on to report the activity from before the fork */
+private void keepHistory(BucketId bucket, Partition successor, boolean leavesActivity) {
+ RecoveryMessages.HistoryRow history = Histories.find(tx, bucket);
+ if (history == null) { return; }
+ RecoveryMessages.HistoryRow.Builder kept = history.toBuilder().setPartition(successor.id().value());
+ if (leavesActivity) {
+  kept.setFirstMinute(BucketActivity.minuteOf(stamp.nowMicros()));
+  tx.keys(HistoryRows.ACTIVITY, HistoryRows.activity(bucket, kept.getFirstMinute(), "")).forEach(row -> tx.delete(HistoryRows.ACTIVITY, row));
+ }
+ tx.put(Histories.ROWS, Histories.row(bucket), kept.build());
+}
+
+private Usage half(Usage whole) {
         Usage lower = Objects.requireNonNull(StoredCut.read(tx)).counted();
         return isChild ? whole.plus(lower, -1) : lower;
     }

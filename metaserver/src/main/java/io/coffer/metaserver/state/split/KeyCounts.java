@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.split;
 
+import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.common.metadata.KeyOrder;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.bucket.Usage;
@@ -13,12 +14,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Walks the objects, other versions and uploads of a range of keys together, and adds up the rows of one key at a time. Used by one thread. */
+/** Walks the objects, other versions, kept versions and uploads of a range of keys together, and adds up the rows of one key at a time. Used by one thread. */
 final class KeyCounts implements AutoCloseable {
     private final long uploadsAfter;
     private final Rows<StoredVersion> objects;
     private final Rows<StoredVersion> versions;
-    private final Rows<StoredUpload> uploads;
+    private final Rows<StoredVersion> kept; private final Rows<StoredUpload> uploads;
     private int passed;
 
     /** @param end exclusive; empty for the end of the bucket */
@@ -27,13 +28,13 @@ final class KeyCounts implements AutoCloseable {
         uploadsAfter = partition.uploadsAfter();
         objects = reader.scan(ObjectRows.OBJECT_SUMMARIES, range.from(false), range.to(false));
         versions = reader.scan(ObjectRows.VERSION_SUMMARIES, range.from(true), range.to(true));
-        uploads = reader.scan(UploadRows.UPLOADS, range.from(true), range.to(true));
+        kept = reader.scan(ObjectRows.VERSION_SUMMARIES, HistoryRows.kept(range.from(true)), HistoryRows.kept(range.to(true))); uploads = reader.scan(UploadRows.UPLOADS, range.from(true), range.to(true));
     }
 
     /** Null at the end. */
     @Nullable
     String nextKey() {
-        return Stream.of(keyAt(objects, false), keyAt(versions, true), keyAt(uploads, true))
+        return Stream.of(keyAt(objects, false), keyAt(versions, true), keyAt(kept, true), keyAt(uploads, true))
                 .filter(Objects::nonNull)
                 .min(KeyOrder::compare)
                 .orElse(null);
@@ -53,7 +54,7 @@ final class KeyCounts implements AutoCloseable {
             StoredVersion version = versions.value();
             usage = usage.plusVersion(version.deleteMarker(), version.size(), 1);
         }
-        for (; key.equals(keyAt(uploads, true)); uploads.next(), passed++) {
+        for (; key.equals(keyAt(kept, true)); kept.next(), passed++) { usage = usage.plusKept(1, kept.value().keptBytes()); } for (; key.equals(keyAt(uploads, true)); uploads.next(), passed++) {
             StoredUpload upload = uploads.value();
             usage = upload.sequence() < uploadsAfter
                     ? usage
@@ -69,7 +70,7 @@ final class KeyCounts implements AutoCloseable {
     @Override
     public void close() {
         objects.close();
-        versions.close();
+        versions.close(); kept.close();
         uploads.close();
     }
 }

@@ -93,7 +93,7 @@ public final class LayoutRules {
         NodeRules.put(tx, new MetadataGroup(fork.child(), c.members()));
         Set<Long> quotas = new TreeSet<>();
         for (BucketId id : fork.buckets()) {
-            StoredBucket stored = BucketRules.require(tx, id);
+            StoredBucket stored = BucketRules.requireEvenDeleted(tx, id);
             List<Partition> partitions = stored.bucket().partitions().stream()
                     .flatMap(partition -> partition.group().equals(fork.parent())
                             ? fork.divide(partition).stream()

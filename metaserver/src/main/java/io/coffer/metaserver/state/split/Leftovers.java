@@ -1,5 +1,8 @@
 package io.coffer.metaserver.state.split;
 
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
+import io.coffer.metaserver.state.object.HistoryRows;
 import com.google.protobuf.ByteString;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.Partition;
@@ -38,7 +41,7 @@ final class Leftovers {
     private static final byte[] PREFIX = Keys.utf8("leftover");
     private static final int UPLOADS = 0;
     private static final int VERSIONS = 1;
-    private static final int OBJECTS = 2;
+    private static final int OBJECTS = 2; private static final int SEEN = 3; private static final int KEPT = 4; private static final int TENURES = 5;
 
     /** Spares an idle group the search over deleted rows. */
     private static final byte[] COUNT = Keys.utf8("ranges_to_drop");
@@ -108,9 +111,7 @@ final class Leftovers {
         /** Works on one table of a range, and returns null after the last. */
         private SplitMessages.@Nullable LeftoverRow advance(SplitMessages.LeftoverRow range) {
             BucketId bucket = new BucketId(range.getBucket());
-            if (range.getTable() > OBJECTS) {
-                return range.getWhole() && forgetSeen(bucket) ? range : null;
-            }
+            
             return switch (range.getTable()) {
                 case UPLOADS ->
                     page(
@@ -122,12 +123,17 @@ final class Leftovers {
                             range,
                             ObjectRows.VERSIONS,
                             (row, version) -> discard(bucket, RowRange.keyOf(row, true), version, false));
-                default ->
-                    page(
+                case OBJECTS -> page(
                             range,
                             ObjectRows.OBJECTS,
                             (row, version) -> discard(bucket, RowRange.keyOf(row, false), version, true));
-            };
+case SEEN -> {
+ if (range.getWhole() && forgetSeen(bucket)) { yield range; }
+ yield ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4) ? range.toBuilder().setTable(KEPT).build() : null;
+}
+case KEPT -> page(range, HistoryRows.KEPT, (_, version) -> discard(version));
+case TENURES -> page(range, HistoryRows.TENURES, (_, _) -> {});
+default -> null; };
         }
 
         /** Returns whether there were any. In a bucket that stays, the end of its adoption deletes them. */
@@ -145,9 +151,9 @@ final class Leftovers {
             try (Rows<V> rows = tx.scan(
                     table,
                     range.getAfter().isEmpty()
-                            ? bounds.from(escaped)
+                            ? inTable(range, bounds.from(escaped))
                             : Keys.after(range.getAfter().toByteArray()),
-                    bounds.to(escaped))) {
+                    inTable(range, Objects.requireNonNull(bounds.to(escaped))))) {
                 for (; rows.valid() && found.size() < left; rows.next()) {
                     found.add(Map.entry(rows.key(), rows.value()));
                 }
@@ -164,7 +170,11 @@ final class Leftovers {
             return range.toBuilder().setTable(range.getTable() + 1).clearAfter().build();
         }
 
-        private void discard(BucketId bucket, String key, StoredVersion version, boolean current) {
+        private static byte[] inTable(SplitMessages.LeftoverRow range, byte[] bound) {
+ return switch (range.getTable()) { case KEPT -> HistoryRows.kept(bound); case TENURES -> HistoryRows.tenures(bound); default -> bound; };
+}
+
+private void discard(BucketId bucket, String key, StoredVersion version, boolean current) {
             byte[] object = ObjectRows.object(bucket, key);
             if (version.deleteMarker()) {
                 tx.delete(ObjectRows.MARKERS, object);
@@ -177,7 +187,9 @@ final class Leftovers {
                         ObjectRows.NULL_VERSIONS,
                         ObjectRows.foreignId(object, version.id().foreign()));
             }
-            contents.discard(tx, stamp, version.content());
+            discard(version); }
+
+private void discard(StoredVersion version) { contents.discard(tx, stamp, version.content());
             if (version.content() instanceof Content.Runs(List<StoredRun> runs) && runs.size() > 1) {
                 left -= runs.size() - 1;
             }

@@ -28,7 +28,7 @@ final class BucketRowFormatTest {
                     List.of(),
                     BucketSettings.UNSET,
                     "t",
-                    true),
+                    true, null),
             new BucketName("t", "B").folded());
 
     @Test

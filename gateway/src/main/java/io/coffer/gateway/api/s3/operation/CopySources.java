@@ -56,7 +56,7 @@ public final class CopySources {
         Headers headers = request.headers();
         CopySource name = request.copySource();
         VersionSelector asked = name.version();
-        Bucket bucket = metadata.bucket(name.bucket(), request.tenant());
+        Bucket bucket = metadata.bucketOrView(name.bucket(), request.tenant());
         request.notes().copies(new RequestNotes.Source(bucket, name, -1));
         Permit permit = requireRead(request, name, bucket);
         Buckets.checkSourceOwner(bucket, request);

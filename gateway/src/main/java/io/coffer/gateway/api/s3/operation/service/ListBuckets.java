@@ -74,7 +74,7 @@ public final class ListBuckets implements Operation {
     private record Page(List<Bucket> buckets, boolean truncated) {}
 
     private Page all(Wanted query) throws RequestException {
-        BucketsReply reply = buckets.list(query.owner(), query.prefix(), query.after(), query.region(), query.limit());
+        BucketsReply reply = buckets.listWithViews(query.owner(), query.prefix(), query.after(), query.region(), query.limit());
         return new Page(reply.buckets(), reply.truncated());
     }
 
@@ -84,7 +84,7 @@ public final class ListBuckets implements Operation {
         String after = query.after();
         while (true) {
             BucketsReply reply =
-                    buckets.list(query.owner(), query.prefix(), after, query.region(), S3Limits.MAX_BUCKETS);
+                    buckets.listWithViews(query.owner(), query.prefix(), after, query.region(), S3Limits.MAX_BUCKETS);
             for (Bucket bucket : reply.buckets()) {
                 if (may(request, "s3:ListBucket", bucket) || may(request, "s3:GetBucketLocation", bucket)) {
                     if (shown.size() == query.limit()) {

@@ -1,0 +1,11 @@
+package io.coffer.common.metadata.recovery;
+
+import io.coffer.common.metadata.Reply;
+/**
+ * The extent of a partition's history.
+ *
+ * @param earliestMicros the earliest moment that it can show; {@link Long#MAX_VALUE} without a window
+ * @param clockMicros the time of its group's last command
+ * @param rollbackMicros a moment just before the first change of its last rollback; 0 for none
+ */
+public record HistoryReply(long earliestMicros, long clockMicros, long rollbackMicros, long keptVersions, long keptBytes) implements Reply {}

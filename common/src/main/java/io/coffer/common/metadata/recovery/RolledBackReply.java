@@ -1,0 +1,13 @@
+package io.coffer.common.metadata.recovery;
+
+import java.util.List;
+import io.coffer.common.metadata.Reply;
+/**
+ * The indexes of the differences that remain after {@link RollBackKeys}.
+ *
+ * @param overtaken a client has written the key since the rollback began
+ * @param failed the bytes have never left an adopted store, another version has taken the id, or a lock forbids the change
+ */
+public record RolledBackReply(List<Integer> overtaken, List<Integer> failed) implements Reply {
+    public RolledBackReply { overtaken = List.copyOf(overtaken); failed = List.copyOf(failed); }
+}

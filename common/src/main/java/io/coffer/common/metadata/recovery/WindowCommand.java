@@ -1,0 +1,24 @@
+package io.coffer.common.metadata.recovery;
+
+import io.coffer.common.metadata.bucket.BucketReply;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.SystemGroupCommand;
+/** Changes the recovery window and the views of a bucket. Each change takes effect once the partitions have the settings of the reply. */
+public sealed interface WindowCommand extends SystemGroupCommand<BucketReply> {
+    BucketId bucket();
+
+    /** Lengthens the window at once. A shorter length, or 0, applies only after the present length has passed. */
+    record SetWindow(BucketId bucket, long lengthMillis) implements WindowCommand {}
+
+    /** Takes a name beside that of the bucket, which may be deleted. BUCKET_EXISTS, TOO_MANY_BUCKETS, OUTSIDE_WINDOW. */
+    record CreateView(BucketId bucket, String name, long momentMicros, long lifetimeMillis) implements WindowCommand {}
+
+    /** NO_SUCH_BUCKET if the bucket has no view of this name. */
+    record DeleteView(BucketId bucket, String name) implements WindowCommand {}
+
+    /** Brings a deleted bucket back with its settings and its history, but without objects. BUCKET_EXISTS if its name is taken. Idempotent. */
+    record UndeleteBucket(BucketId bucket) implements WindowCommand {}
+
+    /** Ends the views, the wait for a shorter window and the deleted bucket, as far as they are due by the lock clock. */
+    record AdvanceWindow(BucketId bucket) implements WindowCommand {}
+}

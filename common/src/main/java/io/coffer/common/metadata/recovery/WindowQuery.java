@@ -1,0 +1,12 @@
+package io.coffer.common.metadata.recovery;
+
+import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.common.id.BucketId;
+/** Reads the {@link WindowState} of buckets, which may be deleted. These queries need version 7 of the cluster. */
+public sealed interface WindowQuery extends SystemGroupQuery<WindowsReply> {
+    /** The reply has exactly one entry. NO_SUCH_BUCKET. */
+    record GetWindow(BucketId bucket) implements WindowQuery {}
+
+    /** A page of the buckets whose state is not {@link WindowState#NONE}, from an id on. */
+    record ListWindows(long start) implements WindowQuery {}
+}

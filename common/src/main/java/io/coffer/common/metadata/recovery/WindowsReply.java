@@ -1,0 +1,20 @@
+package io.coffer.common.metadata.recovery;
+
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.Bucket;
+import java.util.List;
+/**
+ * Buckets with the states of their windows.
+ *
+ * @param clockMillis the time of the system group's last command
+ * @param lockMillis the time of its lock clock at that command
+ * @param next the start of the next page; 0 after the last
+ */
+public record WindowsReply(List<BucketWindow> windows, long clockMillis, long lockMillis, long next) implements Reply {
+    public record BucketWindow(Bucket bucket, WindowState state) {}
+
+    public WindowsReply { windows = List.copyOf(windows); }
+
+    /** The expected time of day of a due time. Downtime postpones it. */
+    public long timeOfDay(long dueMillis) { return dueMillis + clockMillis - lockMillis; }
+}

@@ -1,0 +1,185 @@
+package io.coffer.metaserver.state.bucket;
+
+import io.coffer.metaserver.state.StateLimits;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.metaserver.store.Keys;
+import java.util.concurrent.TimeUnit;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.recovery.WindowQuery;
+import io.coffer.metaserver.store.Transaction;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.recovery.WindowsReply;
+import io.coffer.metaserver.store.Rows;
+import java.util.stream.Stream;
+import io.coffer.common.metadata.bucket.RecoveryWindow;
+import io.coffer.common.metadata.bucket.BucketName;
+import io.coffer.common.metadata.Refusal;
+import java.util.function.Predicate;
+import java.util.Objects;
+import java.util.List;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.common.metadata.bucket.BucketReply;
+import io.coffer.common.metadata.recovery.WindowState;
+import java.util.ArrayList;
+/**
+ * Applies the {@link WindowCommand}s, and answers the {@link WindowQuery}s.
+ *
+ * <p>Invariant: a window becomes shorter only after its whole length has passed on the lock clock. The deletion of a bucket is such a shortening, to 0.
+ */
+public final class WindowRules {
+    private static final int WINDOWS_PER_PAGE = 100;
+
+    private final Transaction tx;
+    private final Stamp stamp;
+    private StoredBucket stored;
+    private RecoveryWindow window;
+    private WindowState state;
+
+    private WindowRules(Transaction tx, Stamp stamp, StoredBucket stored) {
+        this.tx = tx; this.stamp = stamp; this.stored = stored;
+        this.window = stored.bucket().window();
+        this.state = stateOf(tx, stored.bucket().id());
+    }
+
+    public static Reply apply(Transaction tx, Stamp stamp, WindowCommand command) throws RefusedException {
+        WindowRules rules = new WindowRules(tx, stamp, BucketRules.requireEvenDeleted(tx, command.bucket()));
+        switch (command) {
+            case WindowCommand.SetWindow c -> rules.setLength(c.lengthMillis());
+            case WindowCommand.CreateView c -> rules.createView(c);
+            case WindowCommand.DeleteView c -> rules.deleteView(c.name());
+            case WindowCommand.UndeleteBucket _ -> rules.undelete();
+            case WindowCommand.AdvanceWindow _ -> rules.advance();
+        }
+        return new BucketReply(rules.store());
+    }
+
+    /** Frees the name of a deleted bucket, and keeps all its other rows. */
+    static void keepDeleted(Transaction tx, Stamp stamp, StoredBucket stored) throws RefusedException {
+        WindowRules rules = new WindowRules(tx, stamp, stored);
+        rules.rename(stored.bucket().asDeleted());
+        rules.state = rules.state.withDeletion(stamp.nowMillis());
+        rules.shorten(0);
+        rules.store();
+    }
+
+    private void setLength(long millis) throws RefusedException {
+        if (stored.bucket().state() != Bucket.State.ACTIVE) { throw new RefusedException(Refusal.NO_SUCH_BUCKET); }
+        if (bounded(millis) < window.lengthMillis()) {
+            shorten(millis);
+        } else {
+            window = window.withLength(millis);
+            state = state.withShortening(null);
+        }
+    }
+
+    /** The wait begins again if the window is to become even shorter than was announced. */
+    private void shorten(long millis) {
+        WindowState.Shortening waiting = state.shortening();
+        long due = waiting != null && waiting.lengthMillis() <= millis ? waiting.dueMillis() : stamp.lockMillis() + StateLimits.onLockClock(window.lengthMillis());
+        state = state.withShortening(new WindowState.Shortening(millis, due));
+    }
+
+    private static long bounded(long millis) throws RefusedException {
+        if (millis < 0 || millis > RecoveryWindow.LONGEST.toMillis()) { throw new RefusedException(Refusal.INVALID_ARGUMENT, "a span of " + millis + " milliseconds"); }
+        return millis;
+    }
+
+    private void createView(WindowCommand.CreateView c) throws RefusedException {
+        // One view must not pass its history on to the next, or views could keep it for ever.
+        if (!isInWindow(c.momentMicros())) { throw new RefusedException(Refusal.OUTSIDE_WINDOW); }
+        if (state.views().size() >= WindowState.MAX_VIEWS) { throw new RefusedException(Refusal.TOO_MANY_BUCKETS); }
+        WindowState.NamedView view = new WindowState.NamedView(c.name(), c.momentMicros(), stamp.lockMillis() + bounded(c.lifetimeMillis()));
+        requireFree(c.name());
+        BucketRules.takeName(tx, rowOf(view));
+        state = state.withViews(Stream.concat(state.views().stream(), Stream.of(view)).toList());
+    }
+
+    /** The lock clock may be late, so the partitions have the last word. */
+    private boolean isInWindow(long momentMicros) {
+        return window.lengthMillis() > 0 && momentMicros > 0 && TimeUnit.MICROSECONDS.toMillis(momentMicros) >= stamp.lockMillis() - window.lengthMillis();
+    }
+
+    private StoredBucket rowOf(WindowState.NamedView view) {
+        return StoredBucket.of(stored.bucket().viewedAs(view.name(), view.momentMicros()).withPartitions(List.of()).withSettings(BucketSettings.UNSET).withPolicy(""));
+    }
+
+    private void requireFree(String name) throws RefusedException {
+        BucketName wanted = new BucketName(stored.bucket().tenant(), name);
+        if (BucketRules.holderOfName(tx, wanted, wanted.folded(), "") != null) { throw new RefusedException(Refusal.BUCKET_EXISTS); }
+    }
+
+    private void deleteView(String name) throws RefusedException {
+        if (!deleteViews(view -> view.name().equals(name))) { throw new RefusedException(Refusal.NO_SUCH_BUCKET); }
+    }
+
+    /** Returns whether there were any. */
+    private boolean deleteViews(Predicate<WindowState.NamedView> ends) {
+        List<WindowState.NamedView> ended = state.views().stream().filter(ends).toList();
+        ended.forEach(view -> BucketRules.freeName(tx, rowOf(view)));
+        state = state.withViews(state.views().stream().filter(ends.negate()).toList());
+        return !ended.isEmpty();
+    }
+
+    private void undelete() throws RefusedException {
+        if (stored.bucket().isLive()) { return; }
+        if (!window.isOn()) { throw new RefusedException(Refusal.NO_SUCH_BUCKET); }
+        requireFree(stored.bucket().resourceName());
+        rename(stored.bucket().asUndeleted());
+        window = window.undeletedAt(stamp.nowMillis());
+        state = state.withDeletion(0).withShortening(null);
+    }
+
+    private void rename(Bucket renamed) {
+        BucketRules.freeName(tx, stored);
+        stored = StoredBucket.of(renamed);
+        BucketRules.takeName(tx, stored);
+    }
+
+    private void advance() {
+        deleteViews(view -> view.dueMillis() <= stamp.lockMillis());
+        WindowState.Shortening waiting = state.shortening();
+        if (waiting != null && waiting.dueMillis() <= stamp.lockMillis()) {
+            window = window.withLength(waiting.lengthMillis());
+            state = state.withShortening(null);
+        }
+    }
+
+    /** A deleted bucket is erased once its partitions know that its window has ended. They then release their history by themselves. */
+    private Bucket store() throws RefusedException {
+        StoredBucket changed = stored.withSettings(stored.bucket().settings().withWindow(window.withPins(state.pinnedMicros(), 0)));
+        Bucket bucket = changed.bucket();
+        if (!bucket.isLive() && !bucket.window().isOn() && !bucket.settings().isPending()) {
+            BucketRules.erase(tx, changed);
+            return bucket;
+        }
+        if (!changed.equals(stored)) { BucketRules.put(tx, changed); }
+        if (state.equals(WindowState.NONE)) { tx.delete(BucketRows.WINDOWS, BucketRows.window(bucket.id())); } else { tx.put(BucketRows.WINDOWS, BucketRows.window(bucket.id()), state); }
+        return bucket;
+    }
+
+    private static WindowState stateOf(Reader reader, BucketId bucket) {
+        return Objects.requireNonNullElse(reader.get(BucketRows.WINDOWS, BucketRows.window(bucket)), WindowState.NONE);
+    }
+
+    public static Reply answer(Reader reader, WindowQuery query) throws RefusedException {
+        List<BucketId> buckets = new ArrayList<>();
+        long next = 0;
+        switch (query) {
+            case WindowQuery.GetWindow(BucketId bucket) -> buckets.add(bucket);
+            case WindowQuery.ListWindows(long start) -> {
+                try (Rows<WindowState> rows = reader.scan(BucketRows.WINDOWS, BucketRows.window(new BucketId(Math.max(1, start))), Keys.successor(Keys.letter('w')))) {
+                    for (; rows.valid() && buckets.size() < WINDOWS_PER_PAGE; rows.next()) { buckets.add(BucketRows.bucketOfRow(rows.key())); }
+                    next = rows.valid() ? BucketRows.bucketOfRow(rows.key()).value() : 0;
+                }
+            }
+        }
+        List<WindowsReply.BucketWindow> windows = new ArrayList<>();
+        for (BucketId bucket : buckets) { windows.add(new WindowsReply.BucketWindow(BucketRules.requireEvenDeleted(reader, bucket).bucket(), stateOf(reader, bucket))); }
+        Stamp clocks = Stamp.after(reader);
+        return new WindowsReply(windows, clocks.nowMillis(), clocks.lockMillis(), next);
+    }
+}

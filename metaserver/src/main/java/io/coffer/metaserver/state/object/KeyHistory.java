@@ -1,0 +1,80 @@
+package io.coffer.metaserver.state.object;
+
+import io.coffer.metaserver.state.content.SealFences;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.proto.metadata.RecoveryMessages;
+import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.metaserver.store.Transaction;
+import java.util.function.UnaryOperator;
+import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.common.metadata.recovery.BucketActivity;
+/** Records the changes that one command makes to a key under a recovery window. They all have the command's time, so no view shows a part of them. */
+final class KeyHistory {
+    private final PartitionScope scope;
+    private final Transaction tx;
+    private final String key;
+    private final byte[] keyBytes;
+    private final long nowMicros;
+    private final String actor;
+
+    /** The sequence of the version whose bytes another one takes over; 0 for none. */
+    private long handedOn;
+
+    /** The tick of an entry of the journal that names no kept version yet; 0 for none. */
+    private long openEntry;
+
+    KeyHistory(PartitionScope scope, String key, ObjectChange.Cause cause) {
+        this.scope = scope; this.tx = scope.tx(); this.key = key; this.keyBytes = Keys.utf8(key); this.nowMicros = scope.stamp().nowMicros();
+        this.actor = switch (cause) {
+            case BY_CLIENT -> scope.accessKey();
+            case BY_LIFECYCLE -> BucketActivity.LIFECYCLE;
+            case BY_PURGE -> BucketActivity.FORCED_DELETION;
+        };
+    }
+
+    void handOn(long sequence) { handedOn = sequence; }
+
+    /** Returns a new version with the time of its arrival. */
+    StoredVersion arrive(StoredVersion version) {
+        if (!version.deleteMarker()) { count(activity -> activity.plusWrite(version.size())); }
+        return version.withMark(new HistoryMark(nowMicros, version.mark().original(), false));
+    }
+
+    /** Notes that a version ceases to be the newest. Only the first such change of a command can be seen. */
+    void endTenure(StoredVersion newest) {
+        byte[] row = HistoryRows.tenure(scope.bucket(), keyBytes, nowMicros);
+        if (!tx.hasChanged(HistoryRows.TENURES, row)) {
+            tx.put(HistoryRows.TENURES, row, newest.sequence());
+            openEntry = scope.stamp().tick();
+            enter(openEntry, 0);
+        }
+    }
+
+    /** Keeps a removed version with its references. */
+    void keep(StoredVersion removed) {
+        StoredVersion kept = removed.sequence() == handedOn ? removed.withMark(removed.mark().asHandedOn()) : removed;
+        tx.put(HistoryRows.KEPT, HistoryRows.kept(scope.bucket(), keyBytes, kept.sequence(), nowMicros), kept);
+        SealFences.moved(tx, kept.content());
+        scope.count(key, usage -> usage.plusKept(1, kept.keptBytes()));
+        enter(openEntry != 0 ? openEntry : scope.stamp().tick(), kept.sequence());
+        openEntry = 0;
+        countLoss(removed);
+    }
+
+    /** Counts a version that is removed or hidden. */
+    void countLoss(StoredVersion version) {
+        if (!version.deleteMarker() && version.sequence() != handedOn) { count(activity -> activity.plusLoss(version.size(), version.sequence(), nowMicros)); }
+    }
+
+    private void enter(long tick, long kept) {
+        tx.put(HistoryRows.JOURNAL, HistoryRows.journal(scope.bucket(), tick),
+            RecoveryMessages.JournalRow.newBuilder().setKey(key).setMicros(nowMicros).setLockMillis(scope.stamp().lockMillis()).setKept(kept).build());
+    }
+
+    private void count(UnaryOperator<BucketActivity> change) {
+        long minute = BucketActivity.minuteOf(nowMicros);
+        byte[] row = HistoryRows.activity(scope.bucket(), minute, actor);
+        BucketActivity before = tx.get(HistoryRows.ACTIVITY, row);
+        tx.put(HistoryRows.ACTIVITY, row, change.apply(before == null ? BucketActivity.none(minute, actor) : before));
+    }
+}

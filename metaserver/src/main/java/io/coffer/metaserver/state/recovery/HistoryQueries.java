@@ -1,0 +1,58 @@
+package io.coffer.metaserver.state.recovery;
+
+import io.coffer.metaserver.state.listing.Listings;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.id.BucketId;
+import io.coffer.metaserver.state.object.HistoryRows;
+import io.coffer.common.metadata.recovery.ActivityPage;
+import io.coffer.proto.metadata.RecoveryMessages;
+import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.common.metadata.Reply;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.state.bucket.Usage;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.bucket.Histories;
+import io.coffer.metaserver.store.Rows;
+import io.coffer.common.metadata.recovery.BucketActivity;
+import io.coffer.common.metadata.recovery.HistoryQuery;
+import io.coffer.metaserver.state.bucket.Partitions;
+import java.util.List;
+import io.coffer.metaserver.store.Steps;
+import java.util.ArrayList;
+import io.coffer.common.metadata.recovery.HistoryReply;
+/** Answers the {@link HistoryQuery}s. */
+public final class HistoryQueries {
+    /** A page ends with the minute in which it reaches so many rows. */
+    private static final int ACTIVITY_PER_PAGE = 5000;
+
+    private HistoryQueries() {}
+
+    public static Reply answer(Reader reader, HistoryQuery<?> query, Steps steps) throws RefusedException {
+        return switch (query) {
+            case HistoryQuery.GetHistory q -> describe(reader, Partitions.requireOpenOrClosed(reader, q.partition()));
+            case HistoryQuery.FindDifferences q -> Listings.differences(reader, q, steps);
+            case HistoryQuery.ReadActivity q -> activity(reader, q);
+        };
+    }
+
+    private static Reply describe(Reader reader, StoredPartition partition) {
+        RecoveryMessages.HistoryRow history = Histories.find(reader, partition.bucket());
+        Usage usage = Usage.of(reader, partition.partition().id());
+        return new HistoryReply(Histories.earliestMicros(reader, partition), Stamp.after(reader).nowMicros() - 1, history == null ? 0 : history.getRollbackMicros(), usage.keptVersions(), usage.keptBytes());
+    }
+
+    private static Reply activity(Reader reader, HistoryQuery.ReadActivity q) throws RefusedException {
+        BucketId bucket = Partitions.requireOpenOrClosed(reader, q.partition()).bucket();
+        RecoveryMessages.HistoryRow history = Histories.find(reader, bucket);
+        long from = history == null ? Long.MAX_VALUE : Math.max(q.fromMinute(), history.getFirstMinute());
+        List<BucketActivity> found = new ArrayList<>();
+        try (Rows<BucketActivity> rows = reader.scan(HistoryRows.ACTIVITY, HistoryRows.activity(bucket, from, ""), HistoryRows.activity(bucket, Math.max(from, q.toMinute()), ""))) {
+            for (; rows.valid(); rows.next()) {
+                BucketActivity activity = rows.value();
+                if (found.size() >= ACTIVITY_PER_PAGE && activity.minute() != found.getLast().minute()) { return new ActivityPage(found, activity.minute()); }
+                found.add(activity);
+            }
+        }
+        return new ActivityPage(found, 0);
+    }
+}
