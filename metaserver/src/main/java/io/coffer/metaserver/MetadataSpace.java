@@ -1,6 +1,5 @@
 package io.coffer.metaserver;
 
-import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.metadata.Command;
@@ -11,6 +10,7 @@ import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.encryption.RenewSeals;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.TransferCommand;
+import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.search.UpdateSearchIndex;
@@ -172,7 +172,8 @@ final class MetadataSpace {
             case ObjectCommand<?> aboutObjects -> adds(aboutObjects);
             case UploadCommand<?> aboutUploads -> !(aboutUploads instanceof UploadCommand.AbortUpload);
             case PartitionCommand.OpenPartition _,
-                    RenewSeals _, RollBackKeys _,
+                    RenewSeals _,
+                    RollBackKeys _,
                     UpdateSearchIndex _,
                     SplitCommand.ForkGroup _,
                     UsageCommand.RecordTraffic _,

@@ -149,7 +149,8 @@ public enum JobKind {
             "",
             "Creates the volumes that protection policies need, and closes full ones."),
     VOLUME_DELETION(Ownership.LEADER, Pause.REFUSED, "", "Deletes unused volumes."),
-WINDOW_EXPIRY(Ownership.LEADER, Pause.ALLOWED, "", "Ends the views, recovery windows and deleted buckets that are due.");
+    WINDOW_EXPIRY(
+            Ownership.LEADER, Pause.ALLOWED, "", "Ends the views, recovery windows and deleted buckets that are due.");
 
     /** Which processes do a job's work. */
     public enum Ownership {

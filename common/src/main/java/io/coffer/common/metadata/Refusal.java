@@ -83,10 +83,10 @@ public enum Refusal {
     QUOTA_PROTECTED,
     /** The group pauses while it forks. The refusal is not remembered, so the call is repeated under the same request id. */
     SPLITTING,
-/** The recovery window does not reach back to the moment. */
-OUTSIDE_WINDOW,
-/** A view shows only objects and their versions, and nothing can change it. */
-READ_ONLY_VIEW,
+    /** The recovery window does not reach back to the moment. */
+    OUTSIDE_WINDOW,
+    /** A view shows only objects and their versions, and nothing can change it. */
+    READ_ONLY_VIEW,
     /** The disk that holds the metadata is nearly full. */
     NO_SPACE;
 

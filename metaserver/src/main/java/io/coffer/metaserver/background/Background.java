@@ -148,7 +148,8 @@ public final class Background implements Closeable, Measured {
                         .awakeWhile(allowed::isStalled)
                         .reporting(allowed::progress),
                 Job.of(JobKind.BUCKET_RECOVERY, new BucketFinisher(calls, groups, clock), busy, pace.buckets()),
-                Job.of(JobKind.WINDOW_EXPIRY, new WindowKeeper(calls, groups), busy, pace.buckets()), Job.of(JobKind.BUCKET_PURGE, purger, Pace.PURGE_PAUSE, pace.volumes())
+                Job.of(JobKind.WINDOW_EXPIRY, new WindowKeeper(calls, groups), busy, pace.buckets()),
+                Job.of(JobKind.BUCKET_PURGE, purger, Pace.PURGE_PAUSE, pace.volumes())
                         .watching(Changes.Kind.SETTINGS)
                         .reporting(purger::progress),
                 Job.of(JobKind.VOLUME_CREATION, keeper, () -> busy, () -> keeper.isAwaited() ? busy : pace.volumes())

@@ -1,7 +1,5 @@
 package io.coffer.metaserver.query;
 
-import io.coffer.common.metadata.recovery.HistoryQuery;
-import io.coffer.metaserver.state.recovery.HistoryQueries;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -13,6 +11,7 @@ import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.SnapshotQuery;
 import io.coffer.common.metadata.quota.GetAllowances;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.recovery.HistoryQuery;
 import io.coffer.common.metadata.replica.FindSeen;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.ListRevisits;
@@ -33,6 +32,7 @@ import io.coffer.metaserver.state.object.ReplicaRules;
 import io.coffer.metaserver.state.object.TierRules;
 import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.state.reclaim.ReclaimQueries;
+import io.coffer.metaserver.state.recovery.HistoryQueries;
 import io.coffer.metaserver.state.rewrite.RewriteRules;
 import io.coffer.metaserver.state.rewrite.RunWalk;
 import io.coffer.metaserver.state.search.SearchQueries;
@@ -168,7 +168,8 @@ public final class BucketGroupQueries implements GroupQueries {
             case ChangeQuery<?> q -> ChangeQueries.answer(reader, q);
             case SplitQuery<?> q -> SplitQueries.answer(reader, q, store.requests()::perSecond);
             case SearchQuery<?> q -> new SearchQueries(SearchQueries.CANDIDATES, steppedOver).answer(reader, q);
-            case HistoryQuery<?> q -> HistoryQueries.answer(reader, q, new Steps(steppedOver)); case FindSeen q -> ReplicaRules.answer(reader, q);
+            case HistoryQuery<?> q -> HistoryQueries.answer(reader, q, new Steps(steppedOver));
+            case FindSeen q -> ReplicaRules.answer(reader, q);
             case GetUsage q -> BucketQueries.usage(reader, q);
             case GetAllowances q -> AllowanceRules.answer(reader, q);
             case ListPartitionSizes q -> UsageQueries.partitionSizes(reader, q);

@@ -1,7 +1,5 @@
 package io.coffer.metaserver.query;
 
-import io.coffer.metaserver.state.bucket.WindowRules;
-import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.cluster.ClusterMapDelta;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Query;
@@ -14,6 +12,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.quota.QuotaQuery;
 import io.coffer.common.metadata.rate.RateQuery;
+import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.metadata.rewrite.ListConversions;
 import io.coffer.common.metadata.split.GetSplitStatus;
 import io.coffer.common.metadata.usage.UsageQuery;
@@ -21,6 +20,7 @@ import io.coffer.metaserver.state.account.AccountQueries;
 import io.coffer.metaserver.state.bucket.BucketQueries;
 import io.coffer.metaserver.state.bucket.ConversionRules;
 import io.coffer.metaserver.state.bucket.QuotaRules;
+import io.coffer.metaserver.state.bucket.WindowRules;
 import io.coffer.metaserver.state.cluster.ClusterQueries;
 import io.coffer.metaserver.state.cluster.CommittedMap;
 import io.coffer.metaserver.state.cluster.MapChanges;
@@ -140,7 +140,8 @@ public final class SystemGroupQueries implements GroupQueries {
             case ListConversions q -> ConversionRules.list(reader, q);
             case GetSplitStatus(GroupId child) -> LayoutRules.status(reader, child);
             case RateQuery q -> RateRules.answer(reader, q);
-            case WindowQuery q -> WindowRules.answer(reader, q); case QuotaQuery q -> QuotaRules.answer(reader, q);
+            case WindowQuery q -> WindowRules.answer(reader, q);
+            case QuotaQuery q -> QuotaRules.answer(reader, q);
             case UsageQuery<?> q -> UsageQueries.answer(reader, q);
             case AccountQuery<?> q -> AccountQueries.answer(reader, q);
             case IdentityQuery<?> q -> IdentityQueries.answer(reader, q);

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.restore;
 
-import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.metaserver.state.content.Content;
@@ -9,6 +8,7 @@ import io.coffer.metaserver.state.content.Forwards;
 import io.coffer.metaserver.state.content.StoredPart;
 import io.coffer.metaserver.state.content.StoredPiece;
 import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.store.Keys;

@@ -123,7 +123,8 @@ final class RenewedCluster {
                                 new StoredPartition(
                                         bucket.id(),
                                         partition,
-                                        bucket.state() == Bucket.State.DELETING || bucket.state() == Bucket.State.DELETED,
+                                        bucket.state() == Bucket.State.DELETING
+                                                || bucket.state() == Bucket.State.DELETED,
                                         0,
                                         bucket.settings().partition()));
             }
@@ -201,7 +202,8 @@ final class RenewedCluster {
                                 settings.partition().lock(),
                                 revision,
                                 change,
-                                bucket.quotas(), bucket.window()),
+                                bucket.quotas(),
+                                bucket.window()),
                         settings.ownership(),
                         settings.publicAccessBlock(),
                         settings.accelerationSuspended(),
@@ -211,7 +213,8 @@ final class RenewedCluster {
                         // The groups were copied at different times, so the subscriptions are passed on again.
                         settings.hasChangeLog() ? 0 : revision),
                 bucket.tenant(),
-                bucket.anyCase(), bucket.view());
+                bucket.anyCase(),
+                bucket.view());
     }
 
     private Partition renewed(Partition partition) {

@@ -1,7 +1,5 @@
 package io.coffer.metaserver.rules;
 
-import io.coffer.metaserver.state.object.RollbackRules;
-import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
@@ -18,6 +16,7 @@ import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.search.UpdateSearchIndex;
@@ -35,6 +34,7 @@ import io.coffer.metaserver.state.encryption.SealRules;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.ObjectRules;
 import io.coffer.metaserver.state.object.ReplicaRules;
+import io.coffer.metaserver.state.object.RollbackRules;
 import io.coffer.metaserver.state.object.SourceClaims;
 import io.coffer.metaserver.state.object.TierRules;
 import io.coffer.metaserver.state.object.TransferRules;
@@ -99,13 +99,16 @@ public final class BucketGroupRules implements GroupRules {
     private static boolean isUncharged(Transaction tx, StoredPartition stored, Command<?> command) {
         return switch (command) {
             case TransferCommand.ReceiveRename c ->
-                c.uncharged() && !stored.settings().window().isOn() && c.source() != null
+                c.uncharged()
+                        && !stored.settings().window().isOn()
+                        && c.source() != null
                         && TransferCommand.ReceiveRename.freesSource(
                                 c.source(),
                                 stored.settings().versioning(c.rename().versioning()));
             case UploadCommand.CreateUpload c -> c.attributes().headers().containsKey(TransferCommand.UNCHARGED_HEADER);
             case UploadCommand.PutPart c -> UploadRules.isUncharged(tx, c);
-            case RollBackKeys c -> c.uncharged(); default -> false;
+            case RollBackKeys c -> c.uncharged();
+            default -> false;
         };
     }
 
@@ -129,7 +132,8 @@ public final class BucketGroupRules implements GroupRules {
                     case UploadCommand.PutPart c -> c.partition();
                     case UploadCommand.CompleteUpload _, UploadCommand.AbortUpload _ -> null;
                 };
-            case ReplicaCommand.PutReplica c -> c.partition(); case RollBackKeys c -> c.partition();
+            case ReplicaCommand.PutReplica c -> c.partition();
+            case RollBackKeys c -> c.partition();
             case TransferCommand.ReceiveRename c -> c.rename().partition();
             case TransferCommand.ReceiveCompose c -> c.compose().partition();
             case TransferCommand.ReceiveCopy c -> c.put().partition();
@@ -153,7 +157,8 @@ public final class BucketGroupRules implements GroupRules {
             case UpdateSearchIndex c -> SearchRules.update(tx, stamp, c);
             case ReplicaCommand<?> c -> replicas.apply(tx, stamp, c);
             case TransferCommand<?> c -> transfers.apply(tx, stamp, c);
-            case RollBackKeys c -> RollbackRules.apply(tx, stamp, c); case SplitCommand c -> splits.apply(tx, stamp, c);
+            case RollBackKeys c -> RollbackRules.apply(tx, stamp, c);
+            case SplitCommand c -> splits.apply(tx, stamp, c);
             case ReclaimCommand<?> c -> reclaim.apply(tx, stamp, c);
             default -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a command of a bucket group");
         };

@@ -1,6 +1,7 @@
 package io.coffer.metaserver.rules;
 
 import io.coffer.metaserver.state.StateLimits;
+
 /**
  * The clock by which retention periods end. Setting a host's clock must not end a retention, so this clock advances by the leader's
  * monotonic time and never passes the time of day. Time without a leader, such as downtime or an election, is not counted at once:
@@ -8,7 +9,6 @@ import io.coffer.metaserver.state.StateLimits;
  * never early.
  */
 public final class LockClock {
-    
 
     private LockClock() {}
 

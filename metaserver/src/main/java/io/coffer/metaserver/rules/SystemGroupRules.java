@@ -1,7 +1,5 @@
 package io.coffer.metaserver.rules;
 
-import io.coffer.common.metadata.recovery.WindowCommand;
-import io.coffer.metaserver.state.bucket.WindowRules;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Refusal;
@@ -17,6 +15,7 @@ import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.Subjects;
 import io.coffer.common.metadata.quota.QuotaCommand;
 import io.coffer.common.metadata.rate.SetRates;
+import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
 import io.coffer.common.metadata.split.LayoutCommand;
 import io.coffer.common.metadata.usage.UsageCommand;
@@ -29,6 +28,7 @@ import io.coffer.metaserver.state.bucket.BucketRules;
 import io.coffer.metaserver.state.bucket.ConversionRules;
 import io.coffer.metaserver.state.bucket.ProtectionRules;
 import io.coffer.metaserver.state.bucket.QuotaRules;
+import io.coffer.metaserver.state.bucket.WindowRules;
 import io.coffer.metaserver.state.cluster.ClusterRules;
 import io.coffer.metaserver.state.cluster.CommittedMap;
 import io.coffer.metaserver.state.cluster.NodeRules;
@@ -61,7 +61,8 @@ public final class SystemGroupRules implements GroupRules {
             case AccountCommand<?> c -> AccountRules.apply(tx, stamp, c);
             case IdentityCommand c -> IdentityRules.apply(tx, stamp, c);
             case BucketCommand<?> c -> BucketRules.apply(tx, stamp, c);
-            case WindowCommand c -> WindowRules.apply(tx, stamp, c); case ProtectionCommand c -> ProtectionRules.apply(tx, c);
+            case WindowCommand c -> WindowRules.apply(tx, stamp, c);
+            case ProtectionCommand c -> ProtectionRules.apply(tx, c);
             case ConversionCommand c -> ConversionRules.apply(tx, stamp, c);
             case LayoutCommand<?> c -> LayoutRules.apply(tx, c);
             case SetRates c -> RateRules.apply(tx, c);

@@ -38,9 +38,11 @@ public final class Stamp {
     }
 
     /** The same in microseconds. No other command of the group has it. */
-public long nowMicros() { return start; }
+    public long nowMicros() {
+        return start;
+    }
 
-/** The moment by which retentions end: see {@code LockClock}. */
+    /** The moment by which retentions end: see {@code LockClock}. */
     public long lockMillis() {
         return lockClock / MICROS_PER_MILLI;
     }

@@ -119,8 +119,10 @@ public final class StateLimits {
 
     private static final long LOCK_CATCH_UP_PART = 50;
 
-private StateLimits() {}
+    private StateLimits() {}
 
-/** The most that the lock clock advances in a span of real time, because it may be catching up. */
-public static long onLockClock(long span) { return span + span / LOCK_CATCH_UP_PART; }
+    /** The most that the lock clock advances in a span of real time, because it may be catching up. */
+    public static long onLockClock(long span) {
+        return span + span / LOCK_CATCH_UP_PART;
+    }
 }

@@ -144,9 +144,11 @@ public final class Transaction implements Reader {
     }
 
     /** Whether this transaction has written or deleted a row. It reads nothing from the store. */
-public boolean hasChanged(Table<?> table, byte[] key) { return family(table.family()).containsKey(key); }
+    public boolean hasChanged(Table<?> table, byte[] key) {
+        return family(table.family()).containsKey(key);
+    }
 
-/** Whether any row of these families was changed. */
+    /** Whether any row of these families was changed. */
     public boolean touches(Family... families) {
         for (Family family : families) {
             TreeMap<byte[], Change<?>> rows = changes.get(family);

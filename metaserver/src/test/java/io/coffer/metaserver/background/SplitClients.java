@@ -557,7 +557,9 @@ final class SplitClients {
                         all.stream().mapToLong(Version::size).sum()
                                 + open.stream()
                                         .mapToLong(upload -> upload.part().size())
-                                        .sum(), 0, 0));
+                                        .sum(),
+                        0,
+                        0));
         assertThat(metadata
                         .attempt(
                                 partition.group(),

@@ -65,7 +65,13 @@ final class BucketChecks {
         }
         assertThat(group.usage())
                 .isEqualTo(new UsageReply(
-                        model.objects(), model.count(false), model.count(true), model.uploads.size(), model.bytes(), 0, 0));
+                        model.objects(),
+                        model.count(false),
+                        model.count(true),
+                        model.uploads.size(),
+                        model.bytes(),
+                        0,
+                        0));
         checkListings();
         for (Map.Entry<String, List<Version>> entry : model.keys.entrySet()) {
             for (Version version : entry.getValue()) {

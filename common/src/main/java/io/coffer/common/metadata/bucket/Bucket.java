@@ -1,6 +1,5 @@
 package io.coffer.common.metadata.bucket;
 
-import org.jspecify.annotations.Nullable;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
@@ -9,6 +8,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.proto.metadata.ValueMessages;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A bucket.
@@ -32,16 +32,19 @@ public record Bucket(
         List<Partition> partitions,
         BucketSettings settings,
         String tenant,
-        boolean anyCase, @Nullable BucketView view) {
-/** Stands between the former name of a deleted bucket and its id. No client can use it in a name. */
-private static final char BEFORE_ID = '~';
+        boolean anyCase,
+        @Nullable BucketView view) {
+    /** Stands between the former name of a deleted bucket and its id. No client can use it in a name. */
+    private static final char BEFORE_ID = '~';
 
     /** A bucket's life. Only {@link #ACTIVE} buckets exist for S3 clients, and those that are being deleted until they are. */
     public enum State {
         CREATING,
-        ACTIVE, DELETING,
-/** It is gone for clients, and is named {@code NAME~ID} until its recovery window ends. */
-DELETED }
+        ACTIVE,
+        DELETING,
+        /** It is gone for clients, and is named {@code NAME~ID} until its recovery window ends. */
+        DELETED
+    }
 
     public Bucket {
         partitions = List.copyOf(partitions);
@@ -74,38 +77,70 @@ DELETED }
     }
 
     /** The name by which policies know it: that of its bucket for a view, and the former one for a deleted bucket. */
-public String resourceName() {
- if (view != null) { return view.bucket(); }
- return state == State.DELETED ? name.substring(0, name.lastIndexOf(BEFORE_ID)) : name;
-}
+    public String resourceName() {
+        if (view != null) {
+            return view.bucket();
+        }
+        return state == State.DELETED ? name.substring(0, name.lastIndexOf(BEFORE_ID)) : name;
+    }
 
-public boolean isView() { return view != null; }
+    public boolean isView() {
+        return view != null;
+    }
 
-/** Whether it is neither a view nor deleted. */
-public boolean isLive() { return view == null && state != State.DELETED; }
+    /** Whether it is neither a view nor deleted. */
+    public boolean isLive() {
+        return view == null && state != State.DELETED;
+    }
 
-/** The moment that a view shows; 0 for any other bucket. */
-public long momentMicros() { return view == null ? 0 : view.momentMicros(); }
+    /** The moment that a view shows; 0 for any other bucket. */
+    public long momentMicros() {
+        return view == null ? 0 : view.momentMicros();
+    }
 
-public RecoveryWindow window() { return settings.partition().window(); }
+    public RecoveryWindow window() {
+        return settings.partition().window();
+    }
 
-/** This bucket as it was at a moment, for reading. */
-public Bucket at(long momentMicros) { return viewedAs(name, momentMicros); }
+    /** This bucket as it was at a moment, for reading. */
+    public Bucket at(long momentMicros) {
+        return viewedAs(name, momentMicros);
+    }
 
-public Bucket viewedAs(String viewName, long momentMicros) { return renamed(viewName, State.ACTIVE, new BucketView(resourceName(), momentMicros)); }
+    public Bucket viewedAs(String viewName, long momentMicros) {
+        return renamed(viewName, State.ACTIVE, new BucketView(resourceName(), momentMicros));
+    }
 
-public Bucket asDeleted() { return renamed(deletedPrefix(name) + id.value(), State.DELETED, null); }
+    public Bucket asDeleted() {
+        return renamed(deletedPrefix(name) + id.value(), State.DELETED, null);
+    }
 
-public Bucket asUndeleted() { return renamed(resourceName(), State.ACTIVE, null); }
+    public Bucket asUndeleted() {
+        return renamed(resourceName(), State.ACTIVE, null);
+    }
 
-/** The beginning of the names of all deleted buckets that had this name. */
-public static String deletedPrefix(String formerName) { return formerName + BEFORE_ID; }
+    /** The beginning of the names of all deleted buckets that had this name. */
+    public static String deletedPrefix(String formerName) {
+        return formerName + BEFORE_ID;
+    }
 
-private Bucket renamed(String newName, State newState, @Nullable BucketView newView) {
- return new Bucket(id, newName, owner, region, createdMillis, newState, policy, partitions, settings, tenant, anyCase, newView);
-}
+    private Bucket renamed(String newName, State newState, @Nullable BucketView newView) {
+        return new Bucket(
+                id,
+                newName,
+                owner,
+                region,
+                createdMillis,
+                newState,
+                policy,
+                partitions,
+                settings,
+                tenant,
+                anyCase,
+                newView);
+    }
 
-public Versioning versioning() {
+    public Versioning versioning() {
         return settings.partition().versioning();
     }
 
@@ -124,7 +159,8 @@ public Versioning versioning() {
     }
 
     public Bucket withPartitions(List<Partition> others) {
-        return new Bucket(id, name, owner, region, createdMillis, state, policy, others, settings, tenant, anyCase, view);
+        return new Bucket(
+                id, name, owner, region, createdMillis, state, policy, others, settings, tenant, anyCase, view);
     }
 
     /**
@@ -177,7 +213,8 @@ public Versioning versioning() {
                         switch (state) {
                             case CREATING -> ValueMessages.BucketState.CREATING;
                             case ACTIVE -> ValueMessages.BucketState.ACTIVE;
-                            case DELETING -> ValueMessages.BucketState.DELETING; case DELETED -> ValueMessages.BucketState.BUCKET_DELETED;
+                            case DELETING -> ValueMessages.BucketState.DELETING;
+                            case DELETED -> ValueMessages.BucketState.BUCKET_DELETED;
                         })
                 .setVersioning(versioning().toMessage())
                 .setPolicy(policy)
@@ -188,7 +225,10 @@ public Versioning versioning() {
         if (settings != null) {
             m.setSettings(settings);
         }
-        if (view != null) { m.setView(view.toMessage()); } return m.build();
+        if (view != null) {
+            m.setView(view.toMessage());
+        }
+        return m.build();
     }
 
     public static Bucket fromMessage(ValueMessages.Bucket m) {
@@ -202,7 +242,8 @@ public Versioning versioning() {
                 switch (m.getState()) {
                     case CREATING -> State.CREATING;
                     case ACTIVE -> State.ACTIVE;
-                    case DELETING -> State.DELETING; case BUCKET_DELETED -> State.DELETED;
+                    case DELETING -> State.DELETING;
+                    case BUCKET_DELETED -> State.DELETED;
                     case UNRECOGNIZED -> throw new IllegalArgumentException("unknown bucket state");
                 },
                 m.getPolicy(),
@@ -211,6 +252,7 @@ public Versioning versioning() {
                         ? BucketSettings.fromMessage(versioning, m.getSettings())
                         : BucketSettings.of(versioning),
                 m.getTenant(),
-                m.getAnyCase(), m.hasView() ? BucketView.fromMessage(m.getView()) : null);
+                m.getAnyCase(),
+                m.hasView() ? BucketView.fromMessage(m.getView()) : null);
     }
 }

@@ -23,11 +23,15 @@ public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R>
     }
 
     /**
- * The bucket with an id; NO_SUCH_BUCKET. It needs version 6 of the cluster.
- *
- * @param deleted whether a deleted bucket in its recovery window is found too
- */
-record GetBucketById(BucketId bucket, boolean deleted) implements BucketQuery<BucketReply> { public GetBucketById(BucketId bucket) { this(bucket, false); } }
+     * The bucket with an id; NO_SUCH_BUCKET. It needs version 6 of the cluster.
+     *
+     * @param deleted whether a deleted bucket in its recovery window is found too
+     */
+    record GetBucketById(BucketId bucket, boolean deleted) implements BucketQuery<BucketReply> {
+        public GetBucketById(BucketId bucket) {
+            this(bucket, false);
+        }
+    }
 
     /**
      * Buckets by name.
@@ -37,11 +41,21 @@ record GetBucketById(BucketId bucket, boolean deleted) implements BucketQuery<Bu
      * @param after the {@link Bucket#qualifiedName} behind which the page starts; empty for the beginning
      * @param region only of this region; empty for all
      * @param limit at most 10,000
- * @param views whether views are listed too
- * @param deleted whether deleted buckets in their recovery windows are listed too
+     * @param views whether views are listed too
+     * @param deleted whether deleted buckets in their recovery windows are listed too
      */
-    record ListBuckets(@Nullable AccountId owner, String prefix, String after, String region, int limit, boolean views, boolean deleted) implements BucketQuery<BucketsReply> {
-public ListBuckets(@Nullable AccountId owner, String prefix, String after, String region, int limit) { this(owner, prefix, after, region, limit, false, false); }
+    record ListBuckets(
+            @Nullable AccountId owner,
+            String prefix,
+            String after,
+            String region,
+            int limit,
+            boolean views,
+            boolean deleted)
+            implements BucketQuery<BucketsReply> {
+        public ListBuckets(@Nullable AccountId owner, String prefix, String after, String region, int limit) {
+            this(owner, prefix, after, region, limit, false, false);
+        }
 
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
@@ -49,7 +63,9 @@ public ListBuckets(@Nullable AccountId owner, String prefix, String after, Strin
                     .setPrefix(prefix)
                     .setAfter(after)
                     .setRegion(region)
-                    .setLimit(limit).setViews(views).setDeleted(deleted);
+                    .setLimit(limit)
+                    .setViews(views)
+                    .setDeleted(deleted);
             if (owner != null) {
                 m.setOwner(IdCodec.encode(owner));
             }
@@ -61,7 +77,9 @@ public ListBuckets(@Nullable AccountId owner, String prefix, String after, Strin
                     m.getPrefix(),
                     m.getAfter(),
                     m.getRegion(),
-                    m.getLimit(), m.getViews(), m.getDeleted());
+                    m.getLimit(),
+                    m.getViews(),
+                    m.getDeleted());
         }
     }
 

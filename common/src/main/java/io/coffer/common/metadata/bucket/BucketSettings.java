@@ -109,7 +109,12 @@ public record BucketSettings(
 
     public BucketSettings with(PolicyChange change) {
         return withPartition(new PartitionSettings(
-                partition.versioning(), partition.lock(), revision + 1, change, partition.quotas(), partition.window()));
+                partition.versioning(),
+                partition.lock(),
+                revision + 1,
+                change,
+                partition.quotas(),
+                partition.window()));
     }
 
     /** Returns these settings themselves if they have these quotas already. */
@@ -117,17 +122,30 @@ public record BucketSettings(
         return quotas.equals(partition.quotas())
                 ? this
                 : withPartition(new PartitionSettings(
-                        partition.versioning(), partition.lock(), revision + 1, partition.policyChange(), quotas, partition.window()));
+                        partition.versioning(),
+                        partition.lock(),
+                        revision + 1,
+                        partition.policyChange(),
+                        quotas,
+                        partition.window()));
     }
 
     /** Returns these settings themselves if they have this window already. */
-public BucketSettings withWindow(RecoveryWindow window) {
- return window.equals(partition.window()) ? this : withPartition(new PartitionSettings(partition.versioning(), partition.lock(), revision + 1, partition.policyChange(), partition.quotas(), window));
-}
+    public BucketSettings withWindow(RecoveryWindow window) {
+        return window.equals(partition.window())
+                ? this
+                : withPartition(new PartitionSettings(
+                        partition.versioning(),
+                        partition.lock(),
+                        revision + 1,
+                        partition.policyChange(),
+                        partition.quotas(),
+                        window));
+    }
 
-private BucketSettings withPartition(Versioning versioning, ObjectLock lock, long next) {
-        return withPartition(
-                new PartitionSettings(versioning, lock, next, partition.policyChange(), partition.quotas(), partition.window()));
+    private BucketSettings withPartition(Versioning versioning, ObjectLock lock, long next) {
+        return withPartition(new PartitionSettings(
+                versioning, lock, next, partition.policyChange(), partition.quotas(), partition.window()));
     }
 
     private BucketSettings withPartition(PartitionSettings next) {
@@ -211,7 +229,10 @@ private BucketSettings withPartition(Versioning versioning, ObjectLock lock, lon
         if (!partition.lock().equals(ObjectLock.OFF)) {
             m.setLock(partition.lock().toMessage());
         }
-        if (!partition.window().equals(RecoveryWindow.NONE)) { m.setWindow(partition.window().toMessage()); } if (publicAccessBlock != null) {
+        if (!partition.window().equals(RecoveryWindow.NONE)) {
+            m.setWindow(partition.window().toMessage());
+        }
+        if (publicAccessBlock != null) {
             m.setPublicAccessBlock(publicAccessBlock.toMessage());
         }
         if (encryption != null) {
@@ -237,7 +258,8 @@ private BucketSettings withPartition(Versioning versioning, ObjectLock lock, lon
                         ObjectLock.fromMessage(m.getLock()),
                         m.getPartitionRevision(),
                         new PolicyChange(m.getConvertedMillis(), m.getConverting()),
-                        m.getQuotasList(), RecoveryWindow.fromMessage(m.getWindow())),
+                        m.getQuotasList(),
+                        RecoveryWindow.fromMessage(m.getWindow())),
                 ObjectOwnership.fromMessage(m.getOwnership()),
                 m.hasPublicAccessBlock() ? PublicAccessBlock.fromMessage(m.getPublicAccessBlock()) : null,
                 m.getAccelerationSuspended(),

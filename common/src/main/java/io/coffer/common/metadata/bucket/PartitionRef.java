@@ -19,7 +19,9 @@ public record PartitionRef(
         PartitionId partition,
         long epoch,
         long convertedMillis,
-        @Nullable Origin origin, long momentMicros, String accessKey) {
+        @Nullable Origin origin,
+        long momentMicros,
+        String accessKey) {
     public PartitionRef(BucketId bucket, PartitionId partition, long epoch, long convertedMillis) {
         this(bucket, partition, epoch, convertedMillis, null, 0, "");
     }
@@ -29,18 +31,25 @@ public record PartitionRef(
     }
 
     public PartitionRef causedBy(Origin request) {
-        return new PartitionRef(bucket, partition, epoch, convertedMillis, request, momentMicros, accessKey); }
+        return new PartitionRef(bucket, partition, epoch, convertedMillis, request, momentMicros, accessKey);
+    }
 
-public PartitionRef signedBy(String key) { return new PartitionRef(bucket, partition, epoch, convertedMillis, origin, momentMicros, key); }
+    public PartitionRef signedBy(String key) {
+        return new PartitionRef(bucket, partition, epoch, convertedMillis, origin, momentMicros, key);
+    }
 
-public boolean isPast() { return momentMicros != 0; }
+    public boolean isPast() {
+        return momentMicros != 0;
+    }
 
     public ValueMessages.PartitionRef toMessage() {
         ValueMessages.PartitionRef.Builder m = ValueMessages.PartitionRef.newBuilder()
                 .setBucket(bucket.value())
                 .setPartition(partition.value())
                 .setEpoch(epoch)
-                .setConvertedMillis(convertedMillis).setMomentMicros(momentMicros).setAccessKey(accessKey);
+                .setConvertedMillis(convertedMillis)
+                .setMomentMicros(momentMicros)
+                .setAccessKey(accessKey);
         return (origin == null ? m : m.setOrigin(origin.toMessage())).build();
     }
 
@@ -50,6 +59,8 @@ public boolean isPast() { return momentMicros != 0; }
                 new PartitionId(m.getPartition()),
                 m.getEpoch(),
                 m.getConvertedMillis(),
-                m.hasOrigin() ? Origin.fromMessage(m.getOrigin()) : null, m.getMomentMicros(), m.getAccessKey());
+                m.hasOrigin() ? Origin.fromMessage(m.getOrigin()) : null,
+                m.getMomentMicros(),
+                m.getAccessKey());
     }
 }

@@ -12,7 +12,12 @@ import java.util.List;
  * @param quotas the ids of the quotas that the bucket counts towards
  */
 public record PartitionSettings(
-        Versioning versioning, ObjectLock lock, long revision, PolicyChange policyChange, List<Long> quotas, RecoveryWindow window) {
+        Versioning versioning,
+        ObjectLock lock,
+        long revision,
+        PolicyChange policyChange,
+        List<Long> quotas,
+        RecoveryWindow window) {
     /** The settings of a partition that has never received any. */
     public static final PartitionSettings UNTOLD = new PartitionSettings(Versioning.UNVERSIONED, ObjectLock.OFF, 0);
 
@@ -42,7 +47,10 @@ public record PartitionSettings(
         if (!lock.equals(ObjectLock.OFF)) {
             m.setLock(lock.toMessage());
         }
-        if (!window.equals(RecoveryWindow.NONE)) { m.setWindow(window.toMessage()); } return m.build();
+        if (!window.equals(RecoveryWindow.NONE)) {
+            m.setWindow(window.toMessage());
+        }
+        return m.build();
     }
 
     public static PartitionSettings fromMessage(ValueMessages.PartitionSettings m) {
@@ -51,6 +59,7 @@ public record PartitionSettings(
                 ObjectLock.fromMessage(m.getLock()),
                 m.getRevision(),
                 new PolicyChange(m.getConvertedMillis(), m.getConverting()),
-                m.getQuotasList(), RecoveryWindow.fromMessage(m.getWindow()));
+                m.getQuotasList(),
+                RecoveryWindow.fromMessage(m.getWindow()));
     }
 }

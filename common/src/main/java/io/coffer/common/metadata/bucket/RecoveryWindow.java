@@ -1,7 +1,8 @@
 package io.coffer.common.metadata.bucket;
 
-import java.time.Duration;
 import io.coffer.proto.metadata.ValueMessages;
+import java.time.Duration;
+
 /**
  * The recovery window that applies to a bucket now, as its partitions know it.
  *
@@ -16,19 +17,34 @@ public record RecoveryWindow(long lengthMillis, long pinnedMicros, long rollback
     /** The bound of every length and lifetime. */
     public static final Duration LONGEST = Duration.ofDays(36_500);
 
-    public static RecoveryWindow ofLength(long millis) { return new RecoveryWindow(millis, 0, 0, 0); }
+    public static RecoveryWindow ofLength(long millis) {
+        return new RecoveryWindow(millis, 0, 0, 0);
+    }
 
     /** Whether the bucket records its history. A view needs that even after the end of the window. */
-    public boolean isOn() { return lengthMillis > 0 || pinnedMicros > 0; }
+    public boolean isOn() {
+        return lengthMillis > 0 || pinnedMicros > 0;
+    }
 
-    public RecoveryWindow withLength(long millis) { return new RecoveryWindow(millis, pinnedMicros, rollback, undeletedMillis); }
+    public RecoveryWindow withLength(long millis) {
+        return new RecoveryWindow(millis, pinnedMicros, rollback, undeletedMillis);
+    }
 
-    public RecoveryWindow withPins(long micros, long writingRollback) { return new RecoveryWindow(lengthMillis, micros, writingRollback, undeletedMillis); }
+    public RecoveryWindow withPins(long micros, long writingRollback) {
+        return new RecoveryWindow(lengthMillis, micros, writingRollback, undeletedMillis);
+    }
 
-    public RecoveryWindow undeletedAt(long millis) { return new RecoveryWindow(lengthMillis, pinnedMicros, rollback, Math.max(millis, undeletedMillis + 1)); }
+    public RecoveryWindow undeletedAt(long millis) {
+        return new RecoveryWindow(lengthMillis, pinnedMicros, rollback, Math.max(millis, undeletedMillis + 1));
+    }
 
     public ValueMessages.RecoveryWindow toMessage() {
-        return ValueMessages.RecoveryWindow.newBuilder().setLengthMillis(lengthMillis).setPinnedMicros(pinnedMicros).setRollback(rollback).setUndeletedMillis(undeletedMillis).build();
+        return ValueMessages.RecoveryWindow.newBuilder()
+                .setLengthMillis(lengthMillis)
+                .setPinnedMicros(pinnedMicros)
+                .setRollback(rollback)
+                .setUndeletedMillis(undeletedMillis)
+                .build();
     }
 
     public static RecoveryWindow fromMessage(ValueMessages.RecoveryWindow m) {

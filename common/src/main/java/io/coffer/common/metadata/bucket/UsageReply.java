@@ -8,4 +8,6 @@ import io.coffer.common.metadata.Reply;
  * @param bytes the size of all versions and of the parts of uploads in progress
  * @param keptVersions the removed versions that a recovery window keeps, which no other counter includes
  */
-public record UsageReply(long objects, long versions, long deleteMarkers, long uploads, long bytes, long keptVersions, long keptBytes) implements Reply {}
+public record UsageReply(
+        long objects, long versions, long deleteMarkers, long uploads, long bytes, long keptVersions, long keptBytes)
+        implements Reply {}

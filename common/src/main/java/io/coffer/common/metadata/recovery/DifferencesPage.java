@@ -1,7 +1,8 @@
 package io.coffer.common.metadata.recovery;
 
-import java.util.List;
 import io.coffer.common.metadata.Reply;
+import java.util.List;
+
 /**
  * A page of differences. It may be empty although more follow.
  *
@@ -9,5 +10,7 @@ import io.coffer.common.metadata.Reply;
  * @param below the next page begins with the versions of that key below this sequence; 0 for all
  */
 public record DifferencesPage(List<KeyDifference> differences, String nextKey, long below) implements Reply {
-    public DifferencesPage { differences = List.copyOf(differences); }
+    public DifferencesPage {
+        differences = List.copyOf(differences);
+    }
 }

@@ -3,6 +3,7 @@ package io.coffer.common.metadata.recovery;
 import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.PartitionRef;
+
 /** Reads the history that a recovery window has recorded in a partition, which may be closed. These queries need version 7 of the cluster. */
 public sealed interface HistoryQuery<R extends Reply> extends BucketGroupQuery<R> {
     record GetHistory(PartitionRef partition) implements HistoryQuery<HistoryReply> {}
@@ -14,7 +15,8 @@ public sealed interface HistoryQuery<R extends Reply> extends BucketGroupQuery<R
      * @param startKey {@link DifferencesPage#nextKey}, which stays valid after a split; empty to begin
      * @param below {@link DifferencesPage#below}; 0 to begin
      */
-    record FindDifferences(PartitionRef partition, String prefix, boolean oneKey, String startKey, long below) implements HistoryQuery<DifferencesPage> {}
+    record FindDifferences(PartitionRef partition, String prefix, boolean oneKey, String startKey, long below)
+            implements HistoryQuery<DifferencesPage> {}
 
     /** A page of whole minutes, which are counted from 1970. The end is exclusive. */
     record ReadActivity(PartitionRef partition, long fromMinute, long toMinute) implements HistoryQuery<ActivityPage> {}

@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.recovery;
 
 import io.coffer.common.metadata.Reply;
+
 /**
  * The extent of a partition's history.
  *
@@ -8,4 +9,6 @@ import io.coffer.common.metadata.Reply;
  * @param clockMicros the time of its group's last command
  * @param rollbackMicros a moment just before the first change of its last rollback; 0 for none
  */
-public record HistoryReply(long earliestMicros, long clockMicros, long rollbackMicros, long keptVersions, long keptBytes) implements Reply {}
+public record HistoryReply(
+        long earliestMicros, long clockMicros, long rollbackMicros, long keptVersions, long keptBytes)
+        implements Reply {}

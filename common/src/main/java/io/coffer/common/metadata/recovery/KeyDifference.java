@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.recovery;
 
 import io.coffer.proto.metadata.RecoveryMessages;
+
 /**
  * One change that a rollback has to make.
  *
@@ -10,12 +11,18 @@ import io.coffer.proto.metadata.RecoveryMessages;
 public record KeyDifference(String key, Kind kind, long sequence, long size) {
     /** The state of the key today, compared with the past moment. */
     public enum Kind {
-        MISSING, CHANGED, ADDED,
+        MISSING,
+        CHANGED,
+        ADDED,
         /** A noncurrent version or a delete marker was deleted. */
         MISSING_VERSION;
 
-        public RecoveryMessages.DifferenceKind toMessage() { return RecoveryMessages.DifferenceKind.valueOf(name()); }
+        public RecoveryMessages.DifferenceKind toMessage() {
+            return RecoveryMessages.DifferenceKind.valueOf(name());
+        }
 
-        public static Kind fromMessage(RecoveryMessages.DifferenceKind m) { return valueOf(m.name()); }
+        public static Kind fromMessage(RecoveryMessages.DifferenceKind m) {
+            return valueOf(m.name());
+        }
     }
 }

@@ -1,9 +1,10 @@
 package io.coffer.common.metadata.recovery;
 
-import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.id.AccountId;
-import java.util.List;
 import io.coffer.common.metadata.BucketGroupCommand;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import java.util.List;
+
 /**
  * Gives keys the state of a past moment by new writes, which share the old bytes. Each difference is checked again, so the command is idempotent.
  * PRECONDITION_FAILED unless the partition's window names the rollback; OUTSIDE_WINDOW.
@@ -11,8 +12,17 @@ import io.coffer.common.metadata.BucketGroupCommand;
  * @param owner the owner of new delete markers
  * @param uncharged whether it may exceed quotas, which a thief may have filled
  */
-public record RollBackKeys(PartitionRef partition, long rollback, long momentMicros, AccountId owner, boolean uncharged, List<KeyDifference> differences) implements BucketGroupCommand<RolledBackReply> {
+public record RollBackKeys(
+        PartitionRef partition,
+        long rollback,
+        long momentMicros,
+        AccountId owner,
+        boolean uncharged,
+        List<KeyDifference> differences)
+        implements BucketGroupCommand<RolledBackReply> {
     public static final int MAX_DIFFERENCES = 100;
 
-    public RollBackKeys { differences = List.copyOf(differences); }
+    public RollBackKeys {
+        differences = List.copyOf(differences);
+    }
 }

@@ -1,7 +1,8 @@
 package io.coffer.common.metadata.recovery;
 
-import java.util.List;
 import io.coffer.common.metadata.Reply;
+import java.util.List;
+
 /**
  * The indexes of the differences that remain after {@link RollBackKeys}.
  *
@@ -9,5 +10,8 @@ import io.coffer.common.metadata.Reply;
  * @param failed the bytes have never left an adopted store, another version has taken the id, or a lock forbids the change
  */
 public record RolledBackReply(List<Integer> overtaken, List<Integer> failed) implements Reply {
-    public RolledBackReply { overtaken = List.copyOf(overtaken); failed = List.copyOf(failed); }
+    public RolledBackReply {
+        overtaken = List.copyOf(overtaken);
+        failed = List.copyOf(failed);
+    }
 }

@@ -1,8 +1,9 @@
 package io.coffer.common.metadata.recovery;
 
-import io.coffer.common.metadata.bucket.BucketReply;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.common.metadata.bucket.BucketReply;
+
 /** Changes the recovery window and the views of a bucket. Each change takes effect once the partitions have the settings of the reply. */
 public sealed interface WindowCommand extends SystemGroupCommand<BucketReply> {
     BucketId bucket();

@@ -3,6 +3,7 @@ package io.coffer.common.metadata.recovery;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
 import java.util.List;
+
 /**
  * Buckets with the states of their windows.
  *
@@ -13,8 +14,12 @@ import java.util.List;
 public record WindowsReply(List<BucketWindow> windows, long clockMillis, long lockMillis, long next) implements Reply {
     public record BucketWindow(Bucket bucket, WindowState state) {}
 
-    public WindowsReply { windows = List.copyOf(windows); }
+    public WindowsReply {
+        windows = List.copyOf(windows);
+    }
 
     /** The expected time of day of a due time. Downtime postpones it. */
-    public long timeOfDay(long dueMillis) { return dueMillis + clockMillis - lockMillis; }
+    public long timeOfDay(long dueMillis) {
+        return dueMillis + clockMillis - lockMillis;
+    }
 }

@@ -1,8 +1,5 @@
 package io.coffer.common.metadata.wire;
 
-import io.coffer.common.metadata.recovery.WindowCommand;
-import io.coffer.common.metadata.recovery.HistoryQuery;
-import io.coffer.common.metadata.recovery.WindowQuery;
 import com.google.protobuf.MessageLite;
 import io.coffer.common.codec.EnvelopeField;
 import io.coffer.common.metadata.Command;
@@ -28,6 +25,9 @@ import io.coffer.common.metadata.quota.QuotaQuery;
 import io.coffer.common.metadata.rate.RateQuery;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.recovery.HistoryQuery;
+import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
@@ -62,7 +62,8 @@ final class DerivedRecords {
             ChangeQuery.class,
             ClusterCommand.class,
             ClusterQuery.class,
-            ConversionCommand.class, HistoryQuery.class,
+            ConversionCommand.class,
+            HistoryQuery.class,
             IdentityCommand.class,
             IdentityQuery.class,
             LayoutCommand.class,
@@ -84,7 +85,9 @@ final class DerivedRecords {
             TierQuery.class,
             UsageCommand.class,
             UsageQuery.class,
-            VolumeCommand.class, WindowCommand.class, WindowQuery.class);
+            VolumeCommand.class,
+            WindowCommand.class,
+            WindowQuery.class);
 
     /** The packages with records in files of their own. */
     private static final List<String> SUBJECTS = List.of(
@@ -97,7 +100,8 @@ final class DerivedRecords {
             "object",
             "quota",
             "rate",
-            "reclaim", "recovery",
+            "reclaim",
+            "recovery",
             "replica",
             "rewrite",
             "search",

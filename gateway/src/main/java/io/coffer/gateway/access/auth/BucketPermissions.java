@@ -201,8 +201,10 @@ final class BucketPermissions implements ResourceRules {
             return toAccountIf(cluster.access.mayKnowWhatIsMissing(request));
         }
         if (bucket.isView() && !(owner && isOthersAffair(action))) {
-// Deleting or replacing an object revokes its grants, and a view must not revive them.
-return Grant.NONE; } AccessControlList acl = version.attributes().acl();
+            // Deleting or replacing an object revokes its grants, and a view must not revive them.
+            return Grant.NONE;
+        }
+        AccessControlList acl = version.attributes().acl();
         Grant listed = byList(who, acl, onObject);
         boolean aboutGrants = onObject == Permission.READ_ACP || onObject == Permission.WRITE_ACP;
         return listed.naming() != Naming.NONE ? listed : toAccountIf(ownsObject(who) && (acl == null || aboutGrants));

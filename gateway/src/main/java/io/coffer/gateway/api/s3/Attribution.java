@@ -1,12 +1,12 @@
 package io.coffer.gateway.api.s3;
 
-import io.coffer.gateway.core.sender.Identity;
 import io.coffer.common.metadata.bucket.Origin;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.metadata.RequestOrigin;
 import java.io.IOException;
 import java.util.Objects;
@@ -27,7 +27,8 @@ final class Attribution {
                 request.id(),
                 hostId,
                 agent.substring(0, Math.min(agent.length(), MAX_AGENT_CHARS)));
-        String accessKey = request.identity() instanceof Identity.Signed signed ? signed.accessKey() : ""; S3Response response = RequestOrigin.during(origin, accessKey, () -> operation.handle(request));
+        String accessKey = request.identity() instanceof Identity.Signed signed ? signed.accessKey() : "";
+        S3Response response = RequestOrigin.during(origin, accessKey, () -> operation.handle(request));
         return response.content() instanceof S3Response.Content.Slow(S3Response.SlowDocument document)
                 ? new S3Response(
                         response.status(),

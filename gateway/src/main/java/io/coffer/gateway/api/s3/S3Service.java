@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.s3;
 
-import io.coffer.gateway.store.metadata.RequestOrigin;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -47,6 +46,7 @@ import io.coffer.gateway.feature.accesslog.AccessLog;
 import io.coffer.gateway.feature.cors.Cors;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.metadata.RequestOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -451,7 +451,10 @@ public final class S3Service implements ExchangeHandler, Measured {
             body.time(System.nanoTime());
         }
         Permit permit = spec.decidesItself() ? access.requirePossible(question) : access.require(question);
-        SwitchGate.requireOffered(spec.name(), request, bucket); if (bucket != null && bucket.isView()) { ViewGate.requireRead(spec.name(), request.method()); }
+        SwitchGate.requireOffered(spec.name(), request, bucket);
+        if (bucket != null && bucket.isView()) {
+            ViewGate.requireRead(spec.name(), request.method());
+        }
         ChecksumGate.check(request, spec);
         RequestClass kind = classOf(spec, request.method());
         if (spec.decidesItself() && place.isForeign()) {

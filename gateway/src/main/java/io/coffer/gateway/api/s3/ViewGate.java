@@ -1,8 +1,9 @@
 package io.coffer.gateway.api.s3;
 
-import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.Refusals;
 import java.util.Set;
+
 /** Lets only reads reach a view, which has the id of its bucket. */
 final class ViewGate {
     /** These would tell of the bucket as it is today. */
@@ -12,6 +13,8 @@ final class ViewGate {
 
     static void requireRead(String operation, String method) throws RequestException {
         boolean reads = method.equals("GET") || method.equals("HEAD");
-        if (!reads || ABOUT_THE_PRESENT.contains(operation)) { throw Refusals.readOnlyView(); }
+        if (!reads || ABOUT_THE_PRESENT.contains(operation)) {
+            throw Refusals.readOnlyView();
+        }
     }
 }

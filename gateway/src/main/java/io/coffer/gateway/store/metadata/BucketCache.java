@@ -100,7 +100,11 @@ public final class BucketCache {
      */
     public Bucket getPublished(String name, @Nullable String tenant) throws RequestException {
         Bucket bucket = getCached(name, tenant);
-        if (!bucket.isView() && (tenant == null || tenant.isEmpty() || tenant.equals(bucket.tenant()) || tenant.equals(tenantOf(bucket.owner())))) {
+        if (!bucket.isView()
+                && (tenant == null
+                        || tenant.isEmpty()
+                        || tenant.equals(bucket.tenant())
+                        || tenant.equals(tenantOf(bucket.owner())))) {
             return bucket;
         }
         throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", name);
@@ -158,7 +162,10 @@ public final class BucketCache {
     }
 
     /** The watch reports the changes of a bucket only under its own name, so views are never cached. */
-private void remember(Seen found) { if (!found.bucket.isLive()) { return; }
+    private void remember(Seen found) {
+        if (!found.bucket.isLive()) {
+            return;
+        }
         seen.merge(new BucketName(found.bucket.tenant(), found.bucket.name()).folded(), found, BucketCache::newer);
     }
 

@@ -131,12 +131,15 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
      * @param tenant empty for none
      */
     public Bucket bucket(String name, String tenant) throws RequestException {
- Bucket found = bucketOrView(name, tenant);
- if (found.isView()) { throw Refusals.readOnlyView(); }
- return found; }
+        Bucket found = bucketOrView(name, tenant);
+        if (found.isView()) {
+            throw Refusals.readOnlyView();
+        }
+        return found;
+    }
 
-/** The same for a caller that only reads objects. A view has the id of its bucket, so a change of its settings would change that bucket. */
-public Bucket bucketOrView(String name, String tenant) throws RequestException {
+    /** The same for a caller that only reads objects. A view has the id of its bucket, so a change of its settings would change that bucket. */
+    public Bucket bucketOrView(String name, String tenant) throws RequestException {
         BucketName asked = BucketName.parse(name);
         Bucket found = find(asked);
         if (found == null && asked.tenant().isEmpty() && !tenant.isEmpty()) {
@@ -151,7 +154,11 @@ public Bucket bucketOrView(String name, String tenant) throws RequestException {
     private @Nullable Bucket find(BucketName name) throws RequestException {
         try {
             Bucket bucket = query(new BucketQuery.GetBucket(name.folded())).bucket();
-            return bucket.state() != Bucket.State.CREATING && bucket.state() != Bucket.State.DELETED && bucket.isNamed(name) ? bucket : null;
+            return bucket.state() != Bucket.State.CREATING
+                            && bucket.state() != Bucket.State.DELETED
+                            && bucket.isNamed(name)
+                    ? bucket
+                    : null;
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
                 throw Refusals.toS3(e);
@@ -282,7 +289,10 @@ public Bucket bucketOrView(String name, String tenant) throws RequestException {
                 bucket.id(),
                 partition.id(),
                 partition.epoch(),
-                bucket.policyChange().millis(), null, bucket.momentMicros(), "");
+                bucket.policyChange().millis(),
+                null,
+                bucket.momentMicros(),
+                "");
     }
 
     /** The partition that holds a key. */
@@ -392,7 +402,11 @@ public Bucket bucketOrView(String name, String tenant) throws RequestException {
     }
 
     /** The same bucket with its partitions as they are now. NoSuchBucket, also if another one has its name. */
-    public Bucket again(Bucket bucket) throws RequestException { if (bucket.isView()) { return newest(bucket); } Bucket found = bucket(bucket.qualifiedName());
+    public Bucket again(Bucket bucket) throws RequestException {
+        if (bucket.isView()) {
+            return newest(bucket);
+        }
+        Bucket found = bucket(bucket.qualifiedName());
         if (!found.id().equals(bucket.id())) {
             throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", bucket.name());
         }

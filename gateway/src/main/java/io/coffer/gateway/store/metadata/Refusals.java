@@ -29,8 +29,12 @@ public final class Refusals {
             case OBJECT_LOCKED ->
                 new RequestException(
                         RequestError.ACCESS_DENIED, "Access Denied because object protected by object lock.");
-            case OUTSIDE_WINDOW -> new RequestException(RequestError.INVALID_REQUEST, "The recovery window of the bucket does not reach back to this moment.");
-case READ_ONLY_VIEW -> readOnlyView(); case PRECONDITION_FAILED -> new RequestException(RequestError.PRECONDITION_FAILED);
+            case OUTSIDE_WINDOW ->
+                new RequestException(
+                        RequestError.INVALID_REQUEST,
+                        "The recovery window of the bucket does not reach back to this moment.");
+            case READ_ONLY_VIEW -> readOnlyView();
+            case PRECONDITION_FAILED -> new RequestException(RequestError.PRECONDITION_FAILED);
             case DELETED_MEANWHILE -> new RequestException(RequestError.CONDITIONAL_REQUEST_CONFLICT);
             case SOURCE_CHANGED -> new RequestException(RequestError.OPERATION_ABORTED);
             case INVALID_PART -> new RequestException(RequestError.INVALID_PART);
@@ -89,10 +93,12 @@ case READ_ONLY_VIEW -> readOnlyView(); case PRECONDITION_FAILED -> new RequestEx
     }
 
     public static RequestException readOnlyView() {
- return new RequestException(RequestError.ACCESS_DENIED, "This bucket is a read-only view of another bucket at a past moment. It only lists and serves objects.");
-}
+        return new RequestException(
+                RequestError.ACCESS_DENIED,
+                "This bucket is a read-only view of another bucket at a past moment. It only lists and serves objects.");
+    }
 
-/** Whether a split has replaced the partition that some work was planned for. That is no failure: the work is repeated with the new layout. */
+    /** Whether a split has replaced the partition that some work was planned for. That is no failure: the work is repeated with the new layout. */
     public static boolean isAfterSplit(Exception e) {
         return e instanceof RefusedException refused && refused.refusal() == Refusal.WRONG_PARTITION;
     }

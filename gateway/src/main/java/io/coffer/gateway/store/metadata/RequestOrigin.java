@@ -11,7 +11,7 @@ import java.io.IOException;
 public final class RequestOrigin {
     private static final ThreadLocal<Sender> CURRENT = new ThreadLocal<>();
 
-private record Sender(Origin origin, String accessKey) {}
+    private record Sender(Origin origin, String accessKey) {}
 
     /** The work of a request. */
     @FunctionalInterface
@@ -21,8 +21,10 @@ private record Sender(Origin origin, String accessKey) {}
 
     private RequestOrigin() {}
 
-/** Whether the bucket records the origins of its changes. */
-public static boolean isRecordedBy(Bucket bucket) { return bucket.settings().hasChangeLog() || bucket.window().isOn(); }
+    /** Whether the bucket records the origins of its changes. */
+    public static boolean isRecordedBy(Bucket bucket) {
+        return bucket.settings().hasChangeLog() || bucket.window().isOn();
+    }
 
     public static <T> T during(Origin origin, String accessKey, Task<T> task) throws RequestException, IOException {
         CURRENT.set(new Sender(origin, accessKey));
@@ -36,8 +38,15 @@ public static boolean isRecordedBy(Bucket bucket) { return bucket.settings().has
     /** @param version a version that the cluster is known to have reached */
     static PartitionRef addTo(Bucket bucket, PartitionRef partition, int version) {
         Sender sender = isRecordedBy(bucket) ? CURRENT.get() : null;
-if (sender == null) { return partition; }
-PartitionRef signed = bucket.window().isOn() ? partition.signedBy(sender.accessKey()) : partition;
-return bucket.settings().hasChangeLog() ? signed.causedBy(version >= KnownVersions.RELEASE_0_4 ? sender.origin() : sender.origin().brief()) : signed;
+        if (sender == null) {
+            return partition;
+        }
+        PartitionRef signed = bucket.window().isOn() ? partition.signedBy(sender.accessKey()) : partition;
+        return bucket.settings().hasChangeLog()
+                ? signed.causedBy(
+                        version >= KnownVersions.RELEASE_0_4
+                                ? sender.origin()
+                                : sender.origin().brief())
+                : signed;
     }
 }

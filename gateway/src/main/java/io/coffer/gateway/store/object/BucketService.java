@@ -195,15 +195,24 @@ public final class BucketService {
      */
     public BucketsReply list(@Nullable AccountId owner, String prefix, String after, String region, int limit)
             throws RequestException {
-        return list(new BucketQuery.ListBuckets(owner, prefix, after, region, limit)); }
+        return list(new BucketQuery.ListBuckets(owner, prefix, after, region, limit));
+    }
 
-/** The same with views, for the listings of clients. */
-public BucketsReply listWithViews(AccountId owner, String prefix, String after, String region, int limit) throws RequestException { return list(new BucketQuery.ListBuckets(owner, prefix, after, region, limit, true, false)); }
+    /** The same with views, for the listings of clients. */
+    public BucketsReply listWithViews(AccountId owner, String prefix, String after, String region, int limit)
+            throws RequestException {
+        return list(new BucketQuery.ListBuckets(owner, prefix, after, region, limit, true, false));
+    }
 
-/** The same with the deleted buckets that recovery windows keep, for work on stored data. */
-public BucketsReply listWithDeleted(@Nullable AccountId owner, String prefix, String after, int limit) throws RequestException { return list(new BucketQuery.ListBuckets(owner, prefix, after, "", limit, false, true)); }
+    /** The same with the deleted buckets that recovery windows keep, for work on stored data. */
+    public BucketsReply listWithDeleted(@Nullable AccountId owner, String prefix, String after, int limit)
+            throws RequestException {
+        return list(new BucketQuery.ListBuckets(owner, prefix, after, "", limit, false, true));
+    }
 
-private BucketsReply list(BucketQuery.ListBuckets query) throws RequestException { try { return metadata.query(query);
+    private BucketsReply list(BucketQuery.ListBuckets query) throws RequestException {
+        try {
+            return metadata.query(query);
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
@@ -342,9 +351,11 @@ private BucketsReply list(BucketQuery.ListBuckets query) throws RequestException
     }
 
     /** Also finds a deleted bucket in its recovery window. */
-public Optional<Bucket> findEvenDeleted(BucketId id) throws RequestException { return find(new BucketQuery.GetBucketById(id, true)); }
+    public Optional<Bucket> findEvenDeleted(BucketId id) throws RequestException {
+        return find(new BucketQuery.GetBucketById(id, true));
+    }
 
-/** The bucket with this name in any spelling, unless it is a view or deleted. */
+    /** The bucket with this name in any spelling, unless it is a view or deleted. */
     public Optional<Bucket> find(BucketName name) throws RequestException {
         return find(new BucketQuery.GetBucket(name.folded())).filter(Bucket::isLive);
     }

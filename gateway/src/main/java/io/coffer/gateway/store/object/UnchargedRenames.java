@@ -31,7 +31,9 @@ record UnchargedRenames(MetadataService metadata) {
     /** Runs the work as an ordinary write if the quotas have room or the source stays, and otherwise uncharged. */
     RenamedReply withinQuotas(Rename rename, ObjectVersion source, Work work)
             throws RefusedException, RequestException, IOException {
-        if (rename.bucket().window().isOn() || !TransferCommand.ReceiveRename.freesSource(source, rename.bucket().versioning())) {
+        if (rename.bucket().window().isOn()
+                || !TransferCommand.ReceiveRename.freesSource(
+                        source, rename.bucket().versioning())) {
             return work.run(false);
         }
         try {

@@ -31,7 +31,10 @@ public final class BucketQueries {
             case BucketQuery.GetDefaultPolicies() -> ProtectionRules.defaults(reader);
             case BucketQuery.GetBucket q -> bucket(reader, q);
             case BucketQuery.GetBucketById q ->
-                new BucketReply((q.deleted() ? BucketRules.requireEvenDeleted(reader, q.bucket()) : BucketRules.require(reader, q.bucket())).bucket());
+                new BucketReply((q.deleted()
+                                ? BucketRules.requireEvenDeleted(reader, q.bucket())
+                                : BucketRules.require(reader, q.bucket()))
+                        .bucket());
             case BucketQuery.ListBuckets q -> buckets(reader, q);
             case BucketQuery.ListPurges() -> purges(reader);
             case BucketQuery.GetBucketDocument q -> bucketDocument(reader, q);
@@ -43,12 +46,17 @@ public final class BucketQueries {
         if (stored == null) {
             throw new RefusedException(Refusal.NO_SUCH_BUCKET);
         }
-        return new BucketReply(resolve(reader, stored.bucket())); }
+        return new BucketReply(resolve(reader, stored.bucket()));
+    }
 
-/** The row of a view has neither partitions nor settings, because those of its bucket change. */
-private static Bucket resolve(Reader reader, Bucket stored) throws RefusedException {
- return stored.isView() ? BucketRules.requireEvenDeleted(reader, stored.id()).bucket().viewedAs(stored.name(), stored.momentMicros()) : stored;
-}
+    /** The row of a view has neither partitions nor settings, because those of its bucket change. */
+    private static Bucket resolve(Reader reader, Bucket stored) throws RefusedException {
+        return stored.isView()
+                ? BucketRules.requireEvenDeleted(reader, stored.id())
+                        .bucket()
+                        .viewedAs(stored.name(), stored.momentMicros())
+                : stored;
+    }
 
     private static Reply bucketDocument(Reader reader, BucketQuery.GetBucketDocument q) throws RefusedException {
         if (reader.get(BucketRows.BUCKET_INDEX, BucketRows.bucketById(q.bucket())) == null) {
@@ -97,7 +105,8 @@ private static Bucket resolve(Reader reader, Bucket stored) throws RefusedExcept
     }
 
     private static boolean shown(Bucket bucket, BucketQuery.ListBuckets q) {
-        return (bucket.isLive() || (bucket.isView() ? q.views() : q.deleted())) && bucket.hasPrefix(q.prefix())
+        return (bucket.isLive() || (bucket.isView() ? q.views() : q.deleted()))
+                && bucket.hasPrefix(q.prefix())
                 && (q.region().isEmpty() || bucket.region().equals(q.region()));
     }
 
@@ -142,6 +151,8 @@ private static Bucket resolve(Reader reader, Bucket stored) throws RefusedExcept
                 known.versions(),
                 known.deleteMarkers(),
                 known.uploads(),
-                known.versionBytes() + known.uploadBytes(), known.keptVersions(), known.keptBytes());
+                known.versionBytes() + known.uploadBytes(),
+                known.keptVersions(),
+                known.keptBytes());
     }
 }

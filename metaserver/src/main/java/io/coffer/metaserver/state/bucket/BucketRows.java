@@ -1,17 +1,17 @@
 package io.coffer.metaserver.state.bucket;
 
-import io.coffer.common.metadata.recovery.WindowState;
-import io.coffer.proto.metadata.RecoveryMessages;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.rewrite.ConversionProgress;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.ScalarRows;
 import io.coffer.metaserver.store.Table;
+import io.coffer.proto.metadata.RecoveryMessages;
 import io.coffer.proto.metadata.RewriteMessages;
 import io.coffer.proto.metadata.RowMessages;
 import java.nio.ByteBuffer;
@@ -50,12 +50,15 @@ public final class BucketRows {
             ConversionProgress::fromMessage);
 
     /** By {@link #window}. */
-public static final Table<WindowState> WINDOWS = Table.ofMessages(Family.BUCKETS, RecoveryMessages.WindowState.parser(), WindowState::toMessage, WindowState::fromMessage);
+    public static final Table<WindowState> WINDOWS = Table.ofMessages(
+            Family.BUCKETS, RecoveryMessages.WindowState.parser(), WindowState::toMessage, WindowState::fromMessage);
 
-private BucketRows() {}
+    private BucketRows() {}
 
-/** A row of {@link Family#BUCKETS}: all of them begin with {@link Keys#letter} w. */
-public static byte[] window(BucketId bucket) { return bucketRow('w', bucket); }
+    /** A row of {@link Family#BUCKETS}: all of them begin with {@link Keys#letter} w. */
+    public static byte[] window(BucketId bucket) {
+        return bucketRow('w', bucket);
+    }
 
     /** A row of {@link Family#BUCKETS}: all of them begin with {@link Keys#letter} c. */
     public static byte[] conversion(BucketId bucket) {

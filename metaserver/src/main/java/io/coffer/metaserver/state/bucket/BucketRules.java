@@ -76,7 +76,11 @@ public final class BucketRules {
         if (!c.tenant().isEmpty() && !c.tenant().equals(owner.account().tenant())) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the account has just left its tenant");
         }
-        StoredBucket existing = holderOfName(tx, new BucketName(c.tenant(), c.name()), c.foldedName(), owner.account().tenant());
+        StoredBucket existing = holderOfName(
+                tx,
+                new BucketName(c.tenant(), c.name()),
+                c.foldedName(),
+                owner.account().tenant());
         List<Quota> quotas = QuotaRules.of(tx, owner.account());
         BucketSettings settings = c.settings().withQuotas(QuotaRules.ids(quotas));
         if (existing != null) {
@@ -99,14 +103,16 @@ public final class BucketRules {
                 List.of(new Partition(ids.partition(), "", "", groupOf(tx, ids.bucket()), 1)),
                 settings.asFirst(),
                 c.tenant(),
-                c.anyCase(), null);
+                c.anyCase(),
+                null);
         takeName(tx, new StoredBucket(bucket, c.foldedName()));
         AccountRules.countBuckets(tx, c.owner(), 1);
         return new BucketReply(bucket);
     }
 
     /** The bucket that keeps a new one from having its name. The creator's own comes first. */
-    static @Nullable StoredBucket holderOfName(Transaction tx, BucketName wanted, String folded, String ownersTenant) { StoredBucket same = tx.get(BucketRows.BUCKETS, BucketRows.bucketByName(folded));
+    static @Nullable StoredBucket holderOfName(Transaction tx, BucketName wanted, String folded, String ownersTenant) {
+        StoredBucket same = tx.get(BucketRows.BUCKETS, BucketRows.bucketByName(folded));
         if (same != null) {
             return same;
         }
@@ -116,7 +122,9 @@ public final class BucketRules {
         byte[] inTenants = BucketRows.bucketByName(BucketName.foldedInAnyTenant(wanted.name()));
         StoredBucket inOwnTenant = ownersTenant.isEmpty()
                 ? null
-                : tx.get(BucketRows.BUCKETS, BucketRows.bucketByName(new BucketName(ownersTenant, wanted.name()).folded()));
+                : tx.get(
+                        BucketRows.BUCKETS,
+                        BucketRows.bucketByName(new BucketName(ownersTenant, wanted.name()).folded()));
         return inOwnTenant != null ? inOwnTenant : tx.first(BucketRows.BUCKETS, inTenants, Keys.successor(inTenants));
     }
 
@@ -198,13 +206,18 @@ public final class BucketRules {
     }
 
     static Reply beginDeletion(Transaction tx, BeginBucketDeletion c) throws RefusedException {
-        markDeleting(tx, require(tx, c.bucket())); return Reply.DONE; }
+        markDeleting(tx, require(tx, c.bucket()));
+        return Reply.DONE;
+    }
 
-/** The settings of a bucket that was brought back reopen its partitions, so they must have arrived before these are closed again. */
-static void markDeleting(Transaction tx, StoredBucket stored) throws RefusedException {
- if (stored.bucket().window().undeletedMillis() != 0 && stored.bucket().settings().isPending()) { throw new RefusedException(Refusal.STALE_EPOCH, "the settings of the bucket are on their way"); }
- put(tx, stored.withState(Bucket.State.DELETING));
-}
+    /** The settings of a bucket that was brought back reopen its partitions, so they must have arrived before these are closed again. */
+    static void markDeleting(Transaction tx, StoredBucket stored) throws RefusedException {
+        if (stored.bucket().window().undeletedMillis() != 0
+                && stored.bucket().settings().isPending()) {
+            throw new RefusedException(Refusal.STALE_EPOCH, "the settings of the bucket are on their way");
+        }
+        put(tx, stored.withState(Bucket.State.DELETING));
+    }
 
     static Reply cancelDeletion(Transaction tx, CancelBucketDeletion c) throws RefusedException {
         StoredBucket stored = require(tx, c.bucket());
@@ -214,7 +227,8 @@ static void markDeleting(Transaction tx, StoredBucket stored) throws RefusedExce
         switch (stored.bucket().state()) {
             case DELETING -> put(tx, stored.withState(Bucket.State.ACTIVE));
             case ACTIVE -> {}
-            case DELETED -> throw new RefusedException(Refusal.NO_SUCH_BUCKET); case CREATING -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "the bucket is being created");
+            case DELETED -> throw new RefusedException(Refusal.NO_SUCH_BUCKET);
+            case CREATING -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "the bucket is being created");
         }
         return Reply.DONE;
     }
@@ -231,40 +245,55 @@ static void markDeleting(Transaction tx, StoredBucket stored) throws RefusedExce
 
     static Reply finishDeletion(Transaction tx, Stamp stamp, FinishBucketDeletion c) throws RefusedException {
         StoredBucket stored = find(tx, c.bucket());
-        if (stored == null || !stored.bucket().isLive()) { return Reply.DONE;
+        if (stored == null || !stored.bucket().isLive()) {
+            return Reply.DONE;
         }
         Bucket bucket = stored.bucket();
         if (bucket.state() != Bucket.State.DELETING || (c.fence() != 0 && c.fence() != bucket.deletionFence())) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "nobody is deleting the bucket");
         }
         tx.delete(BucketRows.PURGES, BucketRows.purge(bucket.id()));
-if (bucket.window().isOn()) { WindowRules.keepDeleted(tx, stamp, stored); } else { erase(tx, stored); }
-return Reply.DONE; }
+        if (bucket.window().isOn()) {
+            WindowRules.keepDeleted(tx, stamp, stored);
+        } else {
+            erase(tx, stored);
+        }
+        return Reply.DONE;
+    }
 
-/** Deletes all rows of a bucket. */
-static void erase(Transaction tx, StoredBucket stored) throws RefusedException { Bucket bucket = stored.bucket(); BucketSettingRules.deleteAll(tx, bucket);
+    /** Deletes all rows of a bucket. */
+    static void erase(Transaction tx, StoredBucket stored) throws RefusedException {
+        Bucket bucket = stored.bucket();
+        BucketSettingRules.deleteAll(tx, bucket);
         RateRows.delete(tx, Subjects.ofBucket(bucket.id()));
         Ledgers.delete(tx, new QuotaHolder.OfBucket(bucket.id()));
-        
+
         if (!bucket.policyChange().equals(PolicyChange.NONE)) {
             tx.delete(BucketRows.CONVERSIONS, BucketRows.conversion(bucket.id()));
         }
-        if (tx.get(BucketRows.WINDOWS, BucketRows.window(bucket.id())) != null) { tx.delete(BucketRows.WINDOWS, BucketRows.window(bucket.id())); }
-tx.delete(BucketRows.BUCKET_INDEX, BucketRows.bucketById(bucket.id())); AccountRules.countBuckets(tx, bucket.owner(), -1); freeName(tx, stored); }
+        if (tx.get(BucketRows.WINDOWS, BucketRows.window(bucket.id())) != null) {
+            tx.delete(BucketRows.WINDOWS, BucketRows.window(bucket.id()));
+        }
+        tx.delete(BucketRows.BUCKET_INDEX, BucketRows.bucketById(bucket.id()));
+        AccountRules.countBuckets(tx, bucket.owner(), -1);
+        freeName(tx, stored);
+    }
 
-/** Stores a bucket or a view under a free name. */
-static void takeName(Transaction tx, StoredBucket stored) {
- Bucket bucket = stored.bucket();
- put(tx, stored);
- tx.put(BucketRows.BUCKET_INDEX, BucketRows.bucketOf(bucket.owner(), stored.foldedName()), stored.foldedName());
- if (!bucket.isView()) { tx.put(BucketRows.BUCKET_INDEX, BucketRows.bucketById(bucket.id()), stored.foldedName()); }
-}
+    /** Stores a bucket or a view under a free name. */
+    static void takeName(Transaction tx, StoredBucket stored) {
+        Bucket bucket = stored.bucket();
+        put(tx, stored);
+        tx.put(BucketRows.BUCKET_INDEX, BucketRows.bucketOf(bucket.owner(), stored.foldedName()), stored.foldedName());
+        if (!bucket.isView()) {
+            tx.put(BucketRows.BUCKET_INDEX, BucketRows.bucketById(bucket.id()), stored.foldedName());
+        }
+    }
 
-static void freeName(Transaction tx, StoredBucket stored) {
- tx.delete(BucketRows.BUCKETS, BucketRows.bucketByName(stored.foldedName()));
- tx.delete(BucketRows.BUCKET_INDEX, BucketRows.bucketOf(stored.bucket().owner(), stored.foldedName()));
- noteChange(tx, stored.bucket());
-}
+    static void freeName(Transaction tx, StoredBucket stored) {
+        tx.delete(BucketRows.BUCKETS, BucketRows.bucketByName(stored.foldedName()));
+        tx.delete(BucketRows.BUCKET_INDEX, BucketRows.bucketOf(stored.bucket().owner(), stored.foldedName()));
+        noteChange(tx, stored.bucket());
+    }
 
     public static void put(Transaction tx, StoredBucket bucket) {
         tx.put(BucketRows.BUCKETS, BucketRows.bucketByName(bucket.foldedName()), bucket);
@@ -278,12 +307,15 @@ static void freeName(Transaction tx, StoredBucket stored) {
     }
 
     public static StoredBucket require(Reader tx, BucketId id) throws RefusedException {
- StoredBucket stored = requireEvenDeleted(tx, id);
- if (!stored.bucket().isLive()) { throw new RefusedException(Refusal.NO_SUCH_BUCKET); }
- return stored; }
+        StoredBucket stored = requireEvenDeleted(tx, id);
+        if (!stored.bucket().isLive()) {
+            throw new RefusedException(Refusal.NO_SUCH_BUCKET);
+        }
+        return stored;
+    }
 
-/** Also finds a deleted bucket in its recovery window. */
-public static StoredBucket requireEvenDeleted(Reader tx, BucketId id) throws RefusedException {
+    /** Also finds a deleted bucket in its recovery window. */
+    public static StoredBucket requireEvenDeleted(Reader tx, BucketId id) throws RefusedException {
         StoredBucket stored = find(tx, id);
         if (stored == null) {
             throw new RefusedException(Refusal.NO_SUCH_BUCKET);

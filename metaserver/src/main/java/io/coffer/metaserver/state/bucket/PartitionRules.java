@@ -1,6 +1,5 @@
 package io.coffer.metaserver.state.bucket;
 
-import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Refusal;
@@ -13,6 +12,7 @@ import io.coffer.common.metadata.bucket.PartitionCommand.OpenPartition;
 import io.coffer.common.metadata.bucket.PartitionCommand.ReopenPartition;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.split.RenameUse;
@@ -52,7 +52,10 @@ public final class PartitionRules {
             }
             RenameUse renames =
                     ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4) ? RenameUse.NONE : RenameUse.UNKNOWN;
-            StoredPartition opened = new StoredPartition(c.bucket(), c.partition(), false, 0, c.settings()).withRenames(renames); tx.put(BucketRows.PARTITIONS, row, opened); Histories.follow(tx, stamp, RecoveryWindow.NONE, opened);
+            StoredPartition opened =
+                    new StoredPartition(c.bucket(), c.partition(), false, 0, c.settings()).withRenames(renames);
+            tx.put(BucketRows.PARTITIONS, row, opened);
+            Histories.follow(tx, stamp, RecoveryWindow.NONE, opened);
         } else if (stored.gone()) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
         } else if (stored.closed()) {
@@ -101,16 +104,19 @@ public final class PartitionRules {
         return reply;
     }
 
-    private static void takeSettings(Transaction tx, Stamp stamp, byte[] row, StoredPartition stored, PartitionSettings settings) {
+    private static void takeSettings(
+            Transaction tx, Stamp stamp, byte[] row, StoredPartition stored, PartitionSettings settings) {
         if (settings.revision() > stored.settings().revision()) {
             Quantity used = Usage.of(tx, stored.partition().id()).charge(tx);
             AllowanceRules.count(tx, stored.settings().quotas(), Quantity.ZERO.minus(used));
             AllowanceRules.count(tx, settings.quotas(), used);
             StoredPartition changed = stored.withSettings(settings);
-tx.put(BucketRows.PARTITIONS, row, changed);
-Histories.follow(tx, stamp, stored.settings().window(), changed);
-long undeleted = settings.window().undeletedMillis();
-if (undeleted > stored.settings().window().undeletedMillis()) { reopen(tx, stamp, changed, undeleted, settings.revision() + 1); }
+            tx.put(BucketRows.PARTITIONS, row, changed);
+            Histories.follow(tx, stamp, stored.settings().window(), changed);
+            long undeleted = settings.window().undeletedMillis();
+            if (undeleted > stored.settings().window().undeletedMillis()) {
+                reopen(tx, stamp, changed, undeleted, settings.revision() + 1);
+            }
         }
     }
 
@@ -127,8 +133,8 @@ if (undeleted > stored.settings().window().undeletedMillis()) { reopen(tx, stamp
             throw new RefusedException(Refusal.WRONG_PARTITION);
         }
         // A late command of a deletion that was undone may have no fence.
-boolean needsFence = !stored.closed() && stored.settings().window().undeletedMillis() != 0;
-if ((c.fence() != 0 || needsFence) && c.fence() < stored.deletionFence()) {
+        boolean needsFence = !stored.closed() && stored.settings().window().undeletedMillis() != 0;
+        if ((c.fence() != 0 || needsFence) && c.fence() < stored.deletionFence()) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the deletion was given up");
         }
         Usage usage = tx.get(BucketRows.COUNTERS, row);
@@ -166,11 +172,17 @@ if ((c.fence() != 0 || needsFence) && c.fence() < stored.deletionFence()) {
         if (c.fence() != 0 && c.fence() <= stored.deletionFence()) {
             return Reply.DONE;
         }
-        reopen(tx, stamp, stored, c.endedPurge(), c.fence()); return Reply.DONE; }
+        reopen(tx, stamp, stored, c.endedPurge(), c.fence());
+        return Reply.DONE;
+    }
 
-private static void reopen(Transaction tx, Stamp stamp, StoredPartition stored, long endedPurge, long fence) {
-tx.put(BucketRows.PARTITIONS, Keys.partition(stored.partition().id()), stored.reopened(endedPurge).fenced(fence));
+    private static void reopen(Transaction tx, Stamp stamp, StoredPartition stored, long endedPurge, long fence) {
+        tx.put(
+                BucketRows.PARTITIONS,
+                Keys.partition(stored.partition().id()),
+                stored.reopened(endedPurge).fenced(fence));
         if (stored.logged()) {
-            BucketLog.setClosed(tx, stamp, stored.bucket(), false); }
+            BucketLog.setClosed(tx, stamp, stored.bucket(), false);
+        }
     }
 }

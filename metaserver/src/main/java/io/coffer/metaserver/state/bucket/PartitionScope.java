@@ -24,9 +24,11 @@ public final class PartitionScope {
     private final Transaction tx;
     private final Stamp stamp;
     private final StoredPartition partition;
-    private final Origin origin; private final String accessKey;
+    private final Origin origin;
+    private final String accessKey;
 
-    private PartitionScope(Transaction tx, Stamp stamp, StoredPartition partition, Origin origin, String accessKey) { this.accessKey = accessKey;
+    private PartitionScope(Transaction tx, Stamp stamp, StoredPartition partition, Origin origin, String accessKey) {
+        this.accessKey = accessKey;
         this.origin = origin;
         this.tx = tx;
         this.stamp = stamp;
@@ -36,7 +38,11 @@ public final class PartitionScope {
     /** Refuses what the partition doesn't hold any more, or never held. */
     public static PartitionScope enter(Transaction tx, Stamp stamp, PartitionRef ref) throws RefusedException {
         return new PartitionScope(
-                tx, stamp, Partitions.require(tx, ref), Objects.requireNonNullElse(ref.origin(), Origin.UNKNOWN), ref.accessKey());
+                tx,
+                stamp,
+                Partitions.require(tx, ref),
+                Objects.requireNonNullElse(ref.origin(), Origin.UNKNOWN),
+                ref.accessKey());
     }
 
     public static PartitionScope enter(Transaction tx, Stamp stamp, PartitionRef ref, String key)
@@ -98,9 +104,11 @@ public final class PartitionScope {
     }
 
     /** See {@link PartitionRef#accessKey}. */
-public String accessKey() { return accessKey; }
+    public String accessKey() {
+        return accessKey;
+    }
 
-public BucketId bucket() {
+    public BucketId bucket() {
         return partition.bucket();
     }
 

@@ -15,7 +15,10 @@ public final class Partitions {
      * @throws RefusedException WRONG_PARTITION if the caller's map is stale, NO_SUCH_BUCKET if the partition was closed
      */
     public static StoredPartition require(Reader reader, PartitionRef ref) throws RefusedException {
-        if (ref.isPast()) { throw new RefusedException(Refusal.READ_ONLY_VIEW); } StoredPartition stored = find(reader, ref);
+        if (ref.isPast()) {
+            throw new RefusedException(Refusal.READ_ONLY_VIEW);
+        }
+        StoredPartition stored = find(reader, ref);
         if (stored.closed()) {
             throw new RefusedException(Refusal.NO_SUCH_BUCKET);
         }
@@ -28,14 +31,16 @@ public final class Partitions {
     }
 
     /** The partition for a read that a view may make too, even after the deletion of its bucket. OUTSIDE_WINDOW. */
-public static StoredPartition requireReadable(Reader reader, PartitionRef ref) throws RefusedException {
- if (!ref.isPast()) { return require(reader, ref); }
- StoredPartition stored = requireOpenOrClosed(reader, ref);
- Histories.requireMoment(reader, stored, ref.momentMicros());
- return stored;
-}
+    public static StoredPartition requireReadable(Reader reader, PartitionRef ref) throws RefusedException {
+        if (!ref.isPast()) {
+            return require(reader, ref);
+        }
+        StoredPartition stored = requireOpenOrClosed(reader, ref);
+        Histories.requireMoment(reader, stored, ref.momentMicros());
+        return stored;
+    }
 
-private static StoredPartition current(Reader reader, PartitionRef ref, StoredPartition stored)
+    private static StoredPartition current(Reader reader, PartitionRef ref, StoredPartition stored)
             throws RefusedException {
         if (stored.partition().epoch() != ref.epoch()) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
@@ -55,10 +60,12 @@ private static StoredPartition current(Reader reader, PartitionRef ref, StoredPa
 
     /** The open partition, which holds the key. */
     public static StoredPartition require(Reader reader, PartitionRef ref, String key) throws RefusedException {
-        return holding(require(reader, ref), key); }
+        return holding(require(reader, ref), key);
+    }
 
-/** WRONG_PARTITION unless the partition holds the key. */
-public static StoredPartition holding(StoredPartition stored, String key) throws RefusedException { if (!stored.contains(key)) {
+    /** WRONG_PARTITION unless the partition holds the key. */
+    public static StoredPartition holding(StoredPartition stored, String key) throws RefusedException {
+        if (!stored.contains(key)) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
         }
         return stored;

@@ -250,8 +250,9 @@ public final class QuotaRules {
                 case QuotaHolder.OfBucket(BucketId bucket) ->
                     tenantOf(
                             reader,
-                            new QuotaHolder.OfAccount(
-                                    BucketRules.requireEvenDeleted(reader, bucket).bucket().owner()));
+                            new QuotaHolder.OfAccount(BucketRules.requireEvenDeleted(reader, bucket)
+                                    .bucket()
+                                    .owner()));
             };
         } catch (RefusedException _) {
             return "";

@@ -1,7 +1,7 @@
 package io.coffer.metaserver.state.bucket;
 
-import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.proto.metadata.RowMessages;
 
@@ -11,9 +11,11 @@ import io.coffer.proto.metadata.RowMessages;
  * @param foldedName the form in which its name is unique, under which it is stored
  */
 public record StoredBucket(Bucket bucket, String foldedName) {
-    static StoredBucket of(Bucket bucket) { return new StoredBucket(bucket, new BucketName(bucket.tenant(), bucket.name()).folded()); }
+    static StoredBucket of(Bucket bucket) {
+        return new StoredBucket(bucket, new BucketName(bucket.tenant(), bucket.name()).folded());
+    }
 
-public StoredBucket withState(Bucket.State state) {
+    public StoredBucket withState(Bucket.State state) {
         return new StoredBucket(bucket.withState(state), foldedName);
     }
 

@@ -29,7 +29,9 @@ public record Usage(
         long uploads,
         long versionBytes,
         long uploadBytes,
-        long surplusParts, long keptVersions, long keptBytes) {
+        long surplusParts,
+        long keptVersions,
+        long keptBytes) {
     public static final Usage NONE = new Usage(0, 0, 0, 0, 0, 0);
 
     public Usage(long objects, long versions, long deleteMarkers, long uploads, long versionBytes, long uploadBytes) {
@@ -43,9 +45,12 @@ public record Usage(
                 || uploads < 0
                 || versionBytes < 0
                 || uploadBytes < 0
-                || surplusParts < 0 || keptVersions < 0 || keptBytes < 0) {
+                || surplusParts < 0
+                || keptVersions < 0
+                || keptBytes < 0) {
             throw new IllegalArgumentException("counters below zero: " + objects + ", " + versions + ", "
-                    + deleteMarkers + ", " + uploads + ", " + versionBytes + ", " + uploadBytes + ", " + surplusParts + ", " + keptVersions + ", " + keptBytes);
+                    + deleteMarkers + ", " + uploads + ", " + versionBytes + ", " + uploadBytes + ", " + surplusParts
+                    + ", " + keptVersions + ", " + keptBytes);
         }
     }
 
@@ -57,7 +62,16 @@ public record Usage(
     /** A version more or less: {@code count} is 1 or -1. */
     public Usage plusVersion(boolean deleteMarker, long size, int count) {
         return deleteMarker
-                ? new Usage(objects, versions, deleteMarkers + count, uploads, versionBytes, uploadBytes, surplusParts, keptVersions, keptBytes)
+                ? new Usage(
+                        objects,
+                        versions,
+                        deleteMarkers + count,
+                        uploads,
+                        versionBytes,
+                        uploadBytes,
+                        surplusParts,
+                        keptVersions,
+                        keptBytes)
                 : new Usage(
                         objects,
                         versions + count,
@@ -65,7 +79,9 @@ public record Usage(
                         uploads,
                         versionBytes + count * size,
                         uploadBytes,
-                        surplusParts, keptVersions, keptBytes);
+                        surplusParts,
+                        keptVersions,
+                        keptBytes);
     }
 
     /** A current object and its version, more or less at once: {@code count} is 1 or -1. */
@@ -77,12 +93,23 @@ public record Usage(
                 uploads,
                 versionBytes + count * size,
                 uploadBytes,
-                surplusParts, keptVersions, keptBytes);
+                surplusParts,
+                keptVersions,
+                keptBytes);
     }
 
     /** A version became current, or ceased to be. */
     public Usage plusCurrent(int count) {
-        return new Usage(objects + count, versions, deleteMarkers, uploads, versionBytes, uploadBytes, surplusParts, keptVersions, keptBytes);
+        return new Usage(
+                objects + count,
+                versions,
+                deleteMarkers,
+                uploads,
+                versionBytes,
+                uploadBytes,
+                surplusParts,
+                keptVersions,
+                keptBytes);
     }
 
     public Usage plusUploads(long count, long bytes, long surplus) {
@@ -93,12 +120,25 @@ public record Usage(
                 uploads + count,
                 versionBytes,
                 uploadBytes + bytes,
-                surplusParts + surplus, keptVersions, keptBytes);
+                surplusParts + surplus,
+                keptVersions,
+                keptBytes);
     }
 
-    public Usage plusKept(long count, long bytes) { return new Usage(objects, versions, deleteMarkers, uploads, versionBytes, uploadBytes, surplusParts, keptVersions + count, keptBytes + bytes); }
+    public Usage plusKept(long count, long bytes) {
+        return new Usage(
+                objects,
+                versions,
+                deleteMarkers,
+                uploads,
+                versionBytes,
+                uploadBytes,
+                surplusParts,
+                keptVersions + count,
+                keptBytes + bytes);
+    }
 
-/** Its versions, delete markers, uploads and kept versions. */
+    /** Its versions, delete markers, uploads and kept versions. */
     public long rows() {
         return versions + deleteMarkers + uploads + keptVersions;
     }
@@ -112,7 +152,9 @@ public record Usage(
                 uploads + count * other.uploads,
                 versionBytes + count * other.versionBytes,
                 uploadBytes + count * other.uploadBytes,
-                surplusParts + count * other.surplusParts, keptVersions + count * other.keptVersions, keptBytes + count * other.keptBytes);
+                surplusParts + count * other.surplusParts,
+                keptVersions + count * other.keptVersions,
+                keptBytes + count * other.keptBytes);
     }
 
     public Usage withoutUploads() {
@@ -150,7 +192,9 @@ public record Usage(
                 .setUploads(uploads)
                 .setVersionBytes(versionBytes)
                 .setUploadBytes(uploadBytes)
-                .setSurplusParts(surplusParts).setKeptVersions(keptVersions).setKeptBytes(keptBytes)
+                .setSurplusParts(surplusParts)
+                .setKeptVersions(keptVersions)
+                .setKeptBytes(keptBytes)
                 .build();
     }
 
@@ -162,6 +206,8 @@ public record Usage(
                 row.getUploads(),
                 row.getVersionBytes(),
                 row.getUploadBytes(),
-                row.getSurplusParts(), row.getKeptVersions(), row.getKeptBytes());
+                row.getSurplusParts(),
+                row.getKeptVersions(),
+                row.getKeptBytes());
     }
 }

@@ -1,30 +1,32 @@
 package io.coffer.metaserver.state.bucket;
 
-import io.coffer.metaserver.state.StateLimits;
-import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.metaserver.store.Keys;
-import java.util.concurrent.TimeUnit;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.id.BucketId;
-import io.coffer.common.metadata.recovery.WindowQuery;
-import io.coffer.metaserver.store.Transaction;
-import io.coffer.metaserver.store.Reader;
-import io.coffer.metaserver.state.Stamp;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.recovery.WindowsReply;
-import io.coffer.metaserver.store.Rows;
-import java.util.stream.Stream;
-import io.coffer.common.metadata.bucket.RecoveryWindow;
-import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.Refusal;
-import java.util.function.Predicate;
-import java.util.Objects;
-import java.util.List;
-import io.coffer.common.metadata.bucket.BucketSettings;
-import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketReply;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.RecoveryWindow;
+import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.metadata.recovery.WindowState;
+import io.coffer.common.metadata.recovery.WindowsReply;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
+import io.coffer.metaserver.store.Transaction;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 /**
  * Applies the {@link WindowCommand}s, and answers the {@link WindowQuery}s.
  *
@@ -40,7 +42,9 @@ public final class WindowRules {
     private WindowState state;
 
     private WindowRules(Transaction tx, Stamp stamp, StoredBucket stored) {
-        this.tx = tx; this.stamp = stamp; this.stored = stored;
+        this.tx = tx;
+        this.stamp = stamp;
+        this.stored = stored;
         this.window = stored.bucket().window();
         this.state = stateOf(tx, stored.bucket().id());
     }
@@ -67,7 +71,9 @@ public final class WindowRules {
     }
 
     private void setLength(long millis) throws RefusedException {
-        if (stored.bucket().state() != Bucket.State.ACTIVE) { throw new RefusedException(Refusal.NO_SUCH_BUCKET); }
+        if (stored.bucket().state() != Bucket.State.ACTIVE) {
+            throw new RefusedException(Refusal.NO_SUCH_BUCKET);
+        }
         if (bounded(millis) < window.lengthMillis()) {
             shorten(millis);
         } else {
@@ -79,41 +85,62 @@ public final class WindowRules {
     /** The wait begins again if the window is to become even shorter than was announced. */
     private void shorten(long millis) {
         WindowState.Shortening waiting = state.shortening();
-        long due = waiting != null && waiting.lengthMillis() <= millis ? waiting.dueMillis() : stamp.lockMillis() + StateLimits.onLockClock(window.lengthMillis());
+        long due = waiting != null && waiting.lengthMillis() <= millis
+                ? waiting.dueMillis()
+                : stamp.lockMillis() + StateLimits.onLockClock(window.lengthMillis());
         state = state.withShortening(new WindowState.Shortening(millis, due));
     }
 
     private static long bounded(long millis) throws RefusedException {
-        if (millis < 0 || millis > RecoveryWindow.LONGEST.toMillis()) { throw new RefusedException(Refusal.INVALID_ARGUMENT, "a span of " + millis + " milliseconds"); }
+        if (millis < 0 || millis > RecoveryWindow.LONGEST.toMillis()) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "a span of " + millis + " milliseconds");
+        }
         return millis;
     }
 
     private void createView(WindowCommand.CreateView c) throws RefusedException {
         // One view must not pass its history on to the next, or views could keep it for ever.
-        if (!isInWindow(c.momentMicros())) { throw new RefusedException(Refusal.OUTSIDE_WINDOW); }
-        if (state.views().size() >= WindowState.MAX_VIEWS) { throw new RefusedException(Refusal.TOO_MANY_BUCKETS); }
-        WindowState.NamedView view = new WindowState.NamedView(c.name(), c.momentMicros(), stamp.lockMillis() + bounded(c.lifetimeMillis()));
+        if (!isInWindow(c.momentMicros())) {
+            throw new RefusedException(Refusal.OUTSIDE_WINDOW);
+        }
+        if (state.views().size() >= WindowState.MAX_VIEWS) {
+            throw new RefusedException(Refusal.TOO_MANY_BUCKETS);
+        }
+        WindowState.NamedView view =
+                new WindowState.NamedView(c.name(), c.momentMicros(), stamp.lockMillis() + bounded(c.lifetimeMillis()));
         requireFree(c.name());
         BucketRules.takeName(tx, rowOf(view));
-        state = state.withViews(Stream.concat(state.views().stream(), Stream.of(view)).toList());
+        state = state.withViews(
+                Stream.concat(state.views().stream(), Stream.of(view)).toList());
     }
 
     /** The lock clock may be late, so the partitions have the last word. */
     private boolean isInWindow(long momentMicros) {
-        return window.lengthMillis() > 0 && momentMicros > 0 && TimeUnit.MICROSECONDS.toMillis(momentMicros) >= stamp.lockMillis() - window.lengthMillis();
+        return window.lengthMillis() > 0
+                && momentMicros > 0
+                && Duration.of(momentMicros, ChronoUnit.MICROS).toMillis()
+                        >= stamp.lockMillis() - window.lengthMillis();
     }
 
     private StoredBucket rowOf(WindowState.NamedView view) {
-        return StoredBucket.of(stored.bucket().viewedAs(view.name(), view.momentMicros()).withPartitions(List.of()).withSettings(BucketSettings.UNSET).withPolicy(""));
+        return StoredBucket.of(stored.bucket()
+                .viewedAs(view.name(), view.momentMicros())
+                .withPartitions(List.of())
+                .withSettings(BucketSettings.UNSET)
+                .withPolicy(""));
     }
 
     private void requireFree(String name) throws RefusedException {
         BucketName wanted = new BucketName(stored.bucket().tenant(), name);
-        if (BucketRules.holderOfName(tx, wanted, wanted.folded(), "") != null) { throw new RefusedException(Refusal.BUCKET_EXISTS); }
+        if (BucketRules.holderOfName(tx, wanted, wanted.folded(), "") != null) {
+            throw new RefusedException(Refusal.BUCKET_EXISTS);
+        }
     }
 
     private void deleteView(String name) throws RefusedException {
-        if (!deleteViews(view -> view.name().equals(name))) { throw new RefusedException(Refusal.NO_SUCH_BUCKET); }
+        if (!deleteViews(view -> view.name().equals(name))) {
+            throw new RefusedException(Refusal.NO_SUCH_BUCKET);
+        }
     }
 
     /** Returns whether there were any. */
@@ -125,8 +152,12 @@ public final class WindowRules {
     }
 
     private void undelete() throws RefusedException {
-        if (stored.bucket().isLive()) { return; }
-        if (!window.isOn()) { throw new RefusedException(Refusal.NO_SUCH_BUCKET); }
+        if (stored.bucket().isLive()) {
+            return;
+        }
+        if (!window.isOn()) {
+            throw new RefusedException(Refusal.NO_SUCH_BUCKET);
+        }
         requireFree(stored.bucket().resourceName());
         rename(stored.bucket().asUndeleted());
         window = window.undeletedAt(stamp.nowMillis());
@@ -150,14 +181,21 @@ public final class WindowRules {
 
     /** A deleted bucket is erased once its partitions know that its window has ended. They then release their history by themselves. */
     private Bucket store() throws RefusedException {
-        StoredBucket changed = stored.withSettings(stored.bucket().settings().withWindow(window.withPins(state.pinnedMicros(), 0)));
+        StoredBucket changed =
+                stored.withSettings(stored.bucket().settings().withWindow(window.withPins(state.pinnedMicros(), 0)));
         Bucket bucket = changed.bucket();
         if (!bucket.isLive() && !bucket.window().isOn() && !bucket.settings().isPending()) {
             BucketRules.erase(tx, changed);
             return bucket;
         }
-        if (!changed.equals(stored)) { BucketRules.put(tx, changed); }
-        if (state.equals(WindowState.NONE)) { tx.delete(BucketRows.WINDOWS, BucketRows.window(bucket.id())); } else { tx.put(BucketRows.WINDOWS, BucketRows.window(bucket.id()), state); }
+        if (!changed.equals(stored)) {
+            BucketRules.put(tx, changed);
+        }
+        if (state.equals(WindowState.NONE)) {
+            tx.delete(BucketRows.WINDOWS, BucketRows.window(bucket.id()));
+        } else {
+            tx.put(BucketRows.WINDOWS, BucketRows.window(bucket.id()), state);
+        }
         return bucket;
     }
 
@@ -171,14 +209,22 @@ public final class WindowRules {
         switch (query) {
             case WindowQuery.GetWindow(BucketId bucket) -> buckets.add(bucket);
             case WindowQuery.ListWindows(long start) -> {
-                try (Rows<WindowState> rows = reader.scan(BucketRows.WINDOWS, BucketRows.window(new BucketId(Math.max(1, start))), Keys.successor(Keys.letter('w')))) {
-                    for (; rows.valid() && buckets.size() < WINDOWS_PER_PAGE; rows.next()) { buckets.add(BucketRows.bucketOfRow(rows.key())); }
+                try (Rows<WindowState> rows = reader.scan(
+                        BucketRows.WINDOWS,
+                        BucketRows.window(new BucketId(Math.max(1, start))),
+                        Keys.successor(Keys.letter('w')))) {
+                    for (; rows.valid() && buckets.size() < WINDOWS_PER_PAGE; rows.next()) {
+                        buckets.add(BucketRows.bucketOfRow(rows.key()));
+                    }
                     next = rows.valid() ? BucketRows.bucketOfRow(rows.key()).value() : 0;
                 }
             }
         }
         List<WindowsReply.BucketWindow> windows = new ArrayList<>();
-        for (BucketId bucket : buckets) { windows.add(new WindowsReply.BucketWindow(BucketRules.requireEvenDeleted(reader, bucket).bucket(), stateOf(reader, bucket))); }
+        for (BucketId bucket : buckets) {
+            windows.add(new WindowsReply.BucketWindow(
+                    BucketRules.requireEvenDeleted(reader, bucket).bucket(), stateOf(reader, bucket)));
+        }
         Stamp clocks = Stamp.after(reader);
         return new WindowsReply(windows, clocks.nowMillis(), clocks.lockMillis(), next);
     }

@@ -56,7 +56,8 @@ public final class ReclaimRows {
     private static final byte CHAIN_END = 5;
     private static final byte CLIENT_TOKEN = 6;
     private static final byte RESTORED_COPY = 7;
-    private static final byte RESTORE_ROW = 8; private static final byte HISTORY = 9;
+    private static final byte RESTORE_ROW = 8;
+    private static final byte HISTORY = 9;
 
     private ReclaimRows() {}
 
@@ -93,7 +94,9 @@ public final class ReclaimRows {
                 row.put(RESTORED_COPY).putLong(remote.high()).putLong(remote.low());
             case ReleaseTask.RestoreRow(BucketId bucket, long slot) ->
                 row.put(RESTORE_ROW).putLong(bucket.value()).putLong(slot);
-            case ReleaseTask.History(BucketId bucket, long generation) -> row.put(HISTORY).putLong(bucket.value()).putLong(generation); case ReleaseTask.ChainEnd(long chain, long end) ->
+            case ReleaseTask.History(BucketId bucket, long generation) ->
+                row.put(HISTORY).putLong(bucket.value()).putLong(generation);
+            case ReleaseTask.ChainEnd(long chain, long end) ->
                 row.put(CHAIN_END).putLong(chain).putLong(end);
             case ReleaseTask.ClientTokenRow(long high, long low) ->
                 row.put(CLIENT_TOKEN).putLong(high).putLong(low);
@@ -125,7 +128,8 @@ public final class ReclaimRows {
             case PARTITION_UPLOADS -> new ReleaseTask.PartitionUploads(new PartitionId(task.getLong()));
             case RESTORED_COPY -> new ReleaseTask.RestoredCopy(new ExtentId(task.getLong(), task.getLong()));
             case RESTORE_ROW -> new ReleaseTask.RestoreRow(new BucketId(task.getLong()), task.getLong());
-            case HISTORY -> new ReleaseTask.History(new BucketId(task.getLong()), task.getLong()); case CHAIN_END -> new ReleaseTask.ChainEnd(task.getLong(), task.getLong());
+            case HISTORY -> new ReleaseTask.History(new BucketId(task.getLong()), task.getLong());
+            case CHAIN_END -> new ReleaseTask.ChainEnd(task.getLong(), task.getLong());
             case CLIENT_TOKEN -> new ReleaseTask.ClientTokenRow(task.getLong(), task.getLong());
             default -> throw new IllegalArgumentException("unknown kind of release: " + kind);
         };

@@ -29,8 +29,8 @@ public sealed interface ReleaseTask {
     record RestoreRow(BucketId bucket, long slot) implements ReleaseTask {}
 
     /** The history that has left the recovery window of a bucket, unless a task of a later generation has replaced this one. */
-record History(BucketId bucket, long generation) implements ReleaseTask {}
+    record History(BucketId bucket, long generation) implements ReleaseTask {}
 
-/** The uploads that were in progress when a partition was closed. */
+    /** The uploads that were in progress when a partition was closed. */
     record PartitionUploads(PartitionId partition) implements ReleaseTask {}
 }

@@ -42,11 +42,15 @@ final class KeyRange {
     }
 
     /** The part of this range from a key on. */
-KeyRange from(byte[] start) { return new KeyRange(bucket, later(from, start), to); }
+    KeyRange from(byte[] start) {
+        return new KeyRange(bucket, later(from, start), to);
+    }
 
-byte[] from() { return from; }
+    byte[] from() {
+        return from;
+    }
 
-BucketId bucket() {
+    BucketId bucket() {
         return bucket;
     }
 

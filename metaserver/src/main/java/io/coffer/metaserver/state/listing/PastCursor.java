@@ -1,14 +1,15 @@
 package io.coffer.metaserver.state.listing;
 
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.object.StoredVersion;
+import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Steps;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import java.nio.ByteBuffer;
-import io.coffer.metaserver.store.Keys;
-import java.util.Arrays;
-import io.coffer.metaserver.state.content.Content;
-import io.coffer.common.metadata.object.ObjectVersion;
+
 /** The objects, or all versions, that existed at a past moment. */
 final class PastCursor implements LineCursor<ObjectVersion> {
     /** A visit takes about as long as stepping over so many deleted rows. */
@@ -20,7 +21,10 @@ final class PastCursor implements LineCursor<ObjectVersion> {
     private final boolean attributes;
     private boolean stopped;
 
-    enum Lines { OBJECTS, VERSIONS }
+    enum Lines {
+        OBJECTS,
+        VERSIONS
+    }
 
     /**
      * @param below as in {@link PastWalk}
@@ -30,9 +34,21 @@ final class PastCursor implements LineCursor<ObjectVersion> {
         this.steps = Objects.requireNonNullElseGet(scans.steps(), () -> new Steps(Long.MAX_VALUE));
         this.lines = lines;
         this.attributes = scans.attributes();
-        this.walk = new PastWalk(scans.reader(), resume == null ? scans.range() : scans.range().from(Arrays.copyOfRange(resume, Long.BYTES, resume.length)),
-            momentMicros, lines == Lines.VERSIONS, resume == null ? below : Keys.numberOf(resume), steps);
-        try { findLine(); } catch (RuntimeException e) { walk.close(); throw e; }
+        this.walk = new PastWalk(
+                scans.reader(),
+                resume == null
+                        ? scans.range()
+                        : scans.range().from(Arrays.copyOfRange(resume, Long.BYTES, resume.length)),
+                momentMicros,
+                lines == Lines.VERSIONS,
+                resume == null ? below : Keys.numberOf(resume),
+                steps);
+        try {
+            findLine();
+        } catch (RuntimeException e) {
+            walk.close();
+            throw e;
+        }
     }
 
     private void findLine() {
@@ -42,16 +58,29 @@ final class PastCursor implements LineCursor<ObjectVersion> {
         }
     }
 
-    private boolean isLine(@Nullable StoredVersion version) { return version != null && (lines == Lines.VERSIONS || !version.deleteMarker()); }
+    private boolean isLine(@Nullable StoredVersion version) {
+        return version != null && (lines == Lines.VERSIONS || !version.deleteMarker());
+    }
 
     @Override
-    public boolean valid() { return !stopped && walk.valid(); }
+    public boolean valid() {
+        return !stopped && walk.valid();
+    }
 
     @Override
-    public byte @Nullable [] stoppedAt() { return stopped ? ByteBuffer.allocate(Long.BYTES + key().length).putLong(walk.below()).put(key()).array() : null; }
+    public byte @Nullable [] stoppedAt() {
+        return stopped
+                ? ByteBuffer.allocate(Long.BYTES + key().length)
+                        .putLong(walk.below())
+                        .put(key())
+                        .array()
+                : null;
+    }
 
     @Override
-    public byte[] key() { return walk.key(); }
+    public byte[] key() {
+        return walk.key();
+    }
 
     @Override
     public ObjectVersion line() {
@@ -60,11 +89,19 @@ final class PastCursor implements LineCursor<ObjectVersion> {
     }
 
     @Override
-    public void next() { walk.next(); findLine(); }
+    public void next() {
+        walk.next();
+        findLine();
+    }
 
     @Override
-    public void skipTo(byte[] target) { walk.skipTo(target); findLine(); }
+    public void skipTo(byte[] target) {
+        walk.skipTo(target);
+        findLine();
+    }
 
     @Override
-    public void close() { walk.close(); }
+    public void close() {
+        walk.close();
+    }
 }

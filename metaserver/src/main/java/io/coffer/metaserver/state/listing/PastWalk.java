@@ -1,20 +1,21 @@
 package io.coffer.metaserver.state.listing;
 
-import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.metaserver.state.object.ObjectRows;
-import io.coffer.metaserver.store.Rows;
-import io.coffer.metaserver.store.View;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
 import io.coffer.metaserver.state.object.PastVersions;
 import io.coffer.metaserver.state.object.StoredVersion;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Steps;
+import io.coffer.metaserver.store.View;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import io.coffer.metaserver.store.Keys;
-import java.util.Arrays;
-import io.coffer.metaserver.state.object.HistoryRows;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Visits the keys of a range that exist today or have a history, with the versions that they had at a past moment. It merges the current objects, the
  * delete markers and the tenures. A scan that has taken its steps stands on a deleted row, whose key is visited like any other.
@@ -38,14 +39,26 @@ final class PastWalk implements AutoCloseable {
      * @param below the walk begins with the versions of the range's first key below this sequence; 0 for all
      */
     PastWalk(Reader reader, KeyRange range, long momentMicros, boolean withOlder, long below, Steps steps) {
-        this.reader = reader; this.range = range; this.momentMicros = momentMicros; this.withOlder = withOlder;
+        this.reader = reader;
+        this.range = range;
+        this.momentMicros = momentMicros;
+        this.withOlder = withOlder;
         try {
             objects = open(ObjectRows.OBJECT_HEADS, range.objectsFrom(), range.objectsTo(), steps);
             markers = withOlder ? open(ObjectRows.MARKERS, range.objectsFrom(), range.objectsTo(), steps) : null;
-            tenures = open(HistoryRows.TENURES, HistoryRows.tenures(range.escapedFrom()), HistoryRows.tenures(range.escapedTo()), steps);
+            tenures = open(
+                    HistoryRows.TENURES,
+                    HistoryRows.tenures(range.escapedFrom()),
+                    HistoryRows.tenures(range.escapedTo()),
+                    steps);
             enterKey();
-            if (below != 0 && Arrays.equals(key, range.from()) && version != null && version.sequence() >= below) { descend(below); }
-        } catch (RuntimeException e) { close(); throw e; }
+            if (below != 0 && Arrays.equals(key, range.from()) && version != null && version.sequence() >= below) {
+                descend(below);
+            }
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
     }
 
     private <V> Rows<V> open(View<V> view, byte[] from, byte @Nullable [] to, Steps steps) {
@@ -72,47 +85,83 @@ final class PastWalk implements AutoCloseable {
         return row == null ? null : keyOfRow.apply(row);
     }
 
-    private static byte @Nullable [] earlier(byte @Nullable [] a, byte @Nullable [] b) { return a == null || b != null && Arrays.compareUnsigned(b, a) < 0 ? b : a; }
+    private static byte @Nullable [] earlier(byte @Nullable [] a, byte @Nullable [] b) {
+        return a == null || b != null && Arrays.compareUnsigned(b, a) < 0 ? b : a;
+    }
 
-    boolean valid() { return key != null; }
+    boolean valid() {
+        return key != null;
+    }
 
-    byte[] key() { return Objects.requireNonNull(key); }
+    byte[] key() {
+        return Objects.requireNonNull(key);
+    }
 
-    PastVersions past() { return new PastVersions(reader, range.bucket(), key(), momentMicros); }
+    PastVersions past() {
+        return new PastVersions(reader, range.bucket(), key(), momentMicros);
+    }
 
     /** Null if nothing existed in this place at the moment. */
-    @Nullable StoredVersion version() { return version; }
+    @Nullable
+    StoredVersion version() {
+        return version;
+    }
 
-    boolean isAtNewest() { return older == null; }
+    boolean isAtNewest() {
+        return older == null;
+    }
 
     /** With {@link #key}, this lets another walk begin in this place. */
-    long below() { return older == null ? 0 : older.sequence() + 1; }
+    long below() {
+        return older == null ? 0 : older.sequence() + 1;
+    }
 
     void next() {
-        if (older != null) { step(older); } else if (version != null) { descend(version.sequence()); } else { skipTo(Keys.after(key())); }
+        if (older != null) {
+            step(older);
+        } else if (version != null) {
+            descend(version.sequence());
+        } else {
+            skipTo(Keys.after(key()));
+        }
     }
 
     private void descend(long below) {
-        if (withOlder) { older = past().olderThan(below); step(older); } else { skipTo(Keys.after(key())); }
+        if (withOlder) {
+            older = past().olderThan(below);
+            step(older);
+        } else {
+            skipTo(Keys.after(key()));
+        }
     }
 
     private void step(PastVersions.Older within) {
-        if (within.advance()) { version = within.version(); } else { skipTo(Keys.after(key())); }
+        if (within.advance()) {
+            version = within.version();
+        } else {
+            skipTo(Keys.after(key()));
+        }
     }
 
     void skipTo(byte[] target) {
         leaveKey();
         byte[] object = ObjectRows.object(range.bucket(), target);
         forward(objects, object);
-        if (markers != null) { forward(markers, object); }
+        if (markers != null) {
+            forward(markers, object);
+        }
         forward(tenures, HistoryRows.tenures(Keys.escapedPrefix(range.bucket(), target)));
         enterKey();
     }
 
     /** The next row is usually the wanted one, and is cheaper than a seek. */
     private static void forward(Rows<?> rows, byte[] target) {
-        if (rows.valid() && isBefore(rows, target)) { rows.next(); }
-        if (isBefore(rows, target)) { rows.seek(target); }
+        if (rows.valid() && isBefore(rows, target)) {
+            rows.next();
+        }
+        if (isBefore(rows, target)) {
+            rows.seek(target);
+        }
     }
 
     private static boolean isBefore(Rows<?> rows, byte[] target) {
@@ -120,8 +169,16 @@ final class PastWalk implements AutoCloseable {
         return row != null && Arrays.compareUnsigned(row, target) < 0;
     }
 
-    private void leaveKey() { if (older != null) { older.close(); older = null; } }
+    private void leaveKey() {
+        if (older != null) {
+            older.close();
+            older = null;
+        }
+    }
 
     @Override
-    public void close() { leaveKey(); scans.forEach(Rows::close); }
+    public void close() {
+        leaveKey();
+        scans.forEach(Rows::close);
+    }
 }

@@ -85,7 +85,8 @@ final class AppendRules {
     private static StoredVersion longer(
             PartitionScope scope, KeyVersions versions, AppendObject c, StoredVersion current, Content.Runs added)
             throws RefusedException {
-        requireFitting(c, current); versions.handOn(current.sequence());
+        requireFitting(c, current);
+        versions.handOn(current.sequence());
         int parts = ChainRules.parts(current) + 1;
         if (parts > StateLimits.MAX_PARTS) {
             throw new RefusedException(Refusal.TOO_MANY_PARTS);

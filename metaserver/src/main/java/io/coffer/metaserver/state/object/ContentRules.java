@@ -144,9 +144,11 @@ public final class ContentRules {
     /** The version whose bytes a payload shares. */
     static StoredVersion source(PartitionScope scope, Payload.Shared shared) throws RefusedException {
         if (shared.partition().isPast()) {
- return ObjectQueries.find(scope.tx(), shared.partition(), shared.key(), new VersionSelector.Exact(shared.version())).version();
-}
-PartitionScope from = PartitionScope.enter(scope.tx(), scope.stamp(), shared.partition(), shared.key());
+            return ObjectQueries.find(
+                            scope.tx(), shared.partition(), shared.key(), new VersionSelector.Exact(shared.version()))
+                    .version();
+        }
+        PartitionScope from = PartitionScope.enter(scope.tx(), scope.stamp(), shared.partition(), shared.key());
         StoredVersion source = new KeyVersions(from, shared.key()).find(new VersionSelector.Exact(shared.version()));
         if (source == null || source.deleteMarker()) {
             throw new RefusedException(Refusal.SOURCE_CHANGED);

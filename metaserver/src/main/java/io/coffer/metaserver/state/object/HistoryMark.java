@@ -11,8 +11,12 @@ public record HistoryMark(long arrivedMicros, long original, boolean handedOn) {
     public static final HistoryMark NONE = new HistoryMark(0, 0, false);
 
     static HistoryMark of(long arrivedMicros, long original, boolean handedOn) {
-        return arrivedMicros == 0 && original == 0 && !handedOn ? NONE : new HistoryMark(arrivedMicros, original, handedOn);
+        return arrivedMicros == 0 && original == 0 && !handedOn
+                ? NONE
+                : new HistoryMark(arrivedMicros, original, handedOn);
     }
 
-    HistoryMark asHandedOn() { return new HistoryMark(arrivedMicros, original, true); }
+    HistoryMark asHandedOn() {
+        return new HistoryMark(arrivedMicros, original, true);
+    }
 }

@@ -1,13 +1,14 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.recovery.BucketActivity;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
-import io.coffer.proto.metadata.RecoveryMessages;
-import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.metaserver.store.Transaction;
+import io.coffer.proto.metadata.RecoveryMessages;
 import java.util.function.UnaryOperator;
-import io.coffer.metaserver.state.bucket.PartitionScope;
-import io.coffer.common.metadata.recovery.BucketActivity;
+
 /** Records the changes that one command makes to a key under a recovery window. They all have the command's time, so no view shows a part of them. */
 final class KeyHistory {
     private final PartitionScope scope;
@@ -24,7 +25,11 @@ final class KeyHistory {
     private long openEntry;
 
     KeyHistory(PartitionScope scope, String key, ObjectChange.Cause cause) {
-        this.scope = scope; this.tx = scope.tx(); this.key = key; this.keyBytes = Keys.utf8(key); this.nowMicros = scope.stamp().nowMicros();
+        this.scope = scope;
+        this.tx = scope.tx();
+        this.key = key;
+        this.keyBytes = Keys.utf8(key);
+        this.nowMicros = scope.stamp().nowMicros();
         this.actor = switch (cause) {
             case BY_CLIENT -> scope.accessKey();
             case BY_LIFECYCLE -> BucketActivity.LIFECYCLE;
@@ -32,11 +37,15 @@ final class KeyHistory {
         };
     }
 
-    void handOn(long sequence) { handedOn = sequence; }
+    void handOn(long sequence) {
+        handedOn = sequence;
+    }
 
     /** Returns a new version with the time of its arrival. */
     StoredVersion arrive(StoredVersion version) {
-        if (!version.deleteMarker()) { count(activity -> activity.plusWrite(version.size())); }
+        if (!version.deleteMarker()) {
+            count(activity -> activity.plusWrite(version.size()));
+        }
         return version.withMark(new HistoryMark(nowMicros, version.mark().original(), false));
     }
 
@@ -52,7 +61,8 @@ final class KeyHistory {
 
     /** Keeps a removed version with its references. */
     void keep(StoredVersion removed) {
-        StoredVersion kept = removed.sequence() == handedOn ? removed.withMark(removed.mark().asHandedOn()) : removed;
+        StoredVersion kept =
+                removed.sequence() == handedOn ? removed.withMark(removed.mark().asHandedOn()) : removed;
         tx.put(HistoryRows.KEPT, HistoryRows.kept(scope.bucket(), keyBytes, kept.sequence(), nowMicros), kept);
         SealFences.moved(tx, kept.content());
         scope.count(key, usage -> usage.plusKept(1, kept.keptBytes()));
@@ -63,12 +73,21 @@ final class KeyHistory {
 
     /** Counts a version that is removed or hidden. */
     void countLoss(StoredVersion version) {
-        if (!version.deleteMarker() && version.sequence() != handedOn) { count(activity -> activity.plusLoss(version.size(), version.sequence(), nowMicros)); }
+        if (!version.deleteMarker() && version.sequence() != handedOn) {
+            count(activity -> activity.plusLoss(version.size(), version.sequence(), nowMicros));
+        }
     }
 
     private void enter(long tick, long kept) {
-        tx.put(HistoryRows.JOURNAL, HistoryRows.journal(scope.bucket(), tick),
-            RecoveryMessages.JournalRow.newBuilder().setKey(key).setMicros(nowMicros).setLockMillis(scope.stamp().lockMillis()).setKept(kept).build());
+        tx.put(
+                HistoryRows.JOURNAL,
+                HistoryRows.journal(scope.bucket(), tick),
+                RecoveryMessages.JournalRow.newBuilder()
+                        .setKey(key)
+                        .setMicros(nowMicros)
+                        .setLockMillis(scope.stamp().lockMillis())
+                        .setKept(kept)
+                        .build());
     }
 
     private void count(UnaryOperator<BucketActivity> change) {

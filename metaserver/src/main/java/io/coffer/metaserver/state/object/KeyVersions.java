@@ -34,8 +34,8 @@ public final class KeyVersions {
     private final VersionReader reader;
     private final ObjectChange.Cause cause;
 
-/** Null without a recovery window. */
-private final @Nullable KeyHistory history;
+    /** Null without a recovery window. */
+    private final @Nullable KeyHistory history;
 
     public KeyVersions(PartitionScope scope, String key) {
         this(scope, key, ObjectChange.Cause.BY_CLIENT);
@@ -46,14 +46,26 @@ private final @Nullable KeyHistory history;
         this.scope = scope;
         this.key = key;
         tx = scope.tx();
-        reader = new VersionReader(tx, scope.bucket(), Keys.utf8(key)); history = scope.partition().settings().window().isOn() ? new KeyHistory(scope, key, cause) : null; }
+        reader = new VersionReader(tx, scope.bucket(), Keys.utf8(key));
+        history = scope.partition().settings().window().isOn() ? new KeyHistory(scope, key, cause) : null;
+    }
 
-/** Notes that a new version of the partition has all bytes of this one, whose removal is therefore no loss. */
-void handOn(long sequence) { if (history != null) { history.handOn(sequence); } }
+    /** Notes that a new version of the partition has all bytes of this one, whose removal is therefore no loss. */
+    void handOn(long sequence) {
+        if (history != null) {
+            history.handOn(sequence);
+        }
+    }
 
-private StoredVersion arrive(StoredVersion version) { return history == null ? version : history.arrive(version); }
+    private StoredVersion arrive(StoredVersion version) {
+        return history == null ? version : history.arrive(version);
+    }
 
-private void endTenure(@Nullable StoredVersion newest) { if (history != null && newest != null) { history.endTenure(newest); } }
+    private void endTenure(@Nullable StoredVersion newest) {
+        if (history != null && newest != null) {
+            history.endTenure(newest);
+        }
+    }
 
     /** The newest version if it is an object. */
     public @Nullable StoredVersion current() {
@@ -127,7 +139,8 @@ private void endTenure(@Nullable StoredVersion newest) { if (history != null && 
         StoredVersion newest = newest();
         if (newest == null || newest.sequence() < version.sequence()) {
             add(version, kind);
-        } else { putOther(arrive(version));
+        } else {
+            putOther(arrive(version));
             Revisits.noteVersion(scope, key, version.attributes());
             noteLock(version);
             scope.count(key, usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
@@ -157,7 +170,9 @@ private void endTenure(@Nullable StoredVersion newest) { if (history != null && 
 
     private void makeNewest(StoredVersion version, ObjectChange.Kind kind) throws RefusedException {
         StoredVersion current = current();
-        StoredVersion newest = current != null ? current : newestMarker(); boolean hidden = current == null && newest != null; endTenure(newest);
+        StoredVersion newest = current != null ? current : newestMarker();
+        boolean hidden = current == null && newest != null;
+        endTenure(newest);
         if (version.nullVersion()) {
             if (current != null && current.nullVersion()) {
                 LockRules.requireUnlocked(scope, current, false);
@@ -172,7 +187,9 @@ private void endTenure(@Nullable StoredVersion newest) { if (history != null && 
         }
         SealFences.moved(tx, version.content());
         Revisits.noteVersion(scope, key, version.attributes());
-        if (version.deleteMarker()) { putOther(arrive(version)); tx.put(ObjectRows.MARKERS, reader.objectRow(), version.sequence());
+        if (version.deleteMarker()) {
+            putOther(arrive(version));
+            tx.put(ObjectRows.MARKERS, reader.objectRow(), version.sequence());
             scope.count(key, usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
         } else {
             if (hidden) {
@@ -282,7 +299,8 @@ private void endTenure(@Nullable StoredVersion newest) { if (history != null && 
         StoredVersion current = current();
         if (current != null) {
             if (current.sequence() == version.sequence()) {
-                endTenure(current); removeCurrent(current);
+                endTenure(current);
+                removeCurrent(current);
                 promoteBefore(version);
             } else {
                 removeOther(version);
@@ -291,7 +309,8 @@ private void endTenure(@Nullable StoredVersion newest) { if (history != null && 
         }
         StoredVersion marker = newestMarker();
         removeOther(version);
-        if (marker != null && marker.sequence() == version.sequence()) { endTenure(marker);
+        if (marker != null && marker.sequence() == version.sequence()) {
+            endTenure(marker);
             tx.delete(ObjectRows.MARKERS, reader.objectRow());
             promoteBefore(version);
         }
@@ -323,7 +342,11 @@ private void endTenure(@Nullable StoredVersion newest) { if (history != null && 
                     ObjectRows.NULL_VERSIONS,
                     ObjectRows.foreignId(reader.objectRow(), version.id().foreign()));
         }
-        if (history == null) { ContentRules.retire(scope, key, version); } else { history.keep(version); }
+        if (history == null) {
+            ContentRules.retire(scope, key, version);
+        } else {
+            history.keep(version);
+        }
     }
 
     /** The newest version is gone: the one before it becomes the current object, or the marker that hides all others. */
@@ -348,7 +371,10 @@ private void endTenure(@Nullable StoredVersion newest) { if (history != null && 
     private void moveToOthers(StoredVersion current) {
         tx.delete(ObjectRows.OBJECTS, reader.objectRow());
         SealFences.moved(tx, current.content());
-        putOther(current); if (history != null) { history.countLoss(current); }
+        putOther(current);
+        if (history != null) {
+            history.countLoss(current);
+        }
         scope.count(key, usage -> usage.plusCurrent(-1));
     }
 

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.state.object;
 
-import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -14,6 +13,7 @@ import io.coffer.common.metadata.object.RunsReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.content.Content;
@@ -83,7 +83,9 @@ public final class ObjectQueries {
     public static VersionReader.Found find(Reader reader, PartitionRef ref, String key, VersionSelector selector)
             throws RefusedException {
         StoredPartition partition = Partitions.holding(Partitions.requireReadable(reader, ref), key);
-        VersionReader.Found found = ref.isPast() ? new PastVersions(reader, partition.bucket(), Keys.utf8(key), ref.momentMicros()).find(selector) : new VersionReader(reader, partition.bucket(), Keys.utf8(key)).find(selector);
+        VersionReader.Found found = ref.isPast()
+                ? new PastVersions(reader, partition.bucket(), Keys.utf8(key), ref.momentMicros()).find(selector)
+                : new VersionReader(reader, partition.bucket(), Keys.utf8(key)).find(selector);
         if (found == null) {
             throw missing(selector);
         }
@@ -145,11 +147,16 @@ public final class ObjectQueries {
         StoredPartition partition = Partitions.find(reader, q.partition());
         long sequence = q.version().sequence();
         if (q.partition().isPast()) {
- Histories.requireMoment(reader, partition, q.partition().momentMicros());
- StoredVersion past = new PastVersions(reader, partition.bucket(), Keys.utf8(q.key()), q.partition().momentMicros()).find(sequence);
- return past == null ? null : past.content();
-}
-VersionReader versions = new VersionReader(reader, partition.bucket(), Keys.utf8(q.key()));
+            Histories.requireMoment(reader, partition, q.partition().momentMicros());
+            StoredVersion past = new PastVersions(
+                            reader,
+                            partition.bucket(),
+                            Keys.utf8(q.key()),
+                            q.partition().momentMicros())
+                    .find(sequence);
+            return past == null ? null : past.content();
+        }
+        VersionReader versions = new VersionReader(reader, partition.bucket(), Keys.utf8(q.key()));
         StoredVersion current = versions.current();
         if (current != null && current.sequence() == sequence) {
             return current.content();
@@ -159,10 +166,12 @@ VersionReader versions = new VersionReader(reader, partition.bucket(), Keys.utf8
             return other.content();
         }
         if (Histories.find(reader, partition.bucket()) != null) {
- List<StoredVersion> kept = reader.all(HistoryRows.KEPT, HistoryRows.kept(versions.versionRow(sequence)));
- if (!kept.isEmpty()) { return kept.getLast().content(); }
-}
-Retired retired = reader.get(ContentRows.RETIRED, Keys.number(sequence));
+            List<StoredVersion> kept = reader.all(HistoryRows.KEPT, HistoryRows.kept(versions.versionRow(sequence)));
+            if (!kept.isEmpty()) {
+                return kept.getLast().content();
+            }
+        }
+        Retired retired = reader.get(ContentRows.RETIRED, Keys.number(sequence));
         return retired != null
                         && partition.bucket().equals(retired.bucket())
                         && retired.key().equals(q.key())

@@ -49,13 +49,18 @@ public final class ObjectRules {
         int parts = content instanceof Content.Assembly && c.payload() instanceof Payload.Shared shared
                 ? ContentRules.source(scope, shared).parts()
                 : 0;
-        if (c.payload() instanceof Payload.Shared shared && isWholeSelfCopy(scope, c, shared)) { versions.handOn(shared.version().sequence()); }
-return add(scope, c, versions, content, parts);
+        if (c.payload() instanceof Payload.Shared shared && isWholeSelfCopy(scope, c, shared)) {
+            versions.handOn(shared.version().sequence());
+        }
+        return add(scope, c, versions, content, parts);
     }
 
-private static boolean isWholeSelfCopy(PartitionScope scope, PutObject c, Payload.Shared shared) throws RefusedException {
- return shared.partition().bucket().equals(scope.bucket()) && shared.key().equals(c.key()) && ContentRules.source(scope, shared).size() == c.size();
-}
+    private static boolean isWholeSelfCopy(PartitionScope scope, PutObject c, Payload.Shared shared)
+            throws RefusedException {
+        return shared.partition().bucket().equals(scope.bucket())
+                && shared.key().equals(c.key())
+                && ContentRules.source(scope, shared).size() == c.size();
+    }
 
     /** Makes the checks that do not concern the bytes, and returns the versions of the key. */
     static KeyVersions admit(PartitionScope scope, PutObject c) throws RefusedException {

@@ -1,12 +1,13 @@
 package io.coffer.metaserver.state.object;
 
-import io.coffer.metaserver.store.Reader;
+import io.coffer.common.id.BucketId;
 import io.coffer.common.id.VersionId;
-import io.coffer.metaserver.store.Rows;
-import org.jspecify.annotations.Nullable;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.metaserver.store.Keys;
-import io.coffer.common.id.BucketId;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Finds the versions that a key had at a past moment. A version existed then if it had arrived and was not yet removed. The newest one takes two
  * seeks, however often the key has changed.
@@ -19,13 +20,19 @@ public final class PastVersions {
     private final VersionReader live;
 
     public PastVersions(Reader reader, BucketId bucket, byte[] key, long momentMicros) {
-        this.reader = reader; this.bucket = bucket; this.key = key; this.momentMicros = momentMicros;
+        this.reader = reader;
+        this.bucket = bucket;
+        this.key = key;
+        this.momentMicros = momentMicros;
         this.live = new VersionReader(reader, bucket, key);
     }
 
     /** The newest version of that moment, which may be a delete marker. */
     public @Nullable StoredVersion newest() {
-        Long sequence = reader.first(HistoryRows.TENURES, HistoryRows.tenure(bucket, key, momentMicros + 1), HistoryRows.tenure(bucket, key, Long.MAX_VALUE));
+        Long sequence = reader.first(
+                HistoryRows.TENURES,
+                HistoryRows.tenure(bucket, key, momentMicros + 1),
+                HistoryRows.tenure(bucket, key, Long.MAX_VALUE));
         return sequence == null ? ifArrived(today(VersionSelector.LATEST)) : find(sequence);
     }
 
@@ -37,15 +44,21 @@ public final class PastVersions {
 
     /** The row that keeps a version of that moment; null if the version was never removed. */
     public byte @Nullable [] keptRow(long sequence) {
-        try (Rows<StoredVersion> kept = removedSince(sequence)) { return kept.valid() ? kept.key() : null; }
+        try (Rows<StoredVersion> kept = removedSince(sequence)) {
+            return kept.valid() ? kept.key() : null;
+        }
     }
 
     private Rows<StoredVersion> removedSince(long sequence) {
-        return reader.scan(HistoryRows.KEPT, HistoryRows.kept(bucket, key, sequence, momentMicros + 1), HistoryRows.kept(bucket, key, sequence, Long.MAX_VALUE));
+        return reader.scan(
+                HistoryRows.KEPT,
+                HistoryRows.kept(bucket, key, sequence, momentMicros + 1),
+                HistoryRows.kept(bucket, key, sequence, Long.MAX_VALUE));
     }
 
     /** A version of the present. */
-    @Nullable StoredVersion today(VersionSelector selector) {
+    @Nullable
+    StoredVersion today(VersionSelector selector) {
         VersionReader.Found found = live.find(selector);
         return found == null ? null : found.version();
     }
@@ -56,26 +69,38 @@ public final class PastVersions {
 
     public VersionReader.@Nullable Found find(VersionSelector selector) {
         StoredVersion newest = newest();
-        if (newest == null) { return null; }
-        if (KeyVersions.selects(selector, newest)) { return new VersionReader.Found(newest, true); }
-        StoredVersion other = selector instanceof VersionSelector.Exact(VersionId id) ? find(id.sequence()) : search(selector, newest);
+        if (newest == null) {
+            return null;
+        }
+        if (KeyVersions.selects(selector, newest)) {
+            return new VersionReader.Found(newest, true);
+        }
+        StoredVersion other = selector instanceof VersionSelector.Exact(VersionId id)
+                ? find(id.sequence())
+                : search(selector, newest);
         return other == null ? null : new VersionReader.Found(other, false);
     }
 
     /** No index leads to a removed version with the null id, or with the id of another store. */
     private @Nullable StoredVersion search(VersionSelector selector, StoredVersion newest) {
         StoredVersion alive = ifArrived(today(selector));
-        if (alive != null) { return alive; }
+        if (alive != null) {
+            return alive;
+        }
         try (Older older = new Older(newest.sequence())) {
             while (older.advance()) {
                 StoredVersion version = older.version();
-                if (version != null && KeyVersions.selects(selector, version)) { return version; }
+                if (version != null && KeyVersions.selects(selector, version)) {
+                    return version;
+                }
             }
         }
         return null;
     }
 
-    public Older olderThan(long sequence) { return new Older(sequence); }
+    public Older olderThan(long sequence) {
+        return new Older(sequence);
+    }
 
     /** Walks downwards over all sequences that the key has today or in its history. */
     public final class Older implements AutoCloseable {
@@ -90,7 +115,12 @@ public final class PastVersions {
             byte[] from = live.versionRow(below - 1);
             byte[] to = Keys.successor(Keys.escaped(bucket, key));
             others = reader.scan(ObjectRows.VERSIONS, from, to);
-            try { kept = reader.scan(HistoryRows.KEPT, HistoryRows.kept(from), HistoryRows.kept(to)); } catch (RuntimeException e) { others.close(); throw e; }
+            try {
+                kept = reader.scan(HistoryRows.KEPT, HistoryRows.kept(from), HistoryRows.kept(to));
+            } catch (RuntimeException e) {
+                others.close();
+                throw e;
+            }
         }
 
         /** Goes to the next lower sequence, and returns false at the end. */
@@ -101,22 +131,35 @@ public final class PastVersions {
             version = null;
             if (alive != null && alive.sequence() == sequence) {
                 version = ifArrived(alive);
-                if (!atCurrent) { others.next(); }
+                if (!atCurrent) {
+                    others.next();
+                }
             }
             for (; kept.valid() && keptSequence() == sequence; kept.next()) {
-                if (version == null && HistoryRows.microsOf(kept.key()) > momentMicros) { version = ifArrived(kept.value()); }
+                if (version == null && HistoryRows.microsOf(kept.key()) > momentMicros) {
+                    version = ifArrived(kept.value());
+                }
             }
             return sequence != 0;
         }
 
-        private long keptSequence() { return kept.valid() ? HistoryRows.sequenceOf(kept.key()) : 0; }
+        private long keptSequence() {
+            return kept.valid() ? HistoryRows.sequenceOf(kept.key()) : 0;
+        }
 
-        public long sequence() { return sequence; }
+        public long sequence() {
+            return sequence;
+        }
 
         /** Null if no version had this sequence at the moment. */
-        public @Nullable StoredVersion version() { return version; }
+        public @Nullable StoredVersion version() {
+            return version;
+        }
 
         @Override
-        public void close() { others.close(); kept.close(); }
+        public void close() {
+            others.close();
+            kept.close();
+        }
     }
 }

@@ -40,7 +40,9 @@ final class RenameRules {
         SourceClaims.requireUnreserved(scope, c.source());
         PutReply reply = add(scope, c, source, () -> ContentRules.share(scope, source.sharedContent()));
         Revisits.noteMove(scope, c.source(), c.key());
-        KeyVersions sources = new KeyVersions(scope, c.source()); sources.handOn(source.sequence()); deleteSource(scope, sources, c);
+        KeyVersions sources = new KeyVersions(scope, c.source());
+        sources.handOn(source.sequence());
+        deleteSource(scope, sources, c);
         remember(scope, c.token(), reply, null);
         return reply;
     }
@@ -129,7 +131,6 @@ final class RenameRules {
 
     static void deleteSource(PartitionScope scope, KeyVersions sources, RenameObject c) throws RefusedException {
         scope.noteRename();
-        DeleteRules.deleteCurrent(
-                scope, sources, scope.versioning(c.versioning()), c.owner(), false);
+        DeleteRules.deleteCurrent(scope, sources, scope.versioning(c.versioning()), c.owner(), false);
     }
 }

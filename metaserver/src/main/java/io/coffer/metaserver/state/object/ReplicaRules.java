@@ -128,7 +128,8 @@ public final class ReplicaRules {
                     given.checksum(),
                     own.attributes().withEncryption(given.attributes().encryption()),
                     content(scope, c),
-                    own.provenance().withAbsent(false), own.mark()));
+                    own.provenance().withAbsent(false),
+                    own.mark()));
             Revisits.noteVersion(scope, given.key(), own.attributes());
         } else {
             throw new RefusedException(Refusal.PRECONDITION_FAILED);

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.state.object;
 
-import io.coffer.common.metadata.tier.ClassMark;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.AccountId;
@@ -11,6 +10,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.PackedFields;
 import io.coffer.metaserver.state.content.StoredRun;
@@ -39,7 +39,8 @@ public record StoredVersion(
         @Nullable StoredChecksum checksum,
         ObjectAttributes attributes,
         Content content,
-        Provenance provenance, HistoryMark mark) {
+        Provenance provenance,
+        HistoryMark mark) {
     private static final long MICROS_PER_MILLI = 1000;
     private static final String STORAGE_CLASS = "x-amz-storage-class";
     private static final int MD5_BYTES = 16;
@@ -100,12 +101,24 @@ public record StoredVersion(
                 checksum,
                 attributes,
                 content,
-                Provenance.NONE, HistoryMark.NONE);
+                Provenance.NONE,
+                HistoryMark.NONE);
     }
 
     public StoredVersion withProvenance(Provenance now) {
         return new StoredVersion(
-                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, attributes, content, now, mark);
+                sequence,
+                nullVersion,
+                deleteMarker,
+                owner,
+                etag,
+                size,
+                parts,
+                checksum,
+                attributes,
+                content,
+                now,
+                mark);
     }
 
     /** The content, for another version that is to share it. SOURCE_CHANGED while its bytes are in an adopted store. */
@@ -123,31 +136,87 @@ public record StoredVersion(
 
     public StoredVersion withAttributes(ObjectAttributes now) {
         return new StoredVersion(
-                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, now, content, provenance, mark);
+                sequence,
+                nullVersion,
+                deleteMarker,
+                owner,
+                etag,
+                size,
+                parts,
+                checksum,
+                now,
+                content,
+                provenance,
+                mark);
     }
 
     public StoredVersion withContent(Content now) {
         return new StoredVersion(
-                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, attributes, now, provenance, mark);
+                sequence,
+                nullVersion,
+                deleteMarker,
+                owner,
+                etag,
+                size,
+                parts,
+                checksum,
+                attributes,
+                now,
+                provenance,
+                mark);
     }
 
-    StoredVersion withMark(HistoryMark now) { return new StoredVersion(sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, attributes, content, provenance, now); }
+    StoredVersion withMark(HistoryMark now) {
+        return new StoredVersion(
+                sequence,
+                nullVersion,
+                deleteMarker,
+                owner,
+                etag,
+                size,
+                parts,
+                checksum,
+                attributes,
+                content,
+                provenance,
+                now);
+    }
 
-StoredVersion withId(long newSequence, boolean isNull) { return new StoredVersion(newSequence, isNull, deleteMarker, owner, etag, size, parts, checksum, attributes, content, provenance, mark); }
+    StoredVersion withId(long newSequence, boolean isNull) {
+        return new StoredVersion(
+                newSequence,
+                isNull,
+                deleteMarker,
+                owner,
+                etag,
+                size,
+                parts,
+                checksum,
+                attributes,
+                content,
+                provenance,
+                mark);
+    }
 
-/** The version with only those attributes that {@link #SUMMARY} decodes. */
-public StoredVersion summary() { return withAttributes(storageClass(ClassMark.nameIn(attributes))); }
+    /** The version with only those attributes that {@link #SUMMARY} decodes. */
+    public StoredVersion summary() {
+        return withAttributes(storageClass(ClassMark.nameIn(attributes)));
+    }
 
-/** Two versions of a key with the same identity have the same bytes. Neither an id nor an ETag proves that, because a replica brings its own. */
-long identity() {
- if (mark.original() != 0) { return mark.original(); }
- return mark.arrivedMicros() != 0 ? mark.arrivedMicros() : sequence;
-}
+    /** Two versions of a key with the same identity have the same bytes. Neither an id nor an ETag proves that, because a replica brings its own. */
+    long identity() {
+        if (mark.original() != 0) {
+            return mark.original();
+        }
+        return mark.arrivedMicros() != 0 ? mark.arrivedMicros() : sequence;
+    }
 
-/** The bytes for which it counts while a recovery window keeps it. */
-public long keptBytes() { return mark.handedOn() ? 0 : size; }
+    /** The bytes for which it counts while a recovery window keeps it. */
+    public long keptBytes() {
+        return mark.handedOn() ? 0 : size;
+    }
 
-public VersionId id() {
+    public VersionId id() {
         return provenance.id(sequence);
     }
 
@@ -189,7 +258,10 @@ public VersionId id() {
                 .setDeleteMarker(deleteMarker)
                 .setOwner(IdCodec.encode(owner))
                 .setSize(size)
-                .setParts(parts).setArrivedMicros(mark.arrivedMicros()).setOriginal(mark.original()).setHandedOn(mark.handedOn());
+                .setParts(parts)
+                .setArrivedMicros(mark.arrivedMicros())
+                .setOriginal(mark.original())
+                .setHandedOn(mark.handedOn());
         String base = baseEtag(etag, parts);
         if (base != null) {
             row.setEtag(PackedFields.hex(base));
@@ -232,7 +304,8 @@ public VersionId id() {
                 row.hasChecksum() ? PackedFields.decodeChecksum(row.getChecksum()) : null,
                 attributes,
                 content,
-                row.hasProvenance() ? Provenance.fromMessage(row.getProvenance()) : Provenance.NONE, HistoryMark.of(row.getArrivedMicros(), row.getOriginal(), row.getHandedOn()));
+                row.hasProvenance() ? Provenance.fromMessage(row.getProvenance()) : Provenance.NONE,
+                HistoryMark.of(row.getArrivedMicros(), row.getOriginal(), row.getHandedOn()));
     }
 
     /** The hexadecimal part of an ETag as S3 makes them; null for any other. */
@@ -291,9 +364,8 @@ public VersionId id() {
         return rest.withHeaders(headers);
     }
 
-    private static ObjectAttributes storageClass(String name) { return name.isEmpty()
-                ? ObjectAttributes.EMPTY
-                : new ObjectAttributes(Map.of(STORAGE_CLASS, name), Map.of());
+    private static ObjectAttributes storageClass(String name) {
+        return name.isEmpty() ? ObjectAttributes.EMPTY : new ObjectAttributes(Map.of(STORAGE_CLASS, name), Map.of());
     }
 
     private static Content contentOf(RowMessages.VersionRow row) {

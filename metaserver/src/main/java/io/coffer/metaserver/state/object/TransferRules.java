@@ -158,7 +158,8 @@ public final class TransferRules {
                 given.checksum(),
                 given.attributes(),
                 Content.EMPTY,
-                given.provenance(), HistoryMark.NONE);
+                given.provenance(),
+                HistoryMark.NONE);
     }
 
     private Content take(PartitionScope scope, PartitionRef writer, ObjectVersion version, @Nullable Payload payload)

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.state.reclaim;
 
-import io.coffer.metaserver.state.recovery.HistoryExpiry;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.UploadId;
@@ -34,6 +33,7 @@ import io.coffer.metaserver.state.object.ChainRules;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.TierRules;
+import io.coffer.metaserver.state.recovery.HistoryExpiry;
 import io.coffer.metaserver.state.upload.StoredUpload;
 import io.coffer.metaserver.state.upload.UploadRows;
 import io.coffer.metaserver.state.upload.UploadRules;
@@ -138,7 +138,11 @@ public final class ReclaimRules {
                     done(1);
                     yield true;
                 }
-                case ReleaseTask.History history -> { done(HistoryExpiry.run(tx, stamp, history, left)); yield true; } case ReleaseTask.ChainEnd(long chain, long end) -> releaseEnd(chain, end);
+                case ReleaseTask.History history -> {
+                    done(HistoryExpiry.run(tx, stamp, history, left));
+                    yield true;
+                }
+                case ReleaseTask.ChainEnd(long chain, long end) -> releaseEnd(chain, end);
                 case ReleaseTask.AssemblyParts(UploadId upload) -> releaseAssembly(upload);
                 case ReleaseTask.PartitionUploads(PartitionId partition) -> abortUploads(partition);
             };

@@ -1,25 +1,26 @@
 package io.coffer.metaserver.state.recovery;
 
-import io.coffer.metaserver.state.listing.Listings;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.id.BucketId;
-import io.coffer.metaserver.state.object.HistoryRows;
-import io.coffer.common.metadata.recovery.ActivityPage;
-import io.coffer.proto.metadata.RecoveryMessages;
-import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.metaserver.store.Reader;
-import io.coffer.metaserver.state.bucket.Usage;
-import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.bucket.Histories;
-import io.coffer.metaserver.store.Rows;
+import io.coffer.common.metadata.recovery.ActivityPage;
 import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.recovery.HistoryQuery;
-import io.coffer.metaserver.state.bucket.Partitions;
-import java.util.List;
-import io.coffer.metaserver.store.Steps;
-import java.util.ArrayList;
 import io.coffer.common.metadata.recovery.HistoryReply;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.bucket.Histories;
+import io.coffer.metaserver.state.bucket.Partitions;
+import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.state.bucket.Usage;
+import io.coffer.metaserver.state.listing.Listings;
+import io.coffer.metaserver.state.object.HistoryRows;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
+import io.coffer.metaserver.store.Steps;
+import io.coffer.proto.metadata.RecoveryMessages;
+import java.util.ArrayList;
+import java.util.List;
+
 /** Answers the {@link HistoryQuery}s. */
 public final class HistoryQueries {
     /** A page ends with the minute in which it reaches so many rows. */
@@ -38,7 +39,12 @@ public final class HistoryQueries {
     private static Reply describe(Reader reader, StoredPartition partition) {
         RecoveryMessages.HistoryRow history = Histories.find(reader, partition.bucket());
         Usage usage = Usage.of(reader, partition.partition().id());
-        return new HistoryReply(Histories.earliestMicros(reader, partition), Stamp.after(reader).nowMicros() - 1, history == null ? 0 : history.getRollbackMicros(), usage.keptVersions(), usage.keptBytes());
+        return new HistoryReply(
+                Histories.earliestMicros(reader, partition),
+                Stamp.after(reader).nowMicros() - 1,
+                history == null ? 0 : history.getRollbackMicros(),
+                usage.keptVersions(),
+                usage.keptBytes());
     }
 
     private static Reply activity(Reader reader, HistoryQuery.ReadActivity q) throws RefusedException {
@@ -46,10 +52,16 @@ public final class HistoryQueries {
         RecoveryMessages.HistoryRow history = Histories.find(reader, bucket);
         long from = history == null ? Long.MAX_VALUE : Math.max(q.fromMinute(), history.getFirstMinute());
         List<BucketActivity> found = new ArrayList<>();
-        try (Rows<BucketActivity> rows = reader.scan(HistoryRows.ACTIVITY, HistoryRows.activity(bucket, from, ""), HistoryRows.activity(bucket, Math.max(from, q.toMinute()), ""))) {
+        try (Rows<BucketActivity> rows = reader.scan(
+                HistoryRows.ACTIVITY,
+                HistoryRows.activity(bucket, from, ""),
+                HistoryRows.activity(bucket, Math.max(from, q.toMinute()), ""))) {
             for (; rows.valid(); rows.next()) {
                 BucketActivity activity = rows.value();
-                if (found.size() >= ACTIVITY_PER_PAGE && activity.minute() != found.getLast().minute()) { return new ActivityPage(found, activity.minute()); }
+                if (found.size() >= ACTIVITY_PER_PAGE
+                        && activity.minute() != found.getLast().minute()) {
+                    return new ActivityPage(found, activity.minute());
+                }
                 found.add(activity);
             }
         }

@@ -1,25 +1,25 @@
 package io.coffer.metaserver.state.split;
 
-import io.coffer.metaserver.state.bucket.Histories;
-import io.coffer.common.metadata.recovery.BucketActivity;
-import io.coffer.metaserver.state.object.HistoryRows;
-import io.coffer.proto.metadata.RecoveryMessages;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.split.Fork;
 import io.coffer.common.metadata.split.ForkHistory;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.StoredCut;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.state.change.BucketLog;
 import io.coffer.metaserver.state.content.Relatives;
+import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
+import io.coffer.proto.metadata.RecoveryMessages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -78,7 +78,8 @@ final class Division {
         boolean whole = successors.size() == 1;
         for (Partition successor : successors) {
             if (successor.group().equals(self)) {
-                keep(stored.continuedAs(successor), whole ? usage : half(usage)); keepHistory(stored.bucket(), successor, isChild && !whole);
+                keep(stored.continuedAs(successor), whole ? usage : half(usage));
+                keepHistory(stored.bucket(), successor, isChild && !whole);
             } else {
                 Leftovers.add(tx, stored.bucket(), successor, whole);
                 if (whole && stored.logged()) {
@@ -89,18 +90,22 @@ final class Division {
     }
 
     /** @param leavesActivity whether the other side goes on to report the activity from before the fork */
-private void keepHistory(BucketId bucket, Partition successor, boolean leavesActivity) {
- RecoveryMessages.HistoryRow history = Histories.find(tx, bucket);
- if (history == null) { return; }
- RecoveryMessages.HistoryRow.Builder kept = history.toBuilder().setPartition(successor.id().value());
- if (leavesActivity) {
-  kept.setFirstMinute(BucketActivity.minuteOf(stamp.nowMicros()));
-  tx.keys(HistoryRows.ACTIVITY, HistoryRows.activity(bucket, kept.getFirstMinute(), "")).forEach(row -> tx.delete(HistoryRows.ACTIVITY, row));
- }
- tx.put(Histories.ROWS, Histories.row(bucket), kept.build());
-}
+    private void keepHistory(BucketId bucket, Partition successor, boolean leavesActivity) {
+        RecoveryMessages.HistoryRow history = Histories.find(tx, bucket);
+        if (history == null) {
+            return;
+        }
+        RecoveryMessages.HistoryRow.Builder kept =
+                history.toBuilder().setPartition(successor.id().value());
+        if (leavesActivity) {
+            kept.setFirstMinute(BucketActivity.minuteOf(stamp.nowMicros()));
+            tx.keys(HistoryRows.ACTIVITY, HistoryRows.activity(bucket, kept.getFirstMinute(), ""))
+                    .forEach(row -> tx.delete(HistoryRows.ACTIVITY, row));
+        }
+        tx.put(Histories.ROWS, Histories.row(bucket), kept.build());
+    }
 
-private Usage half(Usage whole) {
+    private Usage half(Usage whole) {
         Usage lower = Objects.requireNonNull(StoredCut.read(tx)).counted();
         return isChild ? whole.plus(lower, -1) : lower;
     }

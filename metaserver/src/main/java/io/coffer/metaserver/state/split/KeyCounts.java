@@ -1,9 +1,9 @@
 package io.coffer.metaserver.state.split;
 
-import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.common.metadata.KeyOrder;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.bucket.Usage;
+import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.state.upload.StoredUpload;
@@ -19,7 +19,8 @@ final class KeyCounts implements AutoCloseable {
     private final long uploadsAfter;
     private final Rows<StoredVersion> objects;
     private final Rows<StoredVersion> versions;
-    private final Rows<StoredVersion> kept; private final Rows<StoredUpload> uploads;
+    private final Rows<StoredVersion> kept;
+    private final Rows<StoredUpload> uploads;
     private int passed;
 
     /** @param end exclusive; empty for the end of the bucket */
@@ -28,7 +29,9 @@ final class KeyCounts implements AutoCloseable {
         uploadsAfter = partition.uploadsAfter();
         objects = reader.scan(ObjectRows.OBJECT_SUMMARIES, range.from(false), range.to(false));
         versions = reader.scan(ObjectRows.VERSION_SUMMARIES, range.from(true), range.to(true));
-        kept = reader.scan(ObjectRows.VERSION_SUMMARIES, HistoryRows.kept(range.from(true)), HistoryRows.kept(range.to(true))); uploads = reader.scan(UploadRows.UPLOADS, range.from(true), range.to(true));
+        kept = reader.scan(
+                ObjectRows.VERSION_SUMMARIES, HistoryRows.kept(range.from(true)), HistoryRows.kept(range.to(true)));
+        uploads = reader.scan(UploadRows.UPLOADS, range.from(true), range.to(true));
     }
 
     /** Null at the end. */
@@ -54,7 +57,10 @@ final class KeyCounts implements AutoCloseable {
             StoredVersion version = versions.value();
             usage = usage.plusVersion(version.deleteMarker(), version.size(), 1);
         }
-        for (; key.equals(keyAt(kept, true)); kept.next(), passed++) { usage = usage.plusKept(1, kept.value().keptBytes()); } for (; key.equals(keyAt(uploads, true)); uploads.next(), passed++) {
+        for (; key.equals(keyAt(kept, true)); kept.next(), passed++) {
+            usage = usage.plusKept(1, kept.value().keptBytes());
+        }
+        for (; key.equals(keyAt(uploads, true)); uploads.next(), passed++) {
             StoredUpload upload = uploads.value();
             usage = upload.sequence() < uploadsAfter
                     ? usage
@@ -70,7 +76,8 @@ final class KeyCounts implements AutoCloseable {
     @Override
     public void close() {
         objects.close();
-        versions.close(); kept.close();
+        versions.close();
+        kept.close();
         uploads.close();
     }
 }

@@ -1,15 +1,15 @@
 package io.coffer.metaserver.state.split;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.metaserver.state.cluster.ClusterVersionRules;
-import io.coffer.metaserver.state.object.HistoryRows;
 import com.google.protobuf.ByteString;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.StoredRun;
 import io.coffer.metaserver.state.object.ContentRules;
+import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.ReplicaRules;
 import io.coffer.metaserver.state.object.StoredVersion;
@@ -41,7 +41,10 @@ final class Leftovers {
     private static final byte[] PREFIX = Keys.utf8("leftover");
     private static final int UPLOADS = 0;
     private static final int VERSIONS = 1;
-    private static final int OBJECTS = 2; private static final int SEEN = 3; private static final int KEPT = 4; private static final int TENURES = 5;
+    private static final int OBJECTS = 2;
+    private static final int SEEN = 3;
+    private static final int KEPT = 4;
+    private static final int TENURES = 5;
 
     /** Spares an idle group the search over deleted rows. */
     private static final byte[] COUNT = Keys.utf8("ranges_to_drop");
@@ -111,7 +114,7 @@ final class Leftovers {
         /** Works on one table of a range, and returns null after the last. */
         private SplitMessages.@Nullable LeftoverRow advance(SplitMessages.LeftoverRow range) {
             BucketId bucket = new BucketId(range.getBucket());
-            
+
             return switch (range.getTable()) {
                 case UPLOADS ->
                     page(
@@ -123,17 +126,23 @@ final class Leftovers {
                             range,
                             ObjectRows.VERSIONS,
                             (row, version) -> discard(bucket, RowRange.keyOf(row, true), version, false));
-                case OBJECTS -> page(
+                case OBJECTS ->
+                    page(
                             range,
                             ObjectRows.OBJECTS,
                             (row, version) -> discard(bucket, RowRange.keyOf(row, false), version, true));
-case SEEN -> {
- if (range.getWhole() && forgetSeen(bucket)) { yield range; }
- yield ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4) ? range.toBuilder().setTable(KEPT).build() : null;
-}
-case KEPT -> page(range, HistoryRows.KEPT, (_, version) -> discard(version));
-case TENURES -> page(range, HistoryRows.TENURES, (_, _) -> {});
-default -> null; };
+                case SEEN -> {
+                    if (range.getWhole() && forgetSeen(bucket)) {
+                        yield range;
+                    }
+                    yield ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4)
+                            ? range.toBuilder().setTable(KEPT).build()
+                            : null;
+                }
+                case KEPT -> page(range, HistoryRows.KEPT, (_, version) -> discard(version));
+                case TENURES -> page(range, HistoryRows.TENURES, (_, _) -> {});
+                default -> null;
+            };
         }
 
         /** Returns whether there were any. In a bucket that stays, the end of its adoption deletes them. */
@@ -171,10 +180,14 @@ default -> null; };
         }
 
         private static byte[] inTable(SplitMessages.LeftoverRow range, byte[] bound) {
- return switch (range.getTable()) { case KEPT -> HistoryRows.kept(bound); case TENURES -> HistoryRows.tenures(bound); default -> bound; };
-}
+            return switch (range.getTable()) {
+                case KEPT -> HistoryRows.kept(bound);
+                case TENURES -> HistoryRows.tenures(bound);
+                default -> bound;
+            };
+        }
 
-private void discard(BucketId bucket, String key, StoredVersion version, boolean current) {
+        private void discard(BucketId bucket, String key, StoredVersion version, boolean current) {
             byte[] object = ObjectRows.object(bucket, key);
             if (version.deleteMarker()) {
                 tx.delete(ObjectRows.MARKERS, object);
@@ -187,9 +200,11 @@ private void discard(BucketId bucket, String key, StoredVersion version, boolean
                         ObjectRows.NULL_VERSIONS,
                         ObjectRows.foreignId(object, version.id().foreign()));
             }
-            discard(version); }
+            discard(version);
+        }
 
-private void discard(StoredVersion version) { contents.discard(tx, stamp, version.content());
+        private void discard(StoredVersion version) {
+            contents.discard(tx, stamp, version.content());
             if (version.content() instanceof Content.Runs(List<StoredRun> runs) && runs.size() > 1) {
                 left -= runs.size() - 1;
             }

@@ -28,7 +28,8 @@ final class BucketRowFormatTest {
                     List.of(),
                     BucketSettings.UNSET,
                     "t",
-                    true, null),
+                    true,
+                    null),
             new BucketName("t", "B").folded());
 
     @Test

@@ -144,8 +144,9 @@ public final class CopyObject implements Operation {
         SourceVersion source = change.replacesTags() ? sources.open(request) : sources.openWithTags(request, bucket);
         CopyEncryption encrypted = encryption.ofCopy(request, bucket, source.version());
         ObjectAttributes attributes = change.attributesOf(source.version());
-        boolean ontoItself =
-                !source.bucket().isView() && source.bucket().id().equals(bucket.id()) && source.name().key().equals(request.key());
+        boolean ontoItself = !source.bucket().isView()
+                && source.bucket().id().equals(bucket.id())
+                && source.name().key().equals(request.key());
         NewObject target = new NewObject(
                 bucket,
                 request.key(),
@@ -170,7 +171,8 @@ public final class CopyObject implements Operation {
 
     private static void checkChangesAnything(Request request, ObjectCopy plan, Change change) throws RequestException {
         SourceVersion source = plan.source();
-        boolean same = !source.bucket().isView() && source.bucket().id().equals(plan.target().bucket().id())
+        boolean same = !source.bucket().isView()
+                && source.bucket().id().equals(plan.target().bucket().id())
                 && source.name().key().equals(request.key())
                 && source.version().latest();
         boolean changes = change.replacesAttributes()

@@ -74,7 +74,8 @@ public final class ListBuckets implements Operation {
     private record Page(List<Bucket> buckets, boolean truncated) {}
 
     private Page all(Wanted query) throws RequestException {
-        BucketsReply reply = buckets.listWithViews(query.owner(), query.prefix(), query.after(), query.region(), query.limit());
+        BucketsReply reply =
+                buckets.listWithViews(query.owner(), query.prefix(), query.after(), query.region(), query.limit());
         return new Page(reply.buckets(), reply.truncated());
     }
 
