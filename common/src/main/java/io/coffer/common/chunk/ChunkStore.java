@@ -107,7 +107,8 @@ public interface ChunkStore {
     default void reportMissing(ChunkAddress chunk) throws ChunkException {}
 
     /**
-     * The chunks of a disk in ascending order of extent id, for the comparison with metadata.
+     * The chunks of a disk in ascending order of extent id, for the comparison with metadata. Their addresses have the newest epoch that the node
+     * knows, so they are accepted even if the map no longer has the volume.
      *
      * @param after exclusive start, or null for the first page
      * @param bornBeforeMillis only extents born earlier than this

@@ -34,4 +34,15 @@ final class LocalChunkStoreTest {
 
         assertThat(bytes.array()).isEqualTo(OpenStore.bytes(1, 10));
     }
+
+    /** The map has no epoch for a deleted volume, so its orphans are deleted at the listed addresses. */
+    @Test
+    void aListedChunkCanBeDeletedAfterItsEpochHasPassed() throws Exception {
+        first.put(first.address(1), OpenStore.bytes(1, 10));
+        store.learnEpoch(OpenStore.VOLUME, OpenStore.EPOCH + 1);
+
+        store.delete(store.list(first.id(), null, Long.MAX_VALUE, 1).getFirst().address());
+
+        assertThat(store.list(first.id(), null, Long.MAX_VALUE, 1)).isEmpty();
+    }
 }

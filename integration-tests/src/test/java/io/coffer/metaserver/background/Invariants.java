@@ -290,7 +290,7 @@ final class Invariants {
         return map.volumes().isEmpty() ? "there are no volumes" : null;
     }
 
-    /** Whether an empty volume for a site's outage was made on disks whose loss was not known yet. Only its deletion ends it, which is not simulated. */
+    /** Whether an empty volume for a site's outage was made on disks whose loss was not known yet. Only its deletion ends it, which comes after repair. */
     boolean hasTemporaryVolumeOnLostDisks() {
         ClusterMap map = cluster.metadata.map();
         return map.volumes().values().stream()

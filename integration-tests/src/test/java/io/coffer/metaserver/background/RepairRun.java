@@ -375,6 +375,7 @@ final class RepairRun implements AutoCloseable {
 
     private void tidyRound() {
         cluster.reclaimAll();
+        cluster.deleteUnusedVolumes();
         for (SimulatedNode node : cluster.nodes) {
             cluster.collectOrphans();
             node.follow();

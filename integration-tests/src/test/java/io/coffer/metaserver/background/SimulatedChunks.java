@@ -423,7 +423,18 @@ final class SimulatedChunks implements OwnChunks {
                 .filter(chunk -> after == null || chunk.address().extent().compareTo(after) > 0)
                 .filter(chunk -> chunk.address().extent().birthMillis() < bornBeforeMillis)
                 .limit(limit)
+                .map(this::atKnownEpoch)
                 .toList();
+    }
+
+    private ChunkDescriptor atKnownEpoch(ChunkDescriptor chunk) {
+        ChunkAddress at = chunk.address();
+        long epoch = Math.max(at.volumeEpoch(), epochs.getOrDefault(at.volume(), 0L));
+        return new ChunkDescriptor(
+                new ChunkAddress(at.disk(), at.volume(), epoch, at.extent(), at.index()),
+                chunk.scheme(),
+                chunk.length(),
+                chunk.extentLength());
     }
 
     /** Pages of two, so that comparisons have many steps. */

@@ -83,6 +83,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     private final MaintenanceWatch maintenance;
     private final DiskReporter reporter;
     private final VolumeKeeper keeper;
+    private final UnusedVolumes unused;
     private final Sightings<VolumeId> closed;
     private final MemberReplacer replacer;
     private final Rebalancer rebalancer;
@@ -126,6 +127,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         orphanNotes = new OrphanNotes(calls);
         reporter = new DiskReporter(calls, this::statuses, groups, orphanNotes, time);
         keeper = new VolumeKeeper(calls, groups, this::statuses, time, () -> List.of(policy.name()), false);
+        unused = new UnusedVolumes(calls, groups, () -> List.of(policy.name()), time);
         closed = Sightings.ofClosedVolumes(time);
         replacer = new MemberReplacer(calls, groups, this::statuses, time);
         rebalancer = new Rebalancer(calls, groups, this::statuses, time, () -> List.of(policy.name()));
@@ -259,6 +261,15 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         if (fewVolumes) {
             keepVolumes();
         }
+    }
+
+    void deleteUnusedVolumes() {
+        lead(unused, () -> {
+            Step.Progress progress;
+            do {
+                progress = unused.run();
+            } while (progress == Step.Progress.MORE);
+        });
     }
 
     void reclaim() {
