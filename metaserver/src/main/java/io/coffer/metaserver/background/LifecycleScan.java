@@ -107,7 +107,7 @@ final class LifecycleScan {
                 day,
                 version -> replication.isOutstanding(version),
                 removal -> (removal.uncoversOlder() ? lastRemovals : removals).add(removal));
-        transitionJudge = new TransitionJudge(rules, day);
+        transitionJudge = new TransitionJudge(rules, day, bucket.window().isOn());
         prefix = rules.commonPrefix();
         versionsDone = !rules.concernsVersions();
         uploadsDone = !rules.concernsUploads();
@@ -161,7 +161,8 @@ final class LifecycleScan {
         List<StorageClass> classes = rules.concernsTransitions()
                 ? StorageClass.stored(calls.systemGroup()).read().value()
                 : List.of();
-        boolean locksBind = bucket.settings().partition().lock().enabled()
+        boolean locksBind = (bucket.settings().partition().lock().enabled()
+                        || bucket.window().isOn())
                 && !classes.isEmpty()
                 && calls.hasReached(KnownVersions.RELEASE_0_4);
         List<StorageClass> forLocked = classes.stream()

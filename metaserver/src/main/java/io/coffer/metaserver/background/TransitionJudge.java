@@ -20,6 +20,7 @@ final class TransitionJudge {
 
     private final LifecycleRules rules;
     private final LifecycleDay day;
+    private final boolean hasWindow;
 
     private @Nullable String key;
 
@@ -29,7 +30,9 @@ final class TransitionJudge {
     /** The versions shown of the key that are not its newest. */
     private int noncurrent;
 
-    TransitionJudge(LifecycleRules rules, LifecycleDay day) {
+    /** @param hasWindow whether a recovery window binds the bytes of all versions, as a lock does */
+    TransitionJudge(LifecycleRules rules, LifecycleDay day, boolean hasWindow) {
+        this.hasWindow = hasWindow;
         this.rules = rules;
         this.day = day;
     }
@@ -63,7 +66,8 @@ final class TransitionJudge {
                 .sum();
         LifecycleRules.Facts facts = new LifecycleRules.Facts(
                 version.key(), version.size(), version.attributes().tags(), version.modifiedMillis());
-        List<StorageClass> open = version.attributes().lock().forbidsDeletion(nowMillis, false) ? forLocked : classes;
+        List<StorageClass> open =
+                hasWindow || version.attributes().lock().forbidsDeletion(nowMillis, false) ? forLocked : classes;
         if (version.attributes().lock().isUnderComplianceHold()) {
             open = open.stream().filter(one -> one.tier() == null).toList();
         }

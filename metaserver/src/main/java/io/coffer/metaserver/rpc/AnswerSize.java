@@ -23,6 +23,7 @@ final class AnswerSize {
             case LIST_OBJECTS -> entries(query.getListObjects().getLimit());
             case LIST_VERSIONS -> entries(query.getListVersions().getLimit());
             case READ_SNAPSHOT -> entries(query.getReadSnapshot().getListing().getLimit());
+            case LIST_KEPT -> entries(query.getListKept().getLimit());
             case LIST_UPLOADS -> entries(query.getListUploads().getLimit());
             case LIST_PARTS -> entries(query.getListParts().getLimit());
             case LIST_OBJECT_PARTS -> entries(query.getListObjectParts().getLimit());

@@ -72,7 +72,7 @@ class TransitionJudgeTest {
     /** The new class of each version, or a dash. */
     private List<String> judge(long nowMillis, List<LifecycleTransition> transitions, ObjectVersion... versions) {
         LifecycleRule rule = new LifecycleRule("r", true, false, filter, null, null, 0, false, transitions);
-        TransitionJudge judge = new TransitionJudge(new LifecycleRules(List.of(rule), minimumVaries), DAY);
+        TransitionJudge judge = new TransitionJudge(new LifecycleRules(List.of(rule), minimumVaries), DAY, false);
         return Stream.of(versions)
                 .map(version -> judge.show(
                                 version,

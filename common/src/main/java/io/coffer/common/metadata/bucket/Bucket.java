@@ -50,6 +50,11 @@ public record Bucket(
         partitions = List.copyOf(partitions);
     }
 
+    /** Whether jobs move its bytes. Under a recovery window, they go on during and after its deletion. */
+    public boolean hasUpkeep() {
+        return state == State.ACTIVE || (state != State.CREATING && window().isOn());
+    }
+
     /** The name that tells it from the buckets of all tenants: {@code tenant:name}, or the name alone. */
     public String qualifiedName() {
         return new BucketName(tenant, name).toString();
@@ -122,6 +127,15 @@ public record Bucket(
     /** The beginning of the names of all deleted buckets that had this name. */
     public static String deletedPrefix(String formerName) {
         return formerName + BEFORE_ID;
+    }
+
+    /** The id in the name of a deleted bucket; empty for any other name. */
+    public static Optional<BucketId> idInDeletedName(String name) {
+        int at = name.lastIndexOf(BEFORE_ID);
+        String digits = at < 0 ? "" : name.substring(at + 1);
+        return digits.matches("[1-9][0-9]{0,17}")
+                ? Optional.of(new BucketId(Long.parseLong(digits)))
+                : Optional.empty();
     }
 
     private Bucket renamed(String newName, State newState, @Nullable BucketView newView) {

@@ -38,6 +38,10 @@ public record PartitionRef(
         return new PartitionRef(bucket, partition, epoch, convertedMillis, origin, momentMicros, key);
     }
 
+    public PartitionRef inPresent() {
+        return new PartitionRef(bucket, partition, epoch, convertedMillis, origin, 0, accessKey);
+    }
+
     public boolean isPast() {
         return momentMicros != 0;
     }

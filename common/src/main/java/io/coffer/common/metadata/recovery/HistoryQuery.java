@@ -20,4 +20,13 @@ public sealed interface HistoryQuery<R extends Reply> extends BucketGroupQuery<R
 
     /** A page of whole minutes, which are counted from 1970. The end is exclusive. */
     record ReadActivity(PartitionRef partition, long fromMinute, long toMinute) implements HistoryQuery<ActivityPage> {}
+
+    /**
+     * The kept versions that follow one, by key and with the newest first. Only a full page is followed by another.
+     *
+     * @param afterKey empty to begin
+     */
+    record ListKept(
+            PartitionRef partition, String prefix, String afterKey, long afterSequence, long afterMicros, int limit)
+            implements HistoryQuery<KeptPage> {}
 }

@@ -5,8 +5,8 @@ import io.coffer.common.metadata.bucket.PartitionRef;
 import java.nio.ByteBuffer;
 
 /**
- * A page of a walk over the runs of a partition: first the parts of its uploads, then its current objects, then its other versions. A page stays
- * within one of the three. Content that moves in this direction is therefore not missed, and all other moves are queued as a {@link Revisit}.
+ * A page of a walk over the runs of a partition: first the parts of its uploads, then its current objects, then its other versions, then its kept ones. A page stays
+ * within one of these. Content that moves in this direction is therefore not missed, and all other moves are queued as a {@link Revisit}.
  *
  * @param key the only key to walk; empty for all
  * @param position {@link FoundRuns#next} of the previous page; empty to begin

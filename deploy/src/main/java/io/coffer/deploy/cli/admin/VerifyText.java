@@ -47,6 +47,11 @@ final class VerifyText {
         if (!upload.isEmpty()) {
             return " (part " + object.path("partNumber").asInt(0) + " of upload " + upload + ")";
         }
+        String removed = object.path("removed").asString("");
+        if (!removed.isEmpty()) {
+            return " (" + (version.equals("null") ? "" : "version " + version + ", ")
+                    + "kept by the recovery window since " + removed + ")";
+        }
         return version.equals("null") ? "" : " (version " + version + ")";
     }
 

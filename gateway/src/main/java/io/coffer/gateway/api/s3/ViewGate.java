@@ -12,7 +12,7 @@ final class ViewGate {
     private ViewGate() {}
 
     static void requireRead(String operation, String method) throws RequestException {
-        boolean reads = method.equals("GET") || method.equals("HEAD");
+        boolean reads = method.equals("GET") || method.equals("HEAD") || operation.equals("RestoreObject");
         if (!reads || ABOUT_THE_PRESENT.contains(operation)) {
             throw Refusals.readOnlyView();
         }

@@ -85,7 +85,7 @@ final class UpkeepAlarms {
                                 .formatted(
                                         Wording.count(locks.versions(), "locked version"),
                                         String.join(", ", locks.examples())),
-                        "Recall the class, or give its bucket Object Lock, name it in the setting locks.tiers and take the tier over."));
+                        "Recall the class, or give its bucket Object Lock, name it in the setting locks.tiers and take the tier over. A recovery window counts as a lock."));
     }
 
     /** One alarm covers all buckets, so that an upgrade or a conversion cannot flood the operators. */
@@ -124,7 +124,7 @@ final class UpkeepAlarms {
                                     .formatted(
                                             lock.name(),
                                             Wording.count(lock.waited().toMinutes(), "minute")),
-                            "Check the last error of the job tier-locks, the remotes of the tiers, and the free space of the cluster. A remote archive needs hours to give bytes back."));
+                            "Check the last error of the job tier-locks, the remotes of the tiers, and the free space of the cluster. A remote archive needs hours to give bytes back. A new recovery window counts as a lock."));
         }
     }
 

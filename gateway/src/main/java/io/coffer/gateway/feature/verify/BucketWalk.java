@@ -22,13 +22,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** From the metadata to the data: visits every version of a bucket, then every part of its uploads, during one page. Used by one thread. */
+/** From the metadata to the data: visits every version of a bucket, then every part of its uploads, then every kept version, during one page. Used by one thread. */
 final class BucketWalk {
     /** Entries that are listed at a time. Those that the page has no time for are listed again. */
     static final int LISTED = 200;
 
     private final MetadataService metadata;
     private final BucketLister lister;
+    private final Lookups lookups;
     private final String prefix;
     private final Visitor subjects;
     private final Allowance allowance;
@@ -44,6 +45,7 @@ final class BucketWalk {
     BucketWalk(MetadataService metadata, String prefix, Visitor subjects, Allowance allowance, Report report) {
         this.metadata = metadata;
         this.lister = new BucketLister(metadata);
+        this.lookups = new Lookups(metadata);
         this.prefix = prefix;
         this.subjects = subjects;
         this.allowance = allowance;
@@ -54,7 +56,7 @@ final class BucketWalk {
     @Nullable
     InBucket walk(InBucket from) throws RequestException {
         try {
-            Bucket bucket = metadata.bucket(from.name());
+            Bucket bucket = lookups.bucket(from.name());
             InBucket at = from;
             while (at != null && !allowance.isSpent()) {
                 at = advance(bucket, at);
@@ -85,7 +87,7 @@ final class BucketWalk {
 
     private @Nullable InBucket bucketAfter(String name) throws RequestException {
         try {
-            List<Bucket> next = metadata.query(new BucketQuery.ListBuckets(null, "", name, "", 1))
+            List<Bucket> next = metadata.query(new BucketQuery.ListBuckets(null, "", name, "", 1, false, true))
                     .buckets();
             return next.isEmpty() ? null : InBucket.start(next.getFirst().qualifiedName());
         } catch (RefusedException e) {
@@ -94,16 +96,51 @@ final class BucketWalk {
     }
 
     private @Nullable InBucket advance(Bucket bucket, InBucket at) throws RequestException {
+        try {
+            return advanceInStage(bucket, at);
+        } catch (RequestException e) {
+            // A deletion closes the partitions, which then show only their history.
+            if (e.error() != RequestError.NO_SUCH_BUCKET || isKept(at.last())) {
+                throw e;
+            }
+            return checkKept(bucket, at, null);
+        }
+    }
+
+    private static boolean isKept(@Nullable Subject subject) {
+        return subject != null && subject.removedMicros() != null;
+    }
+
+    private @Nullable InBucket checkKept(Bucket bucket, InBucket at, @Nullable Subject last) throws RequestException {
+        List<Subject> next = bucket.window().isOn() ? lookups.keptAfter(bucket, prefix, last, LISTED) : List.of();
+        if (next.isEmpty()) {
+            allowance.step();
+            return null;
+        }
+        return check(bucket, at, next);
+    }
+
+    private @Nullable InBucket advanceInStage(Bucket bucket, InBucket at) throws RequestException {
         Subject last = at.last();
         Unfinished unfinished = at.unfinished();
         if (last != null && unfinished != null) {
             return at.at(last, subjects.check(bucket, last, unfinished));
         }
-        List<Subject> next = at.uploads() ? partsAfter(bucket, last) : versionsAfter(bucket, last);
-        if (next.isEmpty()) {
-            allowance.step();
-            return at.uploads() ? null : new InBucket(at.name(), true, null, null);
+        if (isKept(last)) {
+            return checkKept(bucket, at, last);
         }
+        List<Subject> next = at.uploads() ? partsAfter(bucket, last) : versionsAfter(bucket, last);
+        if (!next.isEmpty()) {
+            return check(bucket, at, next);
+        }
+        if (at.uploads()) {
+            return checkKept(bucket, at, null);
+        }
+        allowance.step();
+        return new InBucket(at.name(), true, null, null);
+    }
+
+    private InBucket check(Bucket bucket, InBucket at, List<Subject> next) throws RequestException {
         InBucket now = at;
         for (Subject subject : next) {
             if (subject.size() == Subject.NO_BYTES) {
@@ -123,7 +160,7 @@ final class BucketWalk {
         VersionId version = last == null ? null : last.version();
         VersionSelector after = version == null ? null : new VersionSelector.Exact(version);
         return items(lister.versions(bucket, prefix, "", last == null ? "" : last.key(), after, LISTED))
-                .map(Subject::of)
+                .map(found -> Subject.of(found, null))
                 .toList();
     }
 

@@ -24,7 +24,7 @@ public record Cursor(
     }
 
     /**
-     * A place in a bucket. Its versions come first, then the parts of its uploads.
+     * A place in a bucket. Its versions come first, then the parts of its uploads, then its kept versions.
      *
      * @param uploads whether the versions are done
      * @param last the last subject that was begun; null before the first

@@ -1,7 +1,9 @@
 package io.coffer.gateway.feature.verify;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.UploadId;
@@ -9,6 +11,8 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -16,6 +20,8 @@ import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.recovery.HistoryQuery;
+import io.coffer.common.metadata.recovery.KeptPage;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.AllGroups;
@@ -25,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The metadata queries of a verification: the location of bytes, and whether anything refers to them. Thread-safe. */
 final class Lookups {
@@ -32,6 +39,53 @@ final class Lookups {
 
     Lookups(MetadataService metadata) {
         this.metadata = metadata;
+    }
+
+    /** The bucket with a qualified name. That of a deleted bucket stays valid if the bucket is brought back. NoSuchBucket. */
+    Bucket bucket(String name) throws RequestException {
+        Optional<BucketId> deleted = Bucket.idInDeletedName(name);
+        try {
+            Bucket found = deleted.isPresent() && metadata.hasReached(KnownVersions.RELEASE_0_4)
+                    ? metadata.query(new BucketQuery.GetBucketById(deleted.get(), true))
+                            .bucket()
+                    : metadata.bucketOrView(name, "");
+            if (found.isView()
+                    || (deleted.isPresent()
+                            && !found.asUndeleted().asDeleted().qualifiedName().equals(name))) {
+                throw new RefusedException(Refusal.NO_SUCH_BUCKET);
+            }
+            return found;
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** The kept versions that follow one, or the first ones. Empty at the end of the bucket. */
+    List<Subject> keptAfter(Bucket bucket, String prefix, @Nullable Subject last, int limit) throws RequestException {
+        String key = last == null ? "" : last.key();
+        long sequence =
+                last == null ? 0 : Objects.requireNonNull(last.version()).sequence();
+        long micros = last == null ? 0 : Objects.requireNonNull(last.removedMicros());
+        try {
+            return metadata.following(bucket, now -> {
+                List<Partition> all = now.partitions();
+                for (Partition partition :
+                        all.subList(all.indexOf(MetadataService.partitionOf(now, key)), all.size())) {
+                    KeptPage page = metadata.query(
+                            partition.group(),
+                            new HistoryQuery.ListKept(
+                                    MetadataService.ref(now, partition), prefix, key, sequence, micros, limit));
+                    if (!page.versions().isEmpty()) {
+                        return page.versions().stream()
+                                .map(kept -> Subject.of(kept.version(), kept.removedMicros()))
+                                .toList();
+                    }
+                }
+                return List.of();
+            });
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
     }
 
     /** The runs of a subject as they are now, or the first of them. Empty if it is gone or ends before {@code offset}. */
@@ -62,15 +116,18 @@ final class Lookups {
                         .runs();
             }
             // An append replaces the null version with one that has the same bytes and more, which is followed.
-            VersionSelector version = subject.nullVersion()
+            VersionSelector version = subject.nullVersion() && subject.removedMicros() == null
                     ? VersionSelector.NULL
                     : new VersionSelector.Exact(Objects.requireNonNull(subject.version()));
             Window window = new Window.Range(offset, length);
-            return metadata.query(bucket, key, at -> new ObjectQuery.GetObject(at, key, version, window, skipCopies))
+            return metadata.query(
+                            subject.in(bucket),
+                            key,
+                            at -> new ObjectQuery.GetObject(at, key, version, window, skipCopies))
                     .runs();
         } catch (RefusedException e) {
             return switch (e.refusal()) {
-                case NO_SUCH_KEY, NO_SUCH_VERSION, NO_SUCH_UPLOAD, NO_SUCH_PART -> List.of();
+                case NO_SUCH_KEY, NO_SUCH_VERSION, NO_SUCH_UPLOAD, NO_SUCH_PART, OUTSIDE_WINDOW -> List.of();
                 default -> throw Refusals.toS3(e);
             };
         }

@@ -83,7 +83,7 @@ final class RemoteExtentCheck {
                 return remote;
             }
             if (isCopyLost && subject.version() != null) {
-                restores.repair(bucket, subject.key(), subject.version());
+                restores.repair(subject.in(bucket), subject.key(), subject.version());
             }
             return remote.degraded(
                     "its restored copy is " + (isCopyLost ? "lost" : "damaged") + ", but the tier has its bytes",

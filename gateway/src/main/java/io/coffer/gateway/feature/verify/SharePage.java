@@ -93,7 +93,7 @@ final class SharePage {
         try {
             Bucket bucket = buckets.get(at.name());
             Unfinished rest = subjects.check(
-                    bucket == null ? metadata.bucket(at.name()) : bucket,
+                    bucket == null ? lookups.bucket(at.name()) : bucket,
                     subject,
                     Objects.requireNonNull(at.unfinished()));
             if (rest != null) {

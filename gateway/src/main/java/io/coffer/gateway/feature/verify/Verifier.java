@@ -85,8 +85,7 @@ public final class Verifier {
     /** Where a verification begins. NoSuchBucket if the scope names none. */
     public Cursor begin(VerifyScope scope) throws RequestException {
         // The empty name stands for the place before the first bucket.
-        String bucket =
-                scope.everything() ? "" : metadata.bucket(scope.bucket()).qualifiedName();
+        String bucket = scope.everything() ? "" : lookups.bucket(scope.bucket()).qualifiedName();
         return new Cursor(random.nextLong(), scope, InBucket.start(bucket), null);
     }
 

@@ -119,7 +119,7 @@ final class ArchiveMoves {
                     && rules.destinations().stream()
                             .anyMatch(to -> to.isOutstanding(version, false) && to.isOwed(version));
         } catch (RequestException e) {
-            if (e.error() != RequestError.NO_SUCH_VERSION) {
+            if (e.error() != RequestError.NO_SUCH_VERSION && e.error() != RequestError.NO_SUCH_BUCKET) {
                 throw e;
             }
             return false;

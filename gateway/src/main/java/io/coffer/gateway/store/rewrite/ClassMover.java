@@ -141,8 +141,8 @@ public final class ClassMover implements Step {
     /** @param taken receives the keys that it adds to {@link Rewrites#moving} */
     private void advance(GroupId group, BucketId id, Deque<Walk> walks, List<Revisit> taken)
             throws RefusedException, RequestException {
-        Bucket bucket = rewrites.buckets.find(id).orElse(null);
-        if (bucket == null || bucket.state() != Bucket.State.ACTIVE) {
+        Bucket bucket = rewrites.buckets.findEvenDeleted(id).orElse(null);
+        if (bucket == null || !bucket.hasUpkeep()) {
             List<Revisit> moves = walks.stream()
                     .filter(walk -> walk.key().bucket().equals(id))
                     .flatMap(walk -> walk.entries().stream())
@@ -153,6 +153,10 @@ public final class ClassMover implements Step {
             return;
         }
         rewrites.buckets.settle(bucket);
+        if (walks.getFirst().key().key().isEmpty()) {
+            queueKeys(group, bucket, walks);
+            return;
+        }
         // After a split the key may belong to another group, whose copy of the queue may lack it.
         Partition partition =
                 MetadataService.partitionOf(bucket, walks.getFirst().key().key());
@@ -208,6 +212,35 @@ public final class ClassMover implements Step {
         finish(group, done);
     }
 
+    /** Takes a page of a bucket that has got a recovery window, and queues the keys with bytes in tiers. A split leaves this work on both sides. */
+    private void queueKeys(GroupId group, Bucket bucket, Deque<Walk> walks) throws RefusedException, RequestException {
+        Walk walk = walks.removeFirst();
+        Partition partition = bucket.partitionIn(group).orElse(null);
+        if (partition != null) {
+            FoundRuns found = metadata.query(
+                    group,
+                    new FindRuns(
+                            MetadataService.ref(bucket, partition),
+                            "",
+                            walk.position(),
+                            Long.MAX_VALUE,
+                            false,
+                            Query.MAX_PAGE));
+            for (List<String> keys : Recall.batches(found.runs().stream()
+                    .filter(FoundRun::isInTier)
+                    .map(FoundRun::key)
+                    .distinct()
+                    .toList())) {
+                metadata.submit(group, new TierCommand.QueueMoves(bucket.id(), keys, true));
+            }
+            if (found.next().hasRemaining()) {
+                walks.addLast(new Walk(walk.key(), walk.entries(), found.next()));
+                return;
+            }
+        }
+        finish(group, walk.entries());
+    }
+
     /**
      * The keys whose versions must leave their tiers. A move may miss its version, so their locks stay queued until a walk finds no such run. The
      * parts of an upload may stay, and its completion queues its lock.
@@ -224,6 +257,7 @@ public final class ClassMover implements Step {
 
     private static boolean isIn(Bucket bucket, Partition partition, Revisit move) {
         return move.bucket().equals(bucket.id())
+                && !move.key().isEmpty()
                 && MetadataService.partitionOf(bucket, move.key()).equals(partition);
     }
 

@@ -56,7 +56,7 @@ final class ClusterWalk {
     }
 
     ClusterWalk(Rewrites rewrites, Supplier<Visit> visits) {
-        this(rewrites, ClusterWalk::isActive, visits);
+        this(rewrites, Bucket::hasUpkeep, visits);
     }
 
     private ClusterWalk(Rewrites rewrites, Predicate<Bucket> isVisited, Supplier<Visit> visits) {
@@ -66,13 +66,9 @@ final class ClusterWalk {
         this.visit = visits.get();
     }
 
-    private static boolean isActive(Bucket bucket) {
-        return bucket.state() == Bucket.State.ACTIVE;
-    }
-
     /** A walk over all runs that lie in extents. */
     static ClusterWalk ofRuns(Rewrites rewrites, Runs runs) {
-        return ofRuns(rewrites, ClusterWalk::isActive, runs);
+        return ofRuns(rewrites, Bucket::hasUpkeep, runs);
     }
 
     /** The same in some buckets, which need not be active. */
@@ -105,12 +101,12 @@ final class ClusterWalk {
             if (after == null) {
                 return false;
             }
-            BucketsReply page = rewrites.buckets.list(null, "", after, "", BUCKETS_PER_PAGE);
+            BucketsReply page = rewrites.buckets.listWithDeleted(null, "", after, BUCKETS_PER_PAGE);
             page.buckets().forEach(bucket -> buckets.add(bucket.id()));
             after = page.truncated() ? page.buckets().getLast().qualifiedName() : null;
             return true;
         }
-        Bucket bucket = rewrites.buckets.find(buckets.getFirst()).orElse(null);
+        Bucket bucket = rewrites.buckets.findEvenDeleted(buckets.getFirst()).orElse(null);
         if (bucket == null
                 || !isVisited.test(bucket)
                 || partition >= bucket.partitions().size()) {
@@ -131,7 +127,7 @@ final class ClusterWalk {
         } catch (RefusedException e) {
             if (Refusals.isAfterSplit(e)
                     && rewrites.buckets
-                            .find(bucket.id())
+                            .findEvenDeleted(bucket.id())
                             .filter(now -> now.partitions().contains(visited))
                             .isEmpty()) {
                 return true;

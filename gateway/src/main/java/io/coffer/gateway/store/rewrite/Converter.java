@@ -11,7 +11,6 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketQuery;
-import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.rewrite.Conversion;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
@@ -112,7 +111,7 @@ public final class Converter implements Step {
                 .retainAll(conversions.stream().map(one -> one.bucket().id()).collect(Collectors.toSet()));
         LongPredicate isMine = share.get();
         for (Conversion conversion : conversions) {
-            if (conversion.bucket().state() == Bucket.State.ACTIVE
+            if (conversion.bucket().hasUpkeep()
                     && isMine.test(conversion.bucket().id().value())) {
                 round.add(() -> advance(conversion));
             }
@@ -145,7 +144,7 @@ public final class Converter implements Step {
                     "bucket {} is converted to protection policy {}{}",
                     bucket.qualifiedName(),
                     bucket.policy(),
-                    after.lockedBytes() == 0 ? "" : ", except for locked versions");
+                    after.lockedBytes() == 0 ? "" : ", except for versions under locks or a recovery window");
         }
         if (!after.equals(before)) {
             metadata.submit(new ConversionCommand.NoteConversion(
@@ -218,7 +217,9 @@ public final class Converter implements Step {
 
     /** The calls about a queue name no partition. This one shows that they have reached the group that had the keys. */
     private void requireUnsplit(Bucket bucket, Partition partition) throws RefusedException, RequestException {
-        metadata.query(partition.group(), new GetUsage(MetadataService.ref(bucket, partition)));
+        metadata.query(
+                partition.group(),
+                new FindRuns(MetadataService.ref(bucket, partition), "", ByteBuffer.allocate(0), 0, false, 0));
     }
 
     private void revisit(GroupId group, @Nullable Revisit after, LongPredicate isMine)
@@ -231,9 +232,7 @@ public final class Converter implements Step {
         for (Revisit revisit : page) {
             Bucket bucket = isMine.test(revisit.bucket().value()) ? find(group, revisit) : null;
             // A walk may yet convert the key, and must not wait for a queue that clients keep filling.
-            if (bucket != null
-                    && bucket.state() == Bucket.State.ACTIVE
-                    && !bucket.policyChange().converting()) {
+            if (bucket != null && bucket.hasUpkeep() && !bucket.policyChange().converting()) {
                 round.add(() -> revisit(group, bucket, revisit, ByteBuffer.allocate(0)));
                 last = revisit;
             } else {
@@ -250,7 +249,7 @@ public final class Converter implements Step {
     /** The bucket of a queued key; null if it is gone. */
     private @Nullable Bucket find(GroupId group, Revisit revisit) throws RefusedException, RequestException {
         try {
-            return metadata.query(new BucketQuery.GetBucketById(revisit.bucket()))
+            return metadata.query(new BucketQuery.GetBucketById(revisit.bucket(), true))
                     .bucket();
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_BUCKET) {

@@ -153,7 +153,8 @@ public final class LockSearch implements Step {
     /** A forced deletion can be paused and leaves the locked versions, so its bucket is searched too. */
     private static boolean mayHaveLocks(Bucket bucket) {
         return bucket.state() != Bucket.State.CREATING
-                && bucket.settings().partition().lock().enabled();
+                && (bucket.settings().partition().lock().enabled()
+                        || bucket.window().isOn());
     }
 
     private final class Search {

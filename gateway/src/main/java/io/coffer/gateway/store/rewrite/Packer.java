@@ -117,7 +117,7 @@ public final class Packer implements Step {
     }
 
     private void listBuckets() throws RequestException {
-        BucketsReply page = rewrites.buckets.list(null, "", after, "", BUCKETS_PER_PAGE);
+        BucketsReply page = rewrites.buckets.listWithDeleted(null, "", after, BUCKETS_PER_PAGE);
         places = Stream.concat(
                         Stream.of(Optional.<StorageClass>empty()),
                         rewrites.tiers.classes().all().stream()
@@ -127,7 +127,7 @@ public final class Packer implements Step {
         LongPredicate isMine = share.get();
         sweptBuckets = (after.isEmpty() ? 0 : sweptBuckets) + page.buckets().size();
         for (Bucket bucket : page.buckets()) {
-            if (bucket.state() == Bucket.State.ACTIVE
+            if (bucket.hasUpkeep()
                     && !bucket.policyChange().converting()
                     && isMine.test(bucket.id().value())) {
                 for (Partition partition : bucket.partitions()) {

@@ -13,6 +13,8 @@ import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.VersionsPage;
+import io.coffer.common.metadata.recovery.HistoryQuery;
+import io.coffer.common.metadata.recovery.KeptPage;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.FoundRuns;
@@ -79,6 +81,8 @@ final class Recall implements TierUpkeep.Task {
     private final class Versions implements ClusterWalk.Visit {
 
         private @Nullable ObjectVersion last;
+        private KeptPage.@Nullable KeptVersion lastKept;
+        private boolean isPastLive;
 
         /** The sequences of those versions of a key that have bytes in the remote archive. */
         private final Set<Long> archived = new HashSet<>();
@@ -88,6 +92,14 @@ final class Recall implements TierUpkeep.Task {
         @Override
         public boolean page(Bucket bucket, Partition partition) throws RefusedException, RequestException {
             PartitionRef ref = MetadataService.ref(bucket, partition);
+            if (!isPastLive && bucket.state() == Bucket.State.ACTIVE && livePage(partition, ref)) {
+                return true;
+            }
+            isPastLive = true;
+            return bucket.window().isOn() && keptPage(partition, ref);
+        }
+
+        private boolean livePage(Partition partition, PartitionRef ref) throws RefusedException, RequestException {
             VersionsPage page = rewrites.metadata.query(
                     partition.group(),
                     new ObjectQuery.ListVersions(
@@ -99,22 +111,49 @@ final class Recall implements TierUpkeep.Task {
                             Query.MAX_PAGE,
                             true,
                             null));
+            List<ObjectVersion> found = page.entries().stream()
+                    .map(entry -> ((Entry.Item<ObjectVersion>) entry).value())
+                    .toList();
+            dropClass(partition, ref, found);
+            last = found.isEmpty() ? last : found.getLast();
+            return page.truncated();
+        }
+
+        private boolean keptPage(Partition partition, PartitionRef ref) throws RefusedException, RequestException {
+            KeptPage.KeptVersion after = lastKept;
+            List<KeptPage.KeptVersion> found = rewrites.metadata
+                    .query(
+                            partition.group(),
+                            after == null
+                                    ? new HistoryQuery.ListKept(ref, "", "", 0, 0, Query.MAX_PAGE)
+                                    : new HistoryQuery.ListKept(
+                                            ref,
+                                            "",
+                                            after.version().key(),
+                                            after.version().version().sequence(),
+                                            after.removedMicros(),
+                                            Query.MAX_PAGE))
+                    .versions();
+            dropClass(
+                    partition,
+                    ref,
+                    found.stream().map(KeptPage.KeptVersion::version).toList());
+            lastKept = found.isEmpty() ? after : found.getLast();
+            return found.size() == Query.MAX_PAGE;
+        }
+
+        private void dropClass(Partition partition, PartitionRef ref, List<ObjectVersion> found)
+                throws RefusedException, RequestException {
             List<ClassChange> changes = new ArrayList<>();
-            ObjectVersion seen = last;
-            for (Entry<ObjectVersion> entry : page.entries()) {
-                if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)) {
-                    seen = version;
-                    if (ClassMark.of(version.attributes()).id() == recalled.id().value()
-                            && !isInArchive(partition, ref, version)) {
-                        changes.add(ClassChange.of(version, null));
-                    }
+            for (ObjectVersion version : found) {
+                if (ClassMark.of(version.attributes()).id() == recalled.id().value()
+                        && !isInArchive(partition, ref, version)) {
+                    changes.add(ClassChange.of(version, null));
                 }
             }
             for (List<ClassChange> some : batches(changes)) {
                 rewrites.metadata.submit(partition.group(), new TierCommand.SetClasses(ref, some));
             }
-            last = seen;
-            return page.truncated();
         }
 
         private boolean isInArchive(Partition partition, PartitionRef ref, ObjectVersion version)

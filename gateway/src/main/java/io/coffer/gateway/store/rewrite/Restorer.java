@@ -96,14 +96,14 @@ public final class Restorer implements Step {
 
     private void advance(GroupId group, VersionRestore restore, Walk walk)
             throws JobException, RefusedException, RequestException {
-        Bucket bucket = rewrites.buckets.find(restore.bucket()).orElse(null);
+        Bucket bucket = rewrites.buckets.findEvenDeleted(restore.bucket()).orElse(null);
         // A split leaves the restore on both sides, and the one with the key carries it out.
         if (bucket == null
                 || !MetadataService.partitionOf(bucket, restore.key()).group().equals(group)) {
             metadata.submit(group, new TierCommand.FinishRestore(null, restore));
             return;
         }
-        if (bucket.state() != Bucket.State.ACTIVE) {
+        if (!bucket.hasUpkeep()) {
             return;
         }
         RunRewriter.Target target =

@@ -47,7 +47,7 @@ public record WaitingLock(String name, Duration waited) {
                 continue;
             }
             try {
-                String bucket = metadata.query(new BucketQuery.GetBucketById(lock.bucket()))
+                String bucket = metadata.query(new BucketQuery.GetBucketById(lock.bucket(), true))
                         .bucket()
                         .qualifiedName();
                 return new WaitingLock(bucket + "/" + lock.key(), waited);

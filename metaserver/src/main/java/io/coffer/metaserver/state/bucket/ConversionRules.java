@@ -48,7 +48,7 @@ public final class ConversionRules {
     }
 
     private static Bucket note(Transaction tx, ConversionCommand.NoteConversion c) throws RefusedException {
-        StoredBucket stored = BucketRules.require(tx, c.bucket());
+        StoredBucket stored = BucketRules.requireEvenDeleted(tx, c.bucket());
         PolicyChange change = stored.bucket().policyChange();
         ConversionProgress before = tx.get(BucketRows.CONVERSIONS, BucketRows.conversion(c.bucket()));
         if (before == null

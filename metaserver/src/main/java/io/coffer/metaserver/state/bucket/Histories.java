@@ -5,6 +5,8 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.content.LockQueue;
+import io.coffer.metaserver.state.content.MoveQueue;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.store.Family;
@@ -50,6 +52,9 @@ public final class Histories {
                 found == null ? RecoveryMessages.HistoryRow.newBuilder() : found.toBuilder();
         if (!before.isOn() || !now.isOn()) {
             history.setEarliestMicros(stamp.nowMicros());
+        }
+        if (!before.isOn() && now.isOn() && MoveQueue.hasClasses(tx, partition.bucket())) {
+            LockQueue.add(tx, stamp, partition.bucket(), "");
         }
         if (now.rollback() != before.rollback() && now.rollback() != 0) {
             history.setRollbackMicros(stamp.nowMicros());

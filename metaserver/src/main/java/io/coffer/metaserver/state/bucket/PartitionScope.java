@@ -52,6 +52,14 @@ public final class PartitionScope {
         return scope;
     }
 
+    /** The scope of a command that moves or fetches bytes. Under a recovery window, a closed partition takes it too. */
+    public static PartitionScope forUpkeep(Transaction tx, Stamp stamp, PartitionRef ref) throws RefusedException {
+        StoredPartition stored = Partitions.find(tx, ref);
+        return stored.closed() && stored.settings().window().isOn() && !ref.isPast()
+                ? ofClosed(tx, stamp, Partitions.requireOpenOrClosed(tx, ref))
+                : enter(tx, stamp, ref);
+    }
+
     /** Returns the scope of a closed partition, which no other command uses any more. */
     public static PartitionScope ofClosed(Transaction tx, Stamp stamp, StoredPartition partition) {
         return new PartitionScope(tx, stamp, partition, Origin.UNKNOWN, "");

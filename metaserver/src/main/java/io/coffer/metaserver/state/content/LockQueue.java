@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The keys with a new lock whose bytes may lie in a remote tier. See {@code docs/internals/formats/tiers.md}. Each lock has its own row, in the
- * order of time, so neither other moves nor later locks can hide how long it has waited.
+ * order of time, so neither other moves nor later locks can hide how long it has waited. The empty key stands for all keys of a bucket that has got a recovery window.
  */
 public final class LockQueue {
 

@@ -283,8 +283,12 @@ public final class KeyVersions {
     }
 
     private boolean isLockedAmongClasses(StoredVersion version) {
-        return LockRules.bindsBytes(
-                        tx, version.attributes().lock(), scope.stamp().lockMillis())
+        return LockRules.onBytes(
+                                tx,
+                                scope.partition(),
+                                version.attributes().lock(),
+                                scope.stamp().lockMillis())
+                        != null
                 && MoveQueue.hasClasses(tx, scope.bucket());
     }
 

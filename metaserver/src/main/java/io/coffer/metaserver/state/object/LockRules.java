@@ -11,6 +11,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.store.Reader;
 import java.time.DateTimeException;
@@ -129,10 +130,19 @@ public final class LockRules {
         }
     }
 
-    /** Whether a lock keeps the bytes of its version from moving to a place that is less safe. */
-    public static boolean bindsBytes(Reader reader, VersionLock lock, long lockMillis) {
-        return lock.forbidsDeletion(lockMillis, false)
-                && ClusterVersionRules.hasReached(reader, KnownVersions.RELEASE_0_4);
+    /**
+     * The lock that keeps the bytes of a version or upload from moving to a place that is less safe; null for none. A recovery window acts as a legal
+     * hold, also on live versions, because a thief would move those before deleting them.
+     */
+    public static @Nullable VersionLock onBytes(
+            Reader reader, StoredPartition partition, VersionLock own, long lockMillis) {
+        if (partition.settings().window().isOn()) {
+            return own.withHold(true);
+        }
+        return own.forbidsDeletion(lockMillis, false)
+                        && ClusterVersionRules.hasReached(reader, KnownVersions.RELEASE_0_4)
+                ? own
+                : null;
     }
 
     /** Called before a version goes, for whatever reason. */

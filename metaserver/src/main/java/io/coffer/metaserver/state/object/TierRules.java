@@ -24,6 +24,7 @@ import io.coffer.common.metadata.tier.TierUsage;
 import io.coffer.common.metadata.tier.VersionRestore;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.LockQueue;
@@ -40,6 +41,7 @@ import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -51,14 +53,10 @@ public final class TierRules {
     public static Reply apply(Transaction tx, Stamp stamp, TierCommand<?> command) throws RefusedException {
         switch (command) {
             case TierCommand.SetClasses c -> {
-                return setClasses(PartitionScope.enter(tx, stamp, c.partition()), bounded(c.changes()));
+                return setClasses(PartitionScope.forUpkeep(tx, stamp, c.partition()), bounded(c.changes()));
             }
             case TierCommand.BeginRestore c -> {
-                return begin(
-                        PartitionScope.enter(
-                                tx, stamp, c.partition(), c.restore().key()),
-                        c.restore(),
-                        c.repair());
+                return begin(tx, stamp, c);
             }
             case TierCommand.KeepCopy c -> {
                 return new CountReply(keep(tx, stamp, c) ? 1 : 0);
@@ -105,10 +103,14 @@ public final class TierRules {
             scope.checkKey(change.key());
             KeyVersions versions = new KeyVersions(scope, change.key(), ObjectChange.Cause.BY_LIFECYCLE);
             StoredVersion version = find(versions, change.version());
+            boolean isChanged = setKeptClasses(scope, change);
             if (version != null && ClassMark.of(version.attributes()).id() == change.from()) {
                 versions.replace(
                         version.withAttributes(change.to().onto(version.attributes(), change.name())),
                         ObjectChange.Kind.CLASS_SET);
+                isChanged = true;
+            }
+            if (isChanged) {
                 MoveQueue.add(scope.tx(), scope.stamp(), scope.bucket(), change.key());
                 count++;
             }
@@ -116,28 +118,61 @@ public final class TierRules {
         return new CountReply(count);
     }
 
+    /** Returns whether a kept version has changed. It has no entry in the change log. */
+    private static boolean setKeptClasses(PartitionScope scope, ClassChange change) {
+        boolean isChanged = false;
+        for (byte[] row : keptRows(scope, change.key(), change.version())) {
+            StoredVersion kept = Objects.requireNonNull(scope.tx().get(HistoryRows.KEPT, row));
+            if (!kept.deleteMarker() && ClassMark.of(kept.attributes()).id() == change.from()) {
+                scope.tx()
+                        .put(
+                                HistoryRows.KEPT,
+                                row,
+                                kept.withAttributes(change.to().onto(kept.attributes(), change.name())));
+                isChanged = true;
+            }
+        }
+        return isChanged;
+    }
+
+    private static List<byte[]> keptRows(PartitionScope scope, String key, VersionId id) {
+        if (Histories.find(scope.tx(), scope.bucket()) == null) {
+            return List.of();
+        }
+        byte[] live = new VersionReader(scope.tx(), scope.bucket(), Keys.utf8(key)).versionRow(id.sequence());
+        return scope.tx().keys(HistoryRows.KEPT, HistoryRows.kept(live));
+    }
+
     private static @Nullable StoredVersion find(KeyVersions versions, VersionId id) {
         StoredVersion version = versions.find(new VersionSelector.Exact(id));
         return version == null || version.deleteMarker() ? null : version;
     }
 
-    private static Reply begin(PartitionScope scope, VersionRestore wish, boolean isRepair) throws RefusedException {
+    /** A view may order a restore, because it could not read an archived version otherwise. */
+    private static Reply begin(Transaction tx, Stamp stamp, TierCommand.BeginRestore c) throws RefusedException {
+        VersionRestore wish = c.restore();
+        PartitionScope scope = PartitionScope.forUpkeep(tx, stamp, c.partition().inPresent());
+        scope.checkKey(wish.key());
         if (!wish.bucket().equals(scope.bucket()) || wish.days() < 1 || wish.expiresMillis() < 1) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a restore of this bucket");
         }
-        Transaction tx = scope.tx();
+
         KeyVersions versions = new KeyVersions(scope, wish.key());
         StoredVersion version = find(versions, wish.version());
-        if (version == null) {
+        if (version == null
+                && (!c.partition().isPast()
+                        || keptRows(scope, wish.key(), wish.version()).isEmpty())) {
             throw new RefusedException(Refusal.NO_SUCH_VERSION);
         }
         Optional<VersionRestore> before = restoreOf(tx, scope.stamp(), wish);
-        if (isRepair) {
+        if (c.repair()) {
             before.filter(restore -> !restore.isOngoing()).ifPresent(restore -> queue(tx, restore));
             return new RestoresReply(before.stream().toList());
         }
         if (before.isEmpty()) {
-            versions.replace(version, ObjectChange.Kind.RESTORE_BEGUN);
+            if (version != null) {
+                versions.replace(version, ObjectChange.Kind.RESTORE_BEGUN);
+            }
         } else if (before.get().isOngoing()) {
             return new RestoresReply(List.of(before.get()));
         } else {
@@ -164,11 +199,15 @@ public final class TierRules {
         PartitionRef partition = c.partition();
         if (partition != null
                 && restoreOf(tx, stamp, done).filter(VersionRestore::isOngoing).isPresent()) {
-            KeyVersions versions = new KeyVersions(PartitionScope.enter(tx, stamp, partition, done.key()), done.key());
+            PartitionScope scope = PartitionScope.forUpkeep(tx, stamp, partition);
+            scope.checkKey(done.key());
+            KeyVersions versions = new KeyVersions(scope, done.key());
             StoredVersion version = find(versions, done.version());
             if (version != null) {
                 markRestored(tx, stamp, done);
                 versions.logRestored(version, done.expiresMillis());
+            } else if (!keptRows(scope, done.key(), done.version()).isEmpty()) {
+                markRestored(tx, stamp, done);
             }
         }
         tx.delete(TierRows.RESTORES, row);

@@ -12,6 +12,7 @@ import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.bucket.Usage;
+import io.coffer.metaserver.state.listing.KeptListing;
 import io.coffer.metaserver.state.listing.Listings;
 import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.metaserver.store.Reader;
@@ -32,6 +33,7 @@ public final class HistoryQueries {
         return switch (query) {
             case HistoryQuery.GetHistory q -> describe(reader, Partitions.requireOpenOrClosed(reader, q.partition()));
             case HistoryQuery.FindDifferences q -> Listings.differences(reader, q, steps);
+            case HistoryQuery.ListKept q -> KeptListing.page(reader, q);
             case HistoryQuery.ReadActivity q -> activity(reader, q);
         };
     }

@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.rewrite;
 
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
@@ -12,6 +13,7 @@ import io.coffer.metaserver.state.content.StoredPart;
 import io.coffer.metaserver.state.content.StoredPiece;
 import io.coffer.metaserver.state.object.ChainRules;
 import io.coffer.metaserver.state.object.ContentRules;
+import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.store.Keys;
@@ -96,6 +98,10 @@ final class PrivateContent {
         addUsers(ObjectRows.OBJECTS, object, Keys.after(object), id, users);
         byte[] versions = Keys.escaped(scope.bucket(), Keys.utf8(key));
         addUsers(ObjectRows.VERSIONS, versions, Keys.successor(versions), id, users);
+        if (Histories.find(tx, scope.bucket()) != null) {
+            byte[] kept = HistoryRows.kept(versions);
+            addUsers(HistoryRows.KEPT, kept, Keys.successor(kept), id, users);
+        }
         return users;
     }
 

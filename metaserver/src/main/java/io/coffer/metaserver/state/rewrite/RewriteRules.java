@@ -62,7 +62,7 @@ public final class RewriteRules {
     public static Reply apply(Transaction tx, Stamp stamp, RewriteCommand<?> command) throws RefusedException {
         switch (command) {
             case RewriteCommand.ReplaceRuns c -> {
-                return replace(PartitionScope.enter(tx, stamp, c.partition()), c);
+                return replace(PartitionScope.forUpkeep(tx, stamp, c.partition()), c);
             }
             case RewriteCommand.QueueRevisit c -> Revisits.queue(tx, stamp, c.bucket(), c.key());
             case RewriteCommand.FinishRevisit(Revisit revisit) -> {
@@ -125,7 +125,7 @@ public final class RewriteRules {
 
     private void replace(RunReplacement replacement) throws RefusedException {
         RunPosition at = RunPosition.decode(replacement.position());
-        if (!Keys.startsWith(at.rowKey(), Keys.bucket(scope.bucket()))) {
+        if (!Keys.startsWith(at.rowKey(), at.inSection(Keys.bucket(scope.bucket())))) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "a position in another bucket");
         }
         scope.checkKey(at.key());
@@ -170,7 +170,9 @@ public final class RewriteRules {
     }
 
     private boolean isLocked(ObjectAttributes attributes) {
-        return LockRules.bindsBytes(tx, attributes.lock(), scope.stamp().lockMillis());
+        return LockRules.onBytes(
+                        tx, scope.partition(), attributes.lock(), scope.stamp().lockMillis())
+                != null;
     }
 
     private boolean isPlacedAlike(ObjectAttributes one, ObjectAttributes other) {

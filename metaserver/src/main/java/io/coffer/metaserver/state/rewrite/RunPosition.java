@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.rewrite;
 
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.store.Keys;
@@ -22,7 +23,8 @@ record RunPosition(Section section, ByteBuffer row, int part, long offset) {
     enum Section {
         UPLOADS,
         OBJECTS,
-        VERSIONS
+        VERSIONS,
+        KEPT
     }
 
     static RunPosition startOf(Section section) {
@@ -57,6 +59,11 @@ record RunPosition(Section section, ByteBuffer row, int part, long offset) {
 
     RunPosition at(int otherPart, long otherOffset) {
         return new RunPosition(section, row, otherPart, otherOffset);
+    }
+
+    /** The place in the section's table that corresponds to a bound of the live rows. */
+    byte[] inSection(byte[] bound) {
+        return section == Section.KEPT ? HistoryRows.kept(bound) : bound;
     }
 
     byte[] rowKey() {

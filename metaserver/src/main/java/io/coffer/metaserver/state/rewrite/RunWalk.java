@@ -16,6 +16,7 @@ import io.coffer.common.metadata.rewrite.FoundRuns;
 import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.content.Content;
@@ -27,6 +28,7 @@ import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredPart;
 import io.coffer.metaserver.state.content.StoredPiece;
 import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.metaserver.state.object.LockRules;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.StoredVersion;
@@ -106,6 +108,10 @@ public final class RunWalk {
             }
             case VERSIONS -> {
                 scan(ObjectRows.VERSIONS, start, this::addVersion);
+                yield Histories.find(reader, partition.bucket()) == null ? null : RunPosition.Section.KEPT;
+            }
+            case KEPT -> {
+                scan(HistoryRows.KEPT, start, this::addVersion);
                 yield null;
             }
         };
@@ -124,9 +130,12 @@ public final class RunWalk {
     private <V> void scan(Table<V> table, RunPosition start, BiConsumer<RunPosition, V> add) {
         BucketId bucket = partition.bucket();
         boolean isOneRow = !query.key().isEmpty() && start.section() == RunPosition.Section.OBJECTS;
-        byte[] prefix = query.key().isEmpty()
-                ? Keys.bucket(bucket)
-                : isOneRow ? ObjectRows.object(bucket, query.key()) : Keys.escaped(bucket, Keys.utf8(query.key()));
+        byte[] prefix = start.inSection(
+                query.key().isEmpty()
+                        ? Keys.bucket(bucket)
+                        : isOneRow
+                                ? ObjectRows.object(bucket, query.key())
+                                : Keys.escaped(bucket, Keys.utf8(query.key())));
         byte[] from = Arrays.compareUnsigned(start.rowKey(), prefix) > 0 ? start.rowKey() : prefix;
         try (Rows<V> rows = reader.scan(table, from, isOneRow ? Keys.after(prefix) : Keys.successor(prefix))) {
             for (; next == null && rows.valid(); rows.next()) {
@@ -153,14 +162,19 @@ public final class RunWalk {
 
     private void enter(ObjectAttributes attributes) {
         storageClass = ClassMark.of(attributes).id();
-        lock = LockRules.bindsBytes(reader, attributes.lock(), lockMillis) ? attributes.lock() : null;
+        lock = LockRules.onBytes(reader, partition, attributes.lock(), lockMillis);
     }
 
     private void addVersion(RunPosition from, StoredVersion version) {
         sequence = version.sequence();
         enter(version.attributes());
+        long before = scannedBytes;
         if (from.offset() < version.size()) {
             add(version.content(), 0, from, version.modifiedMillis());
+        }
+        // The progress is compared with the usage, in which these bytes count for another version.
+        if (version.mark().handedOn()) {
+            scannedBytes = before;
         }
     }
 

@@ -74,7 +74,11 @@ final class LostVolumeOperations {
             @Meaning("Empty for a part.") String versionId,
             @Meaning("Empty for a version.") String uploadId,
             int partNumber,
-            long size) {
+            long size,
+
+            @Meaning(
+                    "The time at which it was deleted or overwritten, if only a recovery window keeps it. Otherwise empty.")
+            String removed) {
         static LostVersion of(LostObject object) {
             Subject subject = object.subject();
             VersionId version = subject.version();
@@ -86,7 +90,8 @@ final class LostVolumeOperations {
                     version == null ? "" : VersionIds.text(version, subject.nullVersion()),
                     Objects.toString(subject.upload(), ""),
                     subject.part(),
-                    subject.size());
+                    subject.size(),
+                    VerifyOperations.removalOf(subject));
         }
     }
 

@@ -4,6 +4,7 @@ import io.coffer.common.id.VersionId;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.VersionIds;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
@@ -53,6 +55,11 @@ final class VerifyOperations {
             @Meaning("Empty for a version.") String uploadId,
             int partNumber,
             long size,
+
+            @Meaning(
+                    "The time at which it was deleted or overwritten, if only a recovery window keeps it. Otherwise empty.")
+            String removed,
+
             long affectedRuns,
             long affectedBytes,
 
@@ -72,11 +79,17 @@ final class VerifyOperations {
                     Objects.toString(subject.upload(), ""),
                     subject.part(),
                     subject.size(),
+                    removalOf(subject),
                     damage.runs(),
                     damage.bytes(),
                     damage.offset(),
                     damage.worst());
         }
+    }
+
+    static String removalOf(Subject subject) {
+        Long micros = subject.removedMicros();
+        return micros == null ? "" : Times.text(TimeUnit.MICROSECONDS.toMillis(micros));
     }
 
     VerifiedPage verify(AdminRequest request) throws AdminException, RequestException {

@@ -190,7 +190,7 @@ public final class RemoteRoutes {
                 throw new AdminException(
                         409,
                         "InUse",
-                        "the storage class %s keeps locked versions at this remote, or new locks still wait for the job tier-locks; try again when that job is idle, or add %s to the setting locks.tiers of the hosts"
+                        "the storage class %s keeps locked versions or those of a recovery window at this remote, or new locks or windows still wait for the job tier-locks; try again when that job is idle, or add %s to the setting locks.tiers of the hosts"
                                 .formatted(
                                         defined.name(),
                                         LockSettings.entry(remote.endpoint(), remote.accessKey(), tier.bucket())));

@@ -7,7 +7,6 @@ import io.coffer.common.cluster.Sites;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
-import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.rewrite.Conversion;
 import io.coffer.common.metadata.rewrite.ConversionProgress;
 import io.coffer.gateway.api.admin.route.Access;
@@ -65,7 +64,8 @@ final class ConversionRoutes {
             @Meaning("The stored bytes that were written under the new policy, without copies and parity.")
             long rewrittenBytes,
 
-            @Meaning("The stored bytes of locked versions that have kept their former, stronger protection.")
+            @Meaning(
+                    "The stored bytes under locks or a recovery window that have kept their former, stronger protection.")
             long lockedBytes,
 
             String begun,
@@ -125,7 +125,7 @@ final class ConversionRoutes {
     private Page<ListedConversion> list(AdminRequest request) throws RefusedException, RequestException {
         List<ListedConversion> items = new ArrayList<>();
         for (Conversion conversion : buckets.conversions(false)) {
-            if (conversion.bucket().state() == Bucket.State.ACTIVE) {
+            if (conversion.bucket().hasUpkeep()) {
                 items.add(listed(conversion));
             }
         }
@@ -142,7 +142,9 @@ final class ConversionRoutes {
                 bucket.policy(),
                 progress.stage() == ConversionProgress.Stage.CONVERTED ? finished : unfinished,
                 progress.scannedBytes(),
-                buckets.usage(bucket).stream().mapToLong(UsageReply::bytes).sum(),
+                buckets.usage(bucket).stream()
+                        .mapToLong(usage -> usage.bytes() + usage.keptBytes())
+                        .sum(),
                 progress.rewrittenBytes(),
                 progress.lockedBytes(),
                 Times.text(bucket.policyChange().millis()),
