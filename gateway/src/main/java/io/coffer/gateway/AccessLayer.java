@@ -60,7 +60,7 @@ final class AccessLayer {
         audit = parts.audit().and(new RefusalLog(clock));
         profiles = new Profiles(metadata, store.documents, settings.switches(), clock);
         profileChanges = new ProfileChanges(metadata, profiles, store.bucketService);
-        newBuckets = new NewBuckets(metadata, profiles);
+        newBuckets = new NewBuckets(metadata, profiles, settings.locks().longestWindow());
         hosts = new Hosts(profiles, settings.s3().baseDomains());
         blocks = new AccountBlocks(metadata, clock);
         facts = new StoredFacts(metadata, store.objects.lookup(), store.documents, blocks, store.keys, profiles);

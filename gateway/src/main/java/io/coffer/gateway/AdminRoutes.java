@@ -21,6 +21,8 @@ import io.coffer.gateway.api.admin.price.PriceRoutes;
 import io.coffer.gateway.api.admin.profile.ProfileRoutes;
 import io.coffer.gateway.api.admin.quota.QuotaRoutes;
 import io.coffer.gateway.api.admin.quota.RateLimitRoutes;
+import io.coffer.gateway.api.admin.recovery.RollbackRoutes;
+import io.coffer.gateway.api.admin.recovery.WindowRoutes;
 import io.coffer.gateway.api.admin.remote.AdoptionRoutes;
 import io.coffer.gateway.api.admin.remote.DestinationRoutes;
 import io.coffer.gateway.api.admin.remote.RemoteRoutes;
@@ -111,6 +113,8 @@ final class AdminRoutes {
         routes.addAll(SupportRoutes.of(admin, routes, features.inspection, settings.version()));
         routes.addAll(ClusterRoutes.of(admin, own, features.verifier, features.backups, features.health, store.tiers));
         routes.addAll(SplitRoutes.of(admin, reach));
+        routes.addAll(WindowRoutes.of(admin, reach, settings.locks().longestWindow()));
+        routes.addAll(RollbackRoutes.of(admin, reach, features.rollbacks, access.authorizer, access.newBuckets));
         routes.addAll(MonitoringRoutes.of(admin, features.alarmDelivery, features.health, features.history));
         routes.addAll(BrandingRoutes.of(reach, features.branding));
         routes.addAll(ScrapeRoutes.of(

@@ -38,6 +38,7 @@ import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rate.RateLimits;
 import io.coffer.gateway.feature.rate.RateShares;
+import io.coffer.gateway.feature.recovery.Rollbacks;
 import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.feature.replication.adopt.FallThrough;
@@ -55,6 +56,7 @@ import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.RecoveryWindows;
 import io.coffer.gateway.store.residency.Residency;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -95,6 +97,7 @@ final class FeatureLayer implements Measured {
     final Adoptions adoptions;
     final Pairs pairs;
     final Searches searches;
+    final Rollbacks rollbacks;
 
     private final MetricSet metrics = new MetricSet();
 
@@ -294,6 +297,14 @@ final class FeatureLayer implements Measured {
                 clock,
                 parts.secrets())));
         jobs.add(at -> pairs.job(at.share()));
+
+        rollbacks = new Rollbacks(
+                new RecoveryWindows(metadata, store.bucketService),
+                store.bucketService,
+                store.objects,
+                access.work,
+                access.encryption::renewer);
+        jobs.add(at -> rollbacks.job(at.share()));
     }
 
     private <T extends Measured> T measured(T feature) {

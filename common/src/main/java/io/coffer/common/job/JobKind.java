@@ -108,6 +108,7 @@ public enum JobKind {
             "disks",
             "Carries out the deletions that a disk has missed while it was away."),
     REWRAP(Ownership.LEASE, Pause.ALLOWED, "rows", "Wraps data keys with the newest version of their master key."),
+    ROLLBACK(Ownership.SHARE, Pause.ALLOWED, "", "Rolls buckets back to a moment of their recovery windows."),
     ROOT_KEY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the root keys and renews their tokens."),
     SEARCH_INDEX(Ownership.SHARE, Pause.ALLOWED, "", "Builds, updates and removes the search indexes of buckets."),
     SHARED_ADDRESS_SIGNAL(

@@ -28,6 +28,12 @@ public record LifecycleRule(
     public LifecycleRule {
         transitions = List.copyOf(transitions);
     }
+
+    public LifecycleRule disabled() {
+        return new LifecycleRule(
+                id, false, prefixOfRule, filter, expiration, noncurrent, abortDays, allVersions, transitions);
+    }
+
     /** Whether it has one of MinIO's additions, which releases before version 6 of the cluster do not know. */
     public boolean extendsAmazons() {
         return allVersions || (noncurrent != null && noncurrent.days() == 0);

@@ -8,7 +8,13 @@ import io.coffer.common.metadata.Reply;
  * @param earliestMicros the earliest moment that it can show; {@link Long#MAX_VALUE} without a window
  * @param clockMicros the time of its group's last command
  * @param rollbackMicros a moment just before the first change of its last rollback; 0 for none
+ * @param openUntilMicros the moment before the deletion of its bucket reached it; {@link Long#MAX_VALUE} while it is open
  */
 public record HistoryReply(
-        long earliestMicros, long clockMicros, long rollbackMicros, long keptVersions, long keptBytes)
+        long earliestMicros,
+        long clockMicros,
+        long rollbackMicros,
+        long keptVersions,
+        long keptBytes,
+        long openUntilMicros)
         implements Reply {}

@@ -25,4 +25,8 @@ public record KeyDifference(String key, Kind kind, long sequence, long size) {
             return valueOf(m.name());
         }
     }
+
+    public long restoredBytes() {
+        return kind == Kind.ADDED ? 0 : size;
+    }
 }

@@ -20,6 +20,20 @@ public sealed interface WindowCommand extends SystemGroupCommand<BucketReply> {
     /** Brings a deleted bucket back with its settings and its history, but without objects. BUCKET_EXISTS if its name is taken. Idempotent. */
     record UndeleteBucket(BucketId bucket) implements WindowCommand {}
 
-    /** Ends the views, the wait for a shorter window and the deleted bucket, as far as they are due by the lock clock. */
+    /** Ends the views, a stuck rollback, the wait for a shorter window and the deleted bucket, as far as they are due by the lock clock. */
     record AdvanceWindow(BucketId bucket) implements WindowCommand {}
+
+    /**
+     * Starts a rollback to a moment of the window or of a view. One in place brings a deleted bucket back. PRECONDITION_FAILED while another one is
+     * running; OUTSIDE_WINDOW, BUCKET_EXISTS.
+     */
+    record StartRollback(BucketId bucket, RollbackOrder order) implements WindowCommand {}
+
+    /** Stores the result of a step. STALE_EPOCH unless this rollback is running and is at this step. */
+    record NoteRollback(
+            BucketId bucket, long id, long step, Rollback.State state, RollbackProgress progress, String problem)
+            implements WindowCommand {}
+
+    /** STALE_EPOCH unless this rollback is running. */
+    record CancelRollback(BucketId bucket, long id) implements WindowCommand {}
 }

@@ -3,6 +3,8 @@ package io.coffer.common.metadata.recovery;
 import io.coffer.common.codec.Messages;
 import io.coffer.proto.metadata.RecoveryMessages;
 import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,9 +12,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shortening null unless a shorter window waits
  * @param deletedMillis the time of the bucket's deletion; 0 while it exists
+ * @param rollback the last one; null for none
+ * @param changes the last change of each setting under the window
  */
-public record WindowState(@Nullable Shortening shortening, long deletedMillis, List<NamedView> views) {
-    public static final WindowState NONE = new WindowState(null, 0, List.of());
+public record WindowState(
+        @Nullable Shortening shortening,
+        long deletedMillis,
+        List<NamedView> views,
+        @Nullable Rollback rollback,
+        List<SettingChange> changes) {
+    public static final WindowState NONE = new WindowState(null, 0, List.of(), null, List.of());
 
     /** The most views of one bucket. */
     public static final int MAX_VIEWS = 100;
@@ -21,30 +30,75 @@ public record WindowState(@Nullable Shortening shortening, long deletedMillis, L
 
     public record NamedView(String name, long momentMicros, long dueMillis) {}
 
+    public record SettingChange(String setting, long micros) {
+        public static final String LIFECYCLE = "lifecycle";
+    }
+
     public WindowState {
+        changes = List.copyOf(changes);
         views = List.copyOf(views);
     }
 
     public WindowState withShortening(@Nullable Shortening next) {
-        return new WindowState(next, deletedMillis, views);
+        return new WindowState(next, deletedMillis, views, rollback, changes);
     }
 
     public WindowState withDeletion(long millis) {
-        return new WindowState(shortening, millis, views);
+        return new WindowState(shortening, millis, views, rollback, changes);
     }
 
     public WindowState withViews(List<NamedView> others) {
-        return new WindowState(shortening, deletedMillis, others);
+        return new WindowState(shortening, deletedMillis, others, rollback, changes);
+    }
+
+    public WindowState withRollback(Rollback last) {
+        return new WindowState(shortening, deletedMillis, views, last, changes);
+    }
+
+    public WindowState withChange(SettingChange change) {
+        Stream<SettingChange> others =
+                changes.stream().filter(other -> !other.setting().equals(change.setting()));
+        return new WindowState(
+                shortening,
+                deletedMillis,
+                views,
+                rollback,
+                Stream.concat(others, Stream.of(change)).toList());
+    }
+
+    /** The names of the settings that were changed after a moment. */
+    public List<String> changedSince(long micros) {
+        return changes.stream()
+                .filter(change -> change.micros() > micros)
+                .map(SettingChange::setting)
+                .sorted()
+                .toList();
+    }
+
+    public boolean hasViewAt(long micros) {
+        return views.stream().anyMatch(view -> view.momentMicros() == micros);
+    }
+
+    /** Null unless a rollback is running. */
+    public @Nullable Rollback running() {
+        return rollback != null && rollback.state() == Rollback.State.RUNNING ? rollback : null;
     }
 
     /** The earliest moment that is in use; 0 for none. */
     public long pinnedMicros() {
-        return views.stream().mapToLong(NamedView::momentMicros).min().orElse(0);
+        return LongStream.concat(
+                        views.stream().mapToLong(NamedView::momentMicros),
+                        Stream.ofNullable(running())
+                                .mapToLong(one -> one.order().momentMicros()))
+                .min()
+                .orElse(0);
     }
 
     /** Whether {@link WindowCommand.AdvanceWindow} has work at a time of the lock clock. */
     public boolean isDue(long lockMillis) {
+        Rollback running = running();
         return views.stream().anyMatch(view -> view.dueMillis() <= lockMillis)
+                || (running != null && running.dueMillis() <= lockMillis)
                 || (shortening == null
                         ? deletedMillis != 0 && pinnedMicros() == 0
                         : shortening.dueMillis() <= lockMillis);
@@ -62,6 +116,12 @@ public record WindowState(@Nullable Shortening shortening, long deletedMillis, L
                     .setMomentMicros(view.momentMicros())
                     .setDueMillis(view.dueMillis());
         }
+        if (rollback != null) {
+            m.setRollback(rollback.toMessage());
+        }
+        for (SettingChange change : changes) {
+            m.addChangesBuilder().setSetting(change.setting()).setMicros(change.micros());
+        }
         return m.build();
     }
 
@@ -75,6 +135,8 @@ public record WindowState(@Nullable Shortening shortening, long deletedMillis, L
                 m.getDeletedMillis(),
                 Messages.map(
                         m.getViewsList(),
-                        view -> new NamedView(view.getName(), view.getMomentMicros(), view.getDueMillis())));
+                        view -> new NamedView(view.getName(), view.getMomentMicros(), view.getDueMillis())),
+                m.hasRollback() ? Rollback.fromMessage(m.getRollback()) : null,
+                Messages.map(m.getChangesList(), change -> new SettingChange(change.getSetting(), change.getMicros())));
     }
 }

@@ -14,7 +14,7 @@ import io.coffer.gateway.core.policy.Resource;
 import io.coffer.gateway.core.sender.Identity;
 import java.util.Set;
 
-/** Decides whether a sender may read every object that is or will be under a prefix of a bucket of its own account. Thread-safe. */
+/** Decides whether a sender may read or change every object that is or will be under a prefix of a bucket of its own account. Thread-safe. */
 public final class FolderAccess {
     private static final Set<String> READ = Set.of("s3:GetObject");
 
@@ -31,7 +31,8 @@ public final class FolderAccess {
         return allowsAll(request, READ, bucket, prefix);
     }
 
-    boolean allowsAll(Request request, Set<String> actions, Bucket bucket, String prefix) throws RequestException {
+    public boolean allowsAll(Request request, Set<String> actions, Bucket bucket, String prefix)
+            throws RequestException {
         for (String key : samples(request, bucket, prefix)) {
             if (!allows(request, actions, bucket, key)) {
                 return false;
@@ -45,7 +46,7 @@ public final class FolderAccess {
         return allows(request, READ, bucket, key);
     }
 
-    private boolean allows(Request request, Set<String> actions, Bucket stored, String key) throws RequestException {
+    public boolean allows(Request request, Set<String> actions, Bucket stored, String key) throws RequestException {
         Bucket bucket = stored.withSettings(
                 stored.settings().with(new BucketSetting.OwnershipControls(ObjectOwnership.BUCKET_OWNER_ENFORCED)));
         return Permit.ANY.equals(access.ask(question(request, actions, bucket, key)));

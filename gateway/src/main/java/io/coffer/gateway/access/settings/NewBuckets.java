@@ -1,8 +1,10 @@
 package io.coffer.gateway.access.settings;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
@@ -11,7 +13,9 @@ import io.coffer.gateway.store.metadata.AccountDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The defaults of new buckets, from the cluster's configuration or the account's setting. Thread-safe. */
@@ -19,11 +23,25 @@ public final class NewBuckets {
 
     private final SwitchSource switches;
     private final AccountDocuments ownerships;
+    private final MetadataService metadata;
+    private final Duration longestWindow;
 
-    public NewBuckets(MetadataService metadata, SwitchSource switches) {
+    public NewBuckets(MetadataService metadata, SwitchSource switches, Duration longestWindow) {
+        this.metadata = metadata;
+        this.longestWindow = longestWindow;
         this.switches = switches;
 
         this.ownerships = new AccountDocuments(metadata, ValueNames.ACCOUNT_OBJECT_OWNERSHIP);
+    }
+
+    /** The recovery window of a bucket that the account makes. There is none before cluster version 7. */
+    public RecoveryWindow window(AccountId creator) throws RequestException {
+        long millis = Math.min(
+                TimeUnit.DAYS.toMillis(switches.ofAccountNow(creator).get(Switch.WINDOW_DAYS)),
+                longestWindow.toMillis());
+        return millis > 0 && metadata.hasReached(KnownVersions.RELEASE_0_4)
+                ? RecoveryWindow.ofLength(millis)
+                : RecoveryWindow.NONE;
     }
 
     /** The ownership of objects in a bucket that the account makes. */

@@ -102,6 +102,12 @@ public final class Switch<T> {
             Level.ACCOUNT,
             "Whether buckets are created with versioning and Object Lock, unless their creator declines.");
 
+    public static final Switch<Integer> WINDOW_DAYS = of(
+            "s3.recovery-window-days",
+            Values.number(0, 36_500),
+            "0",
+            Level.ACCOUNT,
+            "The [recovery window](../use/recovery-window.md) of new buckets, up to `locks.longest-window`; `0` for none.");
     public static final Switch<Checksums> CHECKSUMS = of(
             "s3.checksums",
             Values.of(Checksums.class),

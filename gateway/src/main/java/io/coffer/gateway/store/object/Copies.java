@@ -4,19 +4,29 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.TransferCommand;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.PartReply;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.BodyDigests;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,6 +172,44 @@ final class Copies {
                             partition -> new TransferCommand.ReceiveCopy(
                                     object.madeOf(partition, payload, etag, version.size(), checksum), version)));
             return new Committed<>(reply, etag, version.size(), checksum);
+        }
+    }
+
+    /** See {@link ObjectService#duplicate}. */
+    void duplicate(Bucket from, ObjectVersion version, Bucket target, SealRenewals seals)
+            throws RefusedException, RequestException, IOException {
+        String key = version.key();
+        ObjectAttributes attributes =
+                version.attributes().withLock(VersionLock.NONE).withAcl(null);
+        BiFunction<PartitionRef, Payload, ObjectCommand.PutObject> put =
+                (partition, payload) -> new ObjectCommand.PutObject(
+                        partition,
+                        key,
+                        target.owner(),
+                        version.etag(),
+                        version.size(),
+                        version.checksum(),
+                        attributes,
+                        payload,
+                        new WriteCondition(List.of(), List.of("*")),
+                        target.versioning());
+        Partition source = MetadataService.partitionOf(metadata.newest(from), key);
+        if (version.size() > 0
+                && copier.hasLayoutOf(from, target)
+                && source.group()
+                        .equals(MetadataService.partitionOf(metadata.newest(target), key)
+                                .group())) {
+            Payload shared =
+                    new Payload.Shared(MetadataService.ref(from, source), key, version.version(), 0, version.size());
+            metadata.submit(target, key, partition -> put.apply(partition, shared));
+        } else {
+            shipments.ship(
+                    version,
+                    new Shipments.Recipient(from, target, key, target.owner(), attributes.encryption(), false, seals),
+                    payload -> metadata.submit(
+                            target,
+                            key,
+                            partition -> new TransferCommand.ReceiveCopy(put.apply(partition, payload), version)));
         }
     }
 

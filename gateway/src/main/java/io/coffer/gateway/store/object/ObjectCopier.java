@@ -52,11 +52,14 @@ final class ObjectCopier {
 
     /** Whether the source's bytes can be those of the copy as they are stored. */
     boolean fits(SourceVersion source, Bucket target, CopyEncryption encryption) {
-        return encryption.mayShare(source.version())
-                && writer.policyOf(source.bucket()).equals(writer.policyOf(target))
+        return encryption.mayShare(source.version()) && hasLayoutOf(source.bucket(), target);
+    }
+
+    /** Whether the bytes in one bucket have the protection that another asks for. */
+    boolean hasLayoutOf(Bucket source, Bucket target) {
+        return writer.policyOf(source).equals(writer.policyOf(target))
                 // The source may still have an earlier layout, and its conversion covers only its own bucket.
-                && (!source.bucket().policyChange().converting()
-                        || source.bucket().id().equals(target.id()));
+                && (!source.policyChange().converting() || source.id().equals(target.id()));
     }
 
     /** The whole source, written anew also where it could be shared: what lies in very many pieces lies in few then. */

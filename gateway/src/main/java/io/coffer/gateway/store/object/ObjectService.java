@@ -305,6 +305,15 @@ public final class ObjectService {
         return copies.copy(copy, replan, quick);
     }
 
+    /**
+     * Copies a version of any size to its key in another bucket, without its lock and its ACL. The bytes keep their encryption, so no key is needed.
+     * PRECONDITION_FAILED if the key has an object there; WRONG_PARTITION after a split.
+     */
+    public void duplicate(Bucket from, ObjectVersion version, Bucket target, SealRenewals seals)
+            throws RefusedException, RequestException, IOException {
+        copies.duplicate(from, version, target, seals);
+    }
+
     /** Copies a current version onto itself with other attributes, but its own tags and ACL, sharing its bytes. Returns false if it has changed meanwhile. */
     public boolean replaceAttributes(Bucket bucket, ObjectVersion version, ObjectAttributes attributes)
             throws RequestException {

@@ -1,19 +1,32 @@
 package io.coffer.gateway.store.object;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.recovery.ActivityPage;
 import io.coffer.common.metadata.recovery.BucketActivity;
+import io.coffer.common.metadata.recovery.DifferencesPage;
 import io.coffer.common.metadata.recovery.HistoryQuery;
 import io.coffer.common.metadata.recovery.HistoryReply;
+import io.coffer.common.metadata.recovery.KeyDifference;
+import io.coffer.common.metadata.recovery.RollBackKeys;
+import io.coffer.common.metadata.recovery.Rollback;
+import io.coffer.common.metadata.recovery.RollbackOrder;
+import io.coffer.common.metadata.recovery.RollbackProgress;
+import io.coffer.common.metadata.recovery.RolledBackReply;
 import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.common.metadata.recovery.WindowQuery;
+import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Changes the recovery windows and views of buckets, which may be deleted, and reads their history. The caller has authorised the sender. Thread-safe; blocks. */
 public final class RecoveryWindows {
@@ -33,10 +46,10 @@ public final class RecoveryWindows {
         return changed;
     }
 
-    /** The history that all partitions have: the latest of their earliest moments and of their clocks, the first start of a rollback, and the sums. */
+    /** The history that all partitions have: the latest of their earliest moments and of their clocks, the first start of a rollback and of a deletion, and the sums. */
     public HistoryReply history(Bucket bucket) throws RefusedException, RequestException {
         return metadata.following(bucket, now -> {
-            HistoryReply all = new HistoryReply(0, 0, Long.MAX_VALUE, 0, 0);
+            HistoryReply all = new HistoryReply(0, 0, Long.MAX_VALUE, 0, 0, Long.MAX_VALUE);
             for (Partition partition : now.partitions()) {
                 HistoryReply one = metadata.query(
                         partition.group(), new HistoryQuery.GetHistory(MetadataService.ref(now, partition)));
@@ -45,7 +58,8 @@ public final class RecoveryWindows {
                         Math.max(all.clockMicros(), one.clockMicros()),
                         Math.min(all.rollbackMicros(), one.rollbackMicros()),
                         all.keptVersions() + one.keptVersions(),
-                        all.keptBytes() + one.keptBytes());
+                        all.keptBytes() + one.keptBytes(),
+                        Math.min(all.openUntilMicros(), one.openUntilMicros()));
             }
             return all;
         });
@@ -69,5 +83,71 @@ public final class RecoveryWindows {
             all.sort(Comparator.comparingLong(BucketActivity::minute));
             return all;
         });
+    }
+
+    /** The bucket as it is now, with the state of its window. The reply has one entry. */
+    public WindowsReply state(BucketId bucket) throws RefusedException, RequestException {
+        metadata.requireVersion(KnownVersions.RELEASE_0_4, "Recovery windows");
+        return metadata.query(new WindowQuery.GetWindow(bucket));
+    }
+
+    /** A page of the buckets whose windows have a state, from an id on. */
+    public WindowsReply states(long start) throws RefusedException, RequestException {
+        return metadata.hasReached(KnownVersions.RELEASE_0_4)
+                ? metadata.query(new WindowQuery.ListWindows(start))
+                : new WindowsReply(List.of(), 0, 0, 0);
+    }
+
+    /** A page of the changes of a rollback in place. Its next key leads across partitions, and is empty after the last page. */
+    public DifferencesPage differences(Bucket bucket, RollbackOrder order, String startKey, long below)
+            throws RefusedException, RequestException {
+        String from = KeyOrder.compare(startKey, order.prefix()) > 0 ? startKey : order.prefix();
+        return metadata.following(bucket, now -> {
+            Partition partition = MetadataService.partitionOf(now, from);
+            DifferencesPage page = metadata.query(
+                    partition.group(),
+                    new HistoryQuery.FindDifferences(
+                            MetadataService.ref(now.at(order.momentMicros()), partition),
+                            order.prefix(),
+                            order.oneKey(),
+                            from,
+                            below));
+            boolean crosses = page.nextKey().isEmpty()
+                    && !order.oneKey()
+                    && partition.endKey().startsWith(order.prefix());
+            return crosses ? new DifferencesPage(page.differences(), partition.endKey(), 0) : page;
+        });
+    }
+
+    /** Makes changes of a rollback in place, and returns its progress with their outcomes. */
+    public RollbackProgress rollBack(Bucket bucket, Rollback rollback, List<KeyDifference> differences)
+            throws RefusedException, RequestException {
+        AtomicReference<RollbackProgress> progress = new AtomicReference<>(rollback.progress());
+        RollbackOrder order = rollback.order();
+        metadata.inBatches(bucket, differences, KeyDifference::key, RollBackKeys.MAX_DIFFERENCES, (partition, some) -> {
+            RolledBackReply reply = metadata.submitIn(
+                    bucket,
+                    partition,
+                    ref -> new RollBackKeys(
+                            ref, rollback.id(), order.momentMicros(), bucket.owner(), order.isOfOperator(), some));
+            progress.updateAndGet(before -> count(before, some, reply));
+        });
+        return Objects.requireNonNull(progress.get());
+    }
+
+    private static RollbackProgress count(
+            RollbackProgress before, List<KeyDifference> differences, RolledBackReply reply) {
+        RollbackProgress sum = before;
+        for (int i = 0; i < differences.size(); i++) {
+            KeyDifference one = differences.get(i);
+            if (reply.failed().contains(i)) {
+                sum = sum.plusFailed(one.key());
+            } else if (reply.overtaken().contains(i)) {
+                sum = sum.plusOvertaken(one.key());
+            } else {
+                sum = sum.plusChange(one.restoredBytes());
+            }
+        }
+        return sum;
     }
 }

@@ -1,25 +1,32 @@
 package io.coffer.gateway.store.tier;
 
+import io.coffer.common.metadata.bucket.RecoveryWindow;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The exceptions to the rule that the bytes of a locked version stay in the cluster, at no weaker protection.
+ * The exceptions to the rule that the bytes of a locked version stay in the cluster, at no weaker protection, and the limit of recovery windows.
  *
  * @param tiers the buckets with Object Lock whose tiers may hold locked versions, each with the access key and the endpoint of its remote, as in
  *     {@code https://ACCESS_KEY@s3.example.com/archive}. See docs/use/tiering.md#locked-versions
  * @param allowWeakerProtection whether conversions and storage classes may move locked versions to a protection that tolerates fewer failures. See
  *     docs/concepts/protection.md#locked-versions
+ * @param longestWindow the longest recovery window of a bucket, and the longest lifetime of a view. See docs/use/recovery-window.md#the-window
  */
-public record LockSettings(List<String> tiers, boolean allowWeakerProtection) {
+public record LockSettings(List<String> tiers, boolean allowWeakerProtection, Duration longestWindow) {
 
     private static final Pattern PLACE = Pattern.compile("https?://[^/\\s]+@[^/@\\s]+/[A-Za-z0-9][A-Za-z0-9._-]+");
 
     public LockSettings() {
-        this(List.of(), false);
+        this(List.of(), false, Duration.ofDays(90));
     }
 
     public LockSettings {
+        if (longestWindow.isNegative() || longestWindow.compareTo(RecoveryWindow.LONGEST) > 0) {
+            throw new IllegalArgumentException(
+                    "longest-window must be 0 to " + RecoveryWindow.LONGEST.toDays() + " days");
+        }
         tiers = tiers.stream().map(String::strip).toList();
         for (String place : tiers) {
             if (!PLACE.matcher(place).matches()) {

@@ -61,8 +61,8 @@ public final class BucketRules {
             case BucketCommand.FinishBucketDeletion c -> finishDeletion(tx, stamp, c);
             case BucketCommand.BeginPurge c -> PurgeRules.begin(tx, stamp, c);
             case BucketCommand.NotePurge c -> PurgeRules.note(tx, c);
-            case BucketCommand.SetBucketSetting c -> BucketSettingRules.set(tx, c);
-            case BucketCommand.SetBucketDocument c -> BucketSettingRules.setDocument(tx, c);
+            case BucketCommand.SetBucketSetting c -> BucketSettingRules.set(tx, stamp, c);
+            case BucketCommand.SetBucketDocument c -> BucketSettingRules.setDocument(tx, stamp, c);
             case BucketCommand.NoteSettingsApplied c -> BucketSettingRules.noteApplied(tx, c);
         };
     }

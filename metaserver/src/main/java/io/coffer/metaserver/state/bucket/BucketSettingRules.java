@@ -11,11 +11,14 @@ import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.BucketReply;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Transaction;
+import java.util.Locale;
 
 /**
  * The rules for a bucket's settings. Every change makes a new revision of it. Invariant: a bucket whose versions can be
@@ -24,11 +27,31 @@ import io.coffer.metaserver.store.Transaction;
 final class BucketSettingRules {
     private BucketSettingRules() {}
 
-    static Reply set(Transaction tx, SetBucketSetting c) throws RefusedException {
+    static Reply set(Transaction tx, Stamp stamp, SetBucketSetting c) throws RefusedException {
         StoredBucket stored = BucketRules.require(tx, c.bucket());
         BucketSettings settings = stored.bucket().settings();
         check(settings.partition(), c.setting());
+        WindowRules.noteChange(tx, stamp, stored.bucket(), nameOf(c.setting()));
         return put(tx, stored, settings.with(c.setting()));
+    }
+
+    private static String nameOf(BucketSetting setting) {
+        return switch (setting) {
+            case BucketSetting.Versions _ -> "versioning";
+            case BucketSetting.Locks _ -> "object-lock";
+            case BucketSetting.OwnershipControls _ -> "ownership";
+            case BucketSetting.PublicAccess _ -> "public-access-block";
+            case BucketSetting.AccelerationSuspended _ -> "acceleration";
+            case BucketSetting.Encrypted _ -> "encryption";
+        };
+    }
+
+    private static String nameOf(DocumentKind kind) {
+        return switch (kind) {
+            case SWITCHES -> "profile";
+            case SUBSCRIPTIONS -> "events-replication-or-search";
+            default -> kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        };
     }
 
     private static void check(PartitionSettings settings, BucketSetting setting) throws RefusedException {
@@ -56,7 +79,7 @@ final class BucketSettingRules {
         }
     }
 
-    static Reply setDocument(Transaction tx, SetBucketDocument c) throws RefusedException {
+    static Reply setDocument(Transaction tx, Stamp stamp, SetBucketDocument c) throws RefusedException {
         StoredBucket stored = BucketRules.require(tx, c.bucket());
         BucketSettings settings = stored.bucket().settings();
         if (c.ifRevision() != null && c.ifRevision() != settings.revisionOf(c.kind())) {
@@ -68,6 +91,7 @@ final class BucketSettingRules {
                 return new BucketReply(stored.bucket());
             }
             tx.delete(BucketRows.BUCKET_DOCUMENTS, row);
+            WindowRules.noteChange(tx, stamp, stored.bucket(), nameOf(c.kind()));
             return put(tx, stored, settings.withDocument(c.kind(), false));
         }
         if (c.content().remaining() > StateLimits.MAX_BUCKET_DOCUMENT_BYTES) {
@@ -76,6 +100,7 @@ final class BucketSettingRules {
         }
         BucketSettings changed = settings.withDocument(c.kind(), true);
         tx.put(BucketRows.BUCKET_DOCUMENTS, row, new BucketDocumentReply(changed.revision(), c.content()));
+        WindowRules.noteChange(tx, stamp, stored.bucket(), nameOf(c.kind()));
         return put(tx, stored, changed);
     }
 

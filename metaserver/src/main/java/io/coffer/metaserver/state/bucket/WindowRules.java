@@ -9,6 +9,9 @@ import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketReply;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.RecoveryWindow;
+import io.coffer.common.metadata.recovery.Rollback;
+import io.coffer.common.metadata.recovery.RollbackOrder;
+import io.coffer.common.metadata.recovery.RollbackProgress;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.metadata.recovery.WindowState;
@@ -57,6 +60,11 @@ public final class WindowRules {
             case WindowCommand.DeleteView c -> rules.deleteView(c.name());
             case WindowCommand.UndeleteBucket _ -> rules.undelete();
             case WindowCommand.AdvanceWindow _ -> rules.advance();
+            case WindowCommand.StartRollback c -> rules.startRollback(c.order());
+            case WindowCommand.NoteRollback c -> rules.noteRollback(c);
+            case WindowCommand.CancelRollback c ->
+                rules.state =
+                        rules.state.withRollback(rules.requireRunning(c.id()).ended(Rollback.State.CANCELLED, ""));
         }
         return new BucketReply(rules.store());
     }
@@ -68,6 +76,16 @@ public final class WindowRules {
         rules.state = rules.state.withDeletion(stamp.nowMillis());
         rules.shorten(0);
         rules.store();
+    }
+
+    /** Records the time at which a setting was changed, if the bucket has a window. */
+    static void noteChange(Transaction tx, Stamp stamp, Bucket bucket, String setting) {
+        if (bucket.window().isOn()) {
+            tx.put(
+                    BucketRows.WINDOWS,
+                    BucketRows.window(bucket.id()),
+                    stateOf(tx, bucket.id()).withChange(new WindowState.SettingChange(setting, stamp.nowMicros())));
+        }
     }
 
     private void setLength(long millis) throws RefusedException {
@@ -170,7 +188,48 @@ public final class WindowRules {
         BucketRules.takeName(tx, stored);
     }
 
+    private void startRollback(RollbackOrder order) throws RefusedException {
+        if (state.running() != null) {
+            throw new RefusedException(Refusal.PRECONDITION_FAILED, "a rollback is running");
+        }
+        if (!isInWindow(order.momentMicros()) && !state.hasViewAt(order.momentMicros())) {
+            throw new RefusedException(Refusal.OUTSIDE_WINDOW);
+        }
+        if (order.isInPlace()) {
+            undelete();
+        }
+        state = state.withRollback(new Rollback(
+                stamp.nowMicros(), order, Rollback.State.RUNNING, 0, endOfPatience(), RollbackProgress.NONE, ""));
+    }
+
+    private void noteRollback(WindowCommand.NoteRollback c) throws RefusedException {
+        Rollback before = requireRunning(c.id());
+        if (before.step() != c.step()) {
+            throw new RefusedException(Refusal.STALE_EPOCH, "another gateway has taken this step");
+        }
+        long due = c.progress().equals(before.progress()) ? before.dueMillis() : endOfPatience();
+        state = state.withRollback(
+                new Rollback(c.id(), before.order(), c.state(), c.step() + 1, due, c.progress(), c.problem()));
+    }
+
+    private long endOfPatience() {
+        return stamp.lockMillis() + Rollback.PATIENCE.toMillis();
+    }
+
+    private Rollback requireRunning(long id) throws RefusedException {
+        Rollback running = state.running();
+        if (running == null || running.id() != id) {
+            throw new RefusedException(Refusal.STALE_EPOCH, "the rollback has ended");
+        }
+        return running;
+    }
+
     private void advance() {
+        Rollback running = state.running();
+        if (running != null && running.dueMillis() <= stamp.lockMillis()) {
+            String why = "It made no progress for " + Rollback.PATIENCE.toDays() + " days. " + running.problem();
+            state = state.withRollback(running.ended(Rollback.State.FAILED, why.strip()));
+        }
         deleteViews(view -> view.dueMillis() <= stamp.lockMillis());
         WindowState.Shortening waiting = state.shortening();
         if (waiting != null && waiting.dueMillis() <= stamp.lockMillis()) {
@@ -181,8 +240,10 @@ public final class WindowRules {
 
     /** A deleted bucket is erased once its partitions know that its window has ended. They then release their history by themselves. */
     private Bucket store() throws RefusedException {
-        StoredBucket changed =
-                stored.withSettings(stored.bucket().settings().withWindow(window.withPins(state.pinnedMicros(), 0)));
+        Rollback running = state.running();
+        long writing = running != null && running.order().isInPlace() ? running.id() : 0;
+        StoredBucket changed = stored.withSettings(
+                stored.bucket().settings().withWindow(window.withPins(state.pinnedMicros(), writing)));
         Bucket bucket = changed.bucket();
         if (!bucket.isLive() && !bucket.window().isOn() && !bucket.settings().isPending()) {
             BucketRules.erase(tx, changed);

@@ -46,7 +46,8 @@ public final class HistoryQueries {
                 Stamp.after(reader).nowMicros() - 1,
                 history == null ? 0 : history.getRollbackMicros(),
                 usage.keptVersions(),
-                usage.keptBytes());
+                usage.keptBytes(),
+                partition.closed() ? partition.uploadsAfter() - 1 : Long.MAX_VALUE);
     }
 
     private static Reply activity(Reader reader, HistoryQuery.ReadActivity q) throws RefusedException {

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.OptionalLong;
 
@@ -19,6 +20,22 @@ public final class Times {
 
     public static String text(long millis) {
         return Instant.ofEpochMilli(millis).toString();
+    }
+
+    /** A moment of a bucket's history, with all its digits. */
+    public static String moment(long micros) {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).toString();
+    }
+
+    /** Reads a moment in RFC 3339, and returns microseconds. */
+    public static long moment(String name, String text) throws AdminException {
+        try {
+            return ChronoUnit.MICROS.between(
+                    Instant.EPOCH,
+                    OffsetDateTime.parse(text.strip().replace(' ', 'T')).toInstant());
+        } catch (DateTimeException | ArithmeticException e) {
+            throw AdminException.invalid("'" + name + "' must be a time with its zone, such as 2030-01-31T12:00:00Z");
+        }
     }
 
     /** A duration such as {@code 90d}. */

@@ -127,6 +127,7 @@ public final class CreateBucket implements Operation {
                     location.region(),
                     location.policyIn(regions, protections),
                     settings.with(new BucketSetting.OwnershipControls(ownership))
+                            .withWindow(unsaid.window(owner.accountId()))
                             .with(new BucketSetting.PublicAccess(PublicBlocks.atFirst(request.switches()))));
             if (list != null) {
                 // Until then only the owner has anything, and so it stays if this fails.

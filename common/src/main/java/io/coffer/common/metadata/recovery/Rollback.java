@@ -1,0 +1,69 @@
+package io.coffer.common.metadata.recovery;
+
+import io.coffer.proto.metadata.RecoveryMessages;
+import java.time.Duration;
+
+/**
+ * The last rollback of a bucket.
+ *
+ * @param id the time of its start in microseconds
+ * @param step the number of notes so far, which keeps two gateways from counting the same work
+ * @param dueMillis the time of the lock clock at which it fails unless it makes progress
+ * @param problem the reason why it waits or has failed; empty for none
+ */
+public record Rollback(
+        long id,
+        RollbackOrder order,
+        State state,
+        long step,
+        long dueMillis,
+        RollbackProgress progress,
+        String problem) {
+    /** A rollback keeps the history from expiring, so it may not stand still for longer. */
+    public static final Duration PATIENCE = Duration.ofDays(7);
+
+    /** Only a running rollback changes its state. */
+    public enum State {
+        RUNNING,
+        DONE,
+        CANCELLED,
+        FAILED;
+
+        private static final String PREFIX = "ROLLBACK_";
+
+        public RecoveryMessages.RollbackState toMessage() {
+            return RecoveryMessages.RollbackState.valueOf(PREFIX + name());
+        }
+
+        public static State fromMessage(RecoveryMessages.RollbackState m) {
+            return valueOf(m.name().substring(PREFIX.length()));
+        }
+    }
+
+    public Rollback ended(State end, String why) {
+        return new Rollback(id, order, end, step, dueMillis, progress, why);
+    }
+
+    public RecoveryMessages.Rollback toMessage() {
+        return RecoveryMessages.Rollback.newBuilder()
+                .setId(id)
+                .setOrder(order.toMessage())
+                .setState(state.toMessage())
+                .setStep(step)
+                .setDueMillis(dueMillis)
+                .setProgress(progress.toMessage())
+                .setProblem(problem)
+                .build();
+    }
+
+    public static Rollback fromMessage(RecoveryMessages.Rollback m) {
+        return new Rollback(
+                m.getId(),
+                RollbackOrder.fromMessage(m.getOrder()),
+                State.fromMessage(m.getState()),
+                m.getStep(),
+                m.getDueMillis(),
+                RollbackProgress.fromMessage(m.getProgress()),
+                m.getProblem());
+    }
+}

@@ -1,0 +1,57 @@
+package io.coffer.common.metadata.recovery;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.proto.metadata.RecoveryMessages;
+
+/**
+ * The task of a rollback.
+ *
+ * @param oneKey whether the prefix is a whole key, and no longer key is meant
+ * @param into the id of the new bucket that receives the objects; 0 for a rollback in place
+ * @param author the identity whose permissions it needs, as in {@code docs/internals/formats/authors.md}; empty for a full operator
+ * @param disablesLifecycle whether it first disables the lifecycle rules that would delete its keys
+ */
+public record RollbackOrder(
+        long momentMicros,
+        String prefix,
+        boolean oneKey,
+        long into,
+        String intoName,
+        String author,
+        boolean disablesLifecycle) {
+    public boolean isInPlace() {
+        return intoName.isEmpty();
+    }
+
+    public boolean isOfOperator() {
+        return author.isEmpty();
+    }
+
+    public RollbackOrder into(Bucket target) {
+        return new RollbackOrder(
+                momentMicros, prefix, oneKey, target.id().value(), target.qualifiedName(), author, disablesLifecycle);
+    }
+
+    public RecoveryMessages.RollbackOrder toMessage() {
+        return RecoveryMessages.RollbackOrder.newBuilder()
+                .setMomentMicros(momentMicros)
+                .setPrefix(prefix)
+                .setOneKey(oneKey)
+                .setInto(into)
+                .setIntoName(intoName)
+                .setAuthor(author)
+                .setDisablesLifecycle(disablesLifecycle)
+                .build();
+    }
+
+    public static RollbackOrder fromMessage(RecoveryMessages.RollbackOrder m) {
+        return new RollbackOrder(
+                m.getMomentMicros(),
+                m.getPrefix(),
+                m.getOneKey(),
+                m.getInto(),
+                m.getIntoName(),
+                m.getAuthor(),
+                m.getDisablesLifecycle());
+    }
+}

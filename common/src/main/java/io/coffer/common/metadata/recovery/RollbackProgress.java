@@ -1,0 +1,91 @@
+package io.coffer.common.metadata.recovery;
+
+import io.coffer.proto.metadata.RecoveryMessages;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The cursor and the results of a rollback.
+ *
+ * @param key the next key in place, and the last copied one otherwise; empty at the beginning
+ * @param below see {@link DifferencesPage#below}
+ * @param undoMicros a moment just before its first change in place; 0 until it is ready to write
+ * @param changes the number of changes made. Those of a step that was interrupted are not counted
+ */
+public record RollbackProgress(
+        String key, long below, long undoMicros, long changes, long bytes, LeftKeys overtaken, LeftKeys failed) {
+    public static final RollbackProgress NONE = readyAt(0);
+
+    /** The number of changes that were not made for one reason, and the first of their keys. */
+    public record LeftKeys(long count, List<String> examples) {
+        public static final LeftKeys NONE = new LeftKeys(0, List.of());
+        private static final int MAX_EXAMPLES = 5;
+
+        public LeftKeys {
+            examples = List.copyOf(examples);
+        }
+
+        LeftKeys plus(String key) {
+            return new LeftKeys(
+                    count + 1,
+                    Stream.concat(examples.stream(), Stream.of(key))
+                            .distinct()
+                            .limit(MAX_EXAMPLES)
+                            .toList());
+        }
+
+        RecoveryMessages.LeftKeys toMessage() {
+            return RecoveryMessages.LeftKeys.newBuilder()
+                    .setCount(count)
+                    .addAllExamples(examples)
+                    .build();
+        }
+
+        static LeftKeys fromMessage(RecoveryMessages.LeftKeys m) {
+            return new LeftKeys(m.getCount(), m.getExamplesList());
+        }
+    }
+
+    public static RollbackProgress readyAt(long undoMicros) {
+        return new RollbackProgress("", 0, undoMicros, 0, 0, LeftKeys.NONE, LeftKeys.NONE);
+    }
+
+    public RollbackProgress at(String newKey, long newBelow) {
+        return new RollbackProgress(newKey, newBelow, undoMicros, changes, bytes, overtaken, failed);
+    }
+
+    public RollbackProgress plusChange(long size) {
+        return new RollbackProgress(key, below, undoMicros, changes + 1, bytes + size, overtaken, failed);
+    }
+
+    public RollbackProgress plusOvertaken(String left) {
+        return new RollbackProgress(key, below, undoMicros, changes, bytes, overtaken.plus(left), failed);
+    }
+
+    public RollbackProgress plusFailed(String left) {
+        return new RollbackProgress(key, below, undoMicros, changes, bytes, overtaken, failed.plus(left));
+    }
+
+    public RecoveryMessages.RollbackProgress toMessage() {
+        return RecoveryMessages.RollbackProgress.newBuilder()
+                .setKey(key)
+                .setBelow(below)
+                .setUndoMicros(undoMicros)
+                .setChanges(changes)
+                .setBytes(bytes)
+                .setOvertaken(overtaken.toMessage())
+                .setFailed(failed.toMessage())
+                .build();
+    }
+
+    public static RollbackProgress fromMessage(RecoveryMessages.RollbackProgress m) {
+        return new RollbackProgress(
+                m.getKey(),
+                m.getBelow(),
+                m.getUndoMicros(),
+                m.getChanges(),
+                m.getBytes(),
+                LeftKeys.fromMessage(m.getOvertaken()),
+                LeftKeys.fromMessage(m.getFailed()));
+    }
+}

@@ -1,0 +1,180 @@
+package io.coffer.gateway.api.admin.recovery;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.recovery.Rollback;
+import io.coffer.common.metadata.recovery.RollbackOrder;
+import io.coffer.common.metadata.recovery.RollbackProgress;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.settings.NewBuckets;
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.feature.recovery.Rollbacks;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The routes for rollbacks, and their answers. */
+public final class RollbackRoutes {
+    private static final Access ROLLING_BACK = Access.FULL.orOwn("admin:RollBackBucket");
+
+    record PlannedChange(
+            String key,
+
+            @Meaning("missing, changed, added or missing-version.")
+            String kind,
+
+            long sizeBytes) {}
+
+    record RollbackPlan(
+            String bucket,
+
+            @Meaning("NAME~ID, which means this bucket whether it is deleted or not.")
+            String exactName,
+
+            String to,
+
+            @Meaning("Whether the bucket is brought back first.")
+            boolean undeletes,
+
+            @Meaning("The deleted objects that return, or those that a new bucket receives.")
+            long missing,
+
+            @Meaning("The overwritten objects that get their old content.")
+            long changed,
+
+            @Meaning("The later objects that are deleted.") long added,
+
+            @Meaning("The noncurrent versions and delete markers that return.")
+            long missingVersions,
+
+            long restoredBytes,
+
+            @Meaning("Empty for a caller who may not list the keys.")
+            List<PlannedChange> examples,
+
+            @Meaning("The settings that were changed after the moment. They are not rolled back.")
+            List<String> changedSettings,
+
+            @Meaning("The lifecycle rules that are disabled first.")
+            List<String> disabledRules,
+
+            @Meaning("The value of after for the counts of the following keys; null if there are none.") @Nullable
+            String next) {}
+
+    record RollbackStatus(
+            String bucket,
+
+            @Meaning("NAME~ID, which means this bucket whether it is deleted or not.")
+            String exactName,
+
+            @Meaning("running, done, cancelled or failed. One that is done may have left keys.")
+            String state,
+
+            @Meaning("It also identifies the rollback.") String started,
+            String to,
+            String prefix,
+            String key,
+            String into,
+
+            @Meaning("The changes so far, without those of a step that was interrupted.")
+            long changes,
+
+            long restoredBytes,
+
+            @Meaning("The keys that were left because clients wrote them during the rollback.")
+            long overtaken,
+
+            @Meaning("The first of them, for a caller who may list them.")
+            List<String> overtakenKeys,
+
+            @Meaning("The changes that could not be made.") long failed,
+            List<String> failedKeys,
+
+            @Meaning("A rollback to this moment undoes this one. Empty for a new bucket, and before the first change.")
+            String undoTo,
+
+            @Meaning("The reason why it waits or has failed.")
+            String problem) {
+        static RollbackStatus of(Bucket bucket, Rollback rollback, boolean withKeys) {
+            RollbackOrder order = rollback.order();
+            RollbackProgress done = rollback.progress();
+            return new RollbackStatus(
+                    bucket.qualifiedName(),
+                    RecoverableBuckets.exactName(bucket),
+                    label(rollback.state()),
+                    Times.moment(rollback.id()),
+                    Times.moment(order.momentMicros()),
+                    order.oneKey() ? "" : order.prefix(),
+                    order.oneKey() ? order.prefix() : "",
+                    order.intoName(),
+                    done.changes(),
+                    done.bytes(),
+                    done.overtaken().count(),
+                    withKeys ? done.overtaken().examples() : List.of(),
+                    done.failed().count(),
+                    withKeys ? done.failed().examples() : List.of(),
+                    done.undoMicros() == 0 ? "" : Times.moment(done.undoMicros()),
+                    rollback.problem());
+        }
+    }
+
+    private RollbackRoutes() {}
+
+    public static List<Route> of(
+            AdminParts parts, AdminScopeCheck reach, Rollbacks rollbacks, AccessCheck access, NewBuckets defaults) {
+        RollbackOperations operations = new RollbackOperations(parts, reach, rollbacks, access, defaults);
+        Field[] order = {
+            Field.name("to", "The moment, in RFC 3339.").needed(),
+            Field.name("prefix", "Only the keys that begin with this prefix."),
+            Field.name("key", "Only this key."),
+            Field.name(
+                    "into",
+                    "The name of a new bucket for the objects of the moment. The bucket itself then stays as it is."),
+            Field.flag("keepLifecycle", "Disables no lifecycle rule, even if the rules were changed after the moment.")
+        };
+        return List.of(
+                Route.route(
+                                "PlanRollback",
+                                "POST buckets/{bucket}/rollback/plan",
+                                ROLLING_BACK,
+                                "Counts the changes of a rollback. A large bucket takes several calls, whose counts add up.")
+                        .changingNothing()
+                        .body(order)
+                        .body(Field.text("after", "The field next of the previous answer."))
+                        .answers(RollbackPlan.class, operations::plan),
+                Route.route(
+                                "StartRollback",
+                                "POST buckets/{bucket}/rollback",
+                                ROLLING_BACK,
+                                "Starts a rollback. 409 RollbackRunning if the bucket has one.")
+                        .body(order)
+                        .answers(RollbackStatus.class, operations::start),
+                Route.route(
+                                "GetRollback",
+                                "GET buckets/{bucket}/rollback",
+                                WindowRoutes.SHOWING,
+                                "Shows the last rollback of a bucket. 404 NoSuchRollback.")
+                        .answers(RollbackStatus.class, operations::show),
+                Route.route(
+                                "CancelRollback",
+                                "DELETE buckets/{bucket}/rollback",
+                                ROLLING_BACK,
+                                "Stops the running rollback. Its changes stay.")
+                        .answers(RollbackStatus.class, operations::cancel),
+                Route.route(
+                                "UndeleteBucket",
+                                "POST buckets/{bucket}/undelete",
+                                ROLLING_BACK,
+                                "Brings a deleted bucket back with its settings, and starts a rollback to the moment before its deletion.")
+                        .answers(RollbackStatus.class, operations::undelete));
+    }
+
+    static String label(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

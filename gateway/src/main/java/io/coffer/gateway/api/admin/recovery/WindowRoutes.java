@@ -1,0 +1,323 @@
+package io.coffer.gateway.api.admin.recovery;
+
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketName;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
+import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.common.metadata.recovery.WindowState;
+import io.coffer.common.metadata.recovery.WindowsReply;
+import io.coffer.common.unit.Durations;
+import io.coffer.gateway.access.auth.PublicAccess;
+import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.access.grants.AccessLists;
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.NamedBuckets;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.acl.AclRules;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.BucketPolicy;
+import io.coffer.gateway.store.object.RecoveryWindows;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The routes for recovery windows, their views and the list of deleted buckets. Thread-safe. */
+public final class WindowRoutes {
+    static final Access SHOWING = Access.READ_ONLY.orOwn("admin:GetRecoveryWindow");
+
+    private static final Duration DEFAULT_LIFETIME = Duration.ofDays(7);
+
+    private final AdminParts parts;
+    private final RecoverableBuckets buckets;
+    private final RecoveryWindows windows;
+    private final Duration longest;
+
+    record ShownWindow(
+            String bucket,
+            @Meaning("0 without a window.") long lengthSeconds,
+            @Meaning("The longest window that can be set.") long longestSeconds,
+
+            @Meaning("The earliest moment of a new view or rollback; empty without a window.")
+            String earliest,
+
+            @Meaning("The present moment of the bucket.") String latest,
+            long keptVersions,
+            long keptBytes,
+
+            @Meaning("The length after a waiting change, or else the present one.")
+            long nextLengthSeconds,
+
+            @Meaning("The expected time of that change; empty if none waits.")
+            String nextLengthFrom,
+
+            @Meaning("The time of the bucket's deletion; empty while it exists.")
+            String deleted) {}
+
+    record ListedView(
+            String name,
+            String bucket,
+            @Meaning("The moment that it shows.") String at,
+            String expires,
+
+            @Meaning("Whether the bucket's policy or ACL opens it to everybody.")
+            boolean isPublic) {}
+
+    record DeletedBucket(
+            @Meaning("NAME~ID, which tells it from other buckets of its name.")
+            String bucket,
+
+            String name,
+            String owner,
+            String created,
+            String deleted,
+
+            @Meaning("Empty if only a view or a rollback still keeps it.")
+            String keptUntil) {}
+
+    @FunctionalInterface
+    private interface Items<T> {
+        List<T> of(WindowsReply clocks, Bucket bucket, WindowState state) throws RequestException;
+    }
+
+    private WindowRoutes(AdminParts parts, AdminScopeCheck reach, Duration longest) {
+        this.parts = parts;
+        this.buckets = new RecoverableBuckets(parts, reach);
+        this.windows = new RecoveryWindows(parts.metadata(), parts.buckets());
+        this.longest = longest;
+    }
+
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Duration longest) {
+        WindowRoutes routes = new WindowRoutes(parts, reach, longest);
+        return List.of(
+                Route.route(
+                                "GetRecoveryWindow",
+                                "GET buckets/{bucket}/window",
+                                SHOWING,
+                                "Shows the recovery window of a bucket, which may be deleted.")
+                        .answers(ShownWindow.class, request -> routes.show(routes.buckets.named(request))),
+                Route.route(
+                                "SetRecoveryWindow",
+                                "PUT buckets/{bucket}/window",
+                                Access.FULL.orOwn("admin:SetRecoveryWindow"),
+                                "Sets the recovery window. A shorter one applies only after the present length has passed.")
+                        .body(Field.name("length", "A duration such as 14d, or off.")
+                                .needed())
+                        .answers(ShownWindow.class, routes::set),
+                Route.route(
+                                "CreateBucketView",
+                                "POST buckets/{bucket}/views",
+                                Access.FULL.orOwn("admin:CreateBucketView"),
+                                "Makes a read-only bucket that shows one moment. 409 OutsideWindow names the earliest one.")
+                        .body(
+                                Field.name("name", "The name of the view.").needed(),
+                                Field.name("at", "The moment, in RFC 3339.").needed(),
+                                Field.name("lifetime", "A duration up to the longest window. Default: 7d."))
+                        .answers(ListedView.class, routes::createView),
+                Route.route("ListBucketViews", "GET buckets/{bucket}/views", SHOWING, "Lists the views of a bucket.")
+                        .lists(
+                                ListedView.class,
+                                request ->
+                                        Page.all(routes.views(routes.buckets.pastOf(routes.buckets.named(request))))),
+                Route.route(
+                                "ListViews",
+                                "GET views",
+                                SHOWING,
+                                "Lists the views of all buckets that the caller manages. A page ends with the last view of a bucket, and may be empty.")
+                        .paged()
+                        .lists(ListedView.class, request -> routes.list(request, routes::views)),
+                Route.route(
+                                "DeleteBucketView",
+                                "DELETE views/{view}",
+                                Access.FULL.orOwn("admin:DeleteBucketView"),
+                                "Deletes a view. The data that only the view has kept are released.")
+                        .does(routes::deleteView),
+                Route.route(
+                                "ListDeletedBuckets",
+                                "GET deleted-buckets",
+                                SHOWING,
+                                "Lists the deleted buckets that recovery windows keep. A page may be empty before the last.")
+                        .paged()
+                        .lists(DeletedBucket.class, request -> routes.list(request, WindowRoutes::ifDeleted)));
+    }
+
+    private ShownWindow show(Bucket bucket) throws RefusedException, RequestException {
+        BucketPast past = buckets.pastOf(bucket);
+        long length = past.bucket().window().lengthMillis();
+        WindowState.Shortening next = past.state().shortening();
+        return new ShownWindow(
+                past.bucket().qualifiedName(),
+                TimeUnit.MILLISECONDS.toSeconds(length),
+                longest.toSeconds(),
+                past.hasWindow() ? Times.moment(past.earliestMicros()) : "",
+                Times.moment(past.latestMicros()),
+                past.history().keptVersions(),
+                past.history().keptBytes(),
+                TimeUnit.MILLISECONDS.toSeconds(next == null ? length : next.lengthMillis()),
+                dateOf(past.reply(), next),
+                Times.textOrNever(past.state().deletedMillis()));
+    }
+
+    private static String dateOf(WindowsReply clocks, WindowState.@Nullable Shortening next) {
+        return next == null ? "" : Times.text(clocks.timeOfDay(next.dueMillis()));
+    }
+
+    private ShownWindow set(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Bucket bucket = buckets.named(request);
+        String text = request.required("length");
+        Duration length = text.equalsIgnoreCase("off") ? Duration.ZERO : Times.duration("length", text, Duration.ZERO);
+        // The present length withdraws a shortening, even if the limit has been lowered since.
+        if (!length.isZero() && !length.equals(Duration.ofMillis(bucket.window().lengthMillis()))) {
+            requireBounded("length", length);
+        }
+        if (bucket.state() != Bucket.State.ACTIVE) {
+            throw new AdminException(
+                    409, "BucketDeleted", "the bucket is deleted; 'coffer admin bucket undelete' brings it back");
+        }
+        return show(windows.change(new WindowCommand.SetWindow(bucket.id(), length.toMillis())));
+    }
+
+    private void requireBounded(String name, Duration span) throws AdminException {
+        if (span.compareTo(longest) > 0) {
+            throw AdminException.invalid(
+                    "'%s' can be at most %s, which is the setting locks.longest-window of the hosts"
+                            .formatted(name, Durations.print(longest)));
+        }
+        if (span.isZero() || span.toNanosPart() != 0) {
+            throw AdminException.invalid("'" + name + "' must be one or more whole seconds");
+        }
+    }
+
+    private ListedView createView(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        long moment = Times.moment("at", request.required("at"));
+        String name = request.required("name");
+        Bucket bucket = buckets.at(request, moment);
+        Duration lifetime = Times.duration(
+                "lifetime", request.optional("lifetime"), Collections.min(List.of(DEFAULT_LIFETIME, longest)));
+        requireBounded("lifetime", lifetime);
+        buckets.checkName(bucket, name);
+        buckets.pastOf(bucket).require(moment);
+        try {
+            windows.change(new WindowCommand.CreateView(bucket.id(), name, moment, lifetime.toMillis()));
+        } catch (RefusedException e) {
+            throw switch (e.refusal()) {
+                case OUTSIDE_WINDOW -> buckets.pastOf(bucket).outside(moment);
+                case BUCKET_EXISTS -> RecoverableBuckets.taken(name);
+                case TOO_MANY_BUCKETS ->
+                    new AdminException(
+                            409,
+                            "TooManyViews",
+                            "the bucket already has " + WindowState.MAX_VIEWS + " views: delete one");
+                default -> AdminException.of(e);
+            };
+        }
+        BucketPast past = buckets.pastOf(bucket);
+        // A partition may have released the moment before it learned of the view.
+        if (moment < past.history().earliestMicros()) {
+            windows.change(new WindowCommand.DeleteView(bucket.id(), name));
+            throw past.outside(moment);
+        }
+        String qualified = new BucketName(bucket.tenant(), name).toString();
+        return views(past).stream()
+                .filter(view -> view.name().equals(qualified))
+                .findFirst()
+                .orElseThrow(() -> noSuchView(name));
+    }
+
+    private void deleteView(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        String name = request.path("view");
+        Bucket view;
+        try {
+            view = parts.metadata()
+                    .bucketOrView(name, request.caller().account().tenant());
+        } catch (RequestException e) {
+            if (e.error() == RequestError.NO_SUCH_BUCKET) {
+                throw noSuchView(name);
+            }
+            throw e;
+        }
+        if (!view.isView() || NamedBuckets.isHidden(request, view)) {
+            throw noSuchView(name);
+        }
+        String refusal = buckets.refusal(request, view);
+        if (!refusal.isEmpty()) {
+            throw AdminException.denied(refusal);
+        }
+        windows.change(new WindowCommand.DeleteView(view.id(), view.name()));
+    }
+
+    private static AdminException noSuchView(String name) {
+        return new AdminException(404, "NoSuchView", "there is no view '" + name + "'");
+    }
+
+    private <T> Page<T> list(AdminRequest request, Items<T> items)
+            throws AdminException, RefusedException, RequestException {
+        String after = request.parameter("after");
+        if (!after.matches("[0-9]{0,18}")) {
+            throw AdminException.invalid("'after' must be the field next of the previous page");
+        }
+        int limit = request.limit();
+        WindowsReply page = windows.states(after.isEmpty() ? 0 : Long.parseLong(after));
+        List<T> found = new ArrayList<>();
+        for (WindowsReply.BucketWindow one : page.windows()) {
+            if (found.size() >= limit) {
+                return Page.of(found, Long.toString(one.bucket().id().value()));
+            }
+            List<T> some = items.of(page, one.bucket(), one.state());
+            if (!some.isEmpty() && buckets.refusal(request, one.bucket()).isEmpty()) {
+                found.addAll(some);
+            }
+        }
+        return Page.of(found, page.next() == 0 ? "" : Long.toString(page.next()));
+    }
+
+    private List<ListedView> views(BucketPast past) throws RequestException {
+        return views(past.reply(), past.bucket(), past.state());
+    }
+
+    private List<ListedView> views(WindowsReply clocks, Bucket bucket, WindowState state) throws RequestException {
+        boolean isPublic = !state.views().isEmpty() && isPublic(bucket);
+        return state.views().stream()
+                .map(view -> new ListedView(
+                        new BucketName(bucket.tenant(), view.name()).toString(),
+                        bucket.qualifiedName(),
+                        Times.moment(view.momentMicros()),
+                        Times.text(clocks.timeOfDay(view.dueMillis())),
+                        isPublic))
+                .toList();
+    }
+
+    private boolean isPublic(Bucket bucket) throws RequestException {
+        ResourceFacts facts = parts.resources();
+        PublicAccessBlock block = new PublicAccess(facts).of(bucket);
+        BucketPolicy policy = facts.policy(bucket);
+        AccessControlList acl = AccessLists.aclsApply(bucket, facts.switches(bucket)) ? facts.acl(bucket) : null;
+        return (policy != null && policy.isPublic() && !block.restrictPublicBuckets())
+                || (acl != null && AclRules.isPublic(acl) && !block.ignorePublicAcls());
+    }
+
+    private static List<DeletedBucket> ifDeleted(WindowsReply clocks, Bucket bucket, WindowState state) {
+        return bucket.isLive()
+                ? List.of()
+                : List.of(new DeletedBucket(
+                        bucket.qualifiedName(),
+                        bucket.resourceName(),
+                        bucket.owner().value(),
+                        Times.text(bucket.createdMillis()),
+                        Times.text(state.deletedMillis()),
+                        dateOf(clocks, state.shortening())));
+    }
+}

@@ -1,0 +1,5 @@
+/** Rolls buckets back to a moment of their recovery windows. */
+@NullMarked
+package io.coffer.gateway.feature.recovery;
+
+import org.jspecify.annotations.NullMarked;
