@@ -3,7 +3,6 @@ package io.coffer.metaserver.background;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.Volume;
-import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.UploadId;
@@ -20,13 +19,10 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.bucket.PolicyChange;
+import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.common.metadata.change.ChangeCommand;
-import io.coffer.common.metadata.change.ChangeQuery;
-import io.coffer.common.metadata.change.ChangesPage;
-import io.coffer.common.metadata.change.ObjectChange;
-import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.DataRun;
@@ -72,7 +68,6 @@ import org.jspecify.annotations.Nullable;
 final class SplitClients {
     static final List<String> BUCKETS = List.of("plain", "versioned", "logged");
 
-    private static final String CONSUMER = "consumer";
     private static final List<String> LETTERS = List.of("a", "b", "/", "\0", "\uFFFD", "\uD83D\uDE00");
 
     /** A version or a delete marker, with its extents in their order. */
@@ -104,8 +99,13 @@ final class SplitClients {
     /** The partitions in which a rename or a composition has succeeded, as they were then. */
     private final Set<Renamed> renamed = new HashSet<>();
 
-    /** The versions of the logged bucket that no group has delivered yet, oldest first. */
-    private final Map<String, Deque<VersionId>> undelivered = new HashMap<>();
+    final SplitConsumer consumer;
+
+    /** The versions that the recovery windows keep, and the versions of all keys at some moments. */
+    private final Map<Name, List<Version>> kept = new HashMap<>();
+
+    private final Map<Long, Map<Name, List<Version>>> moments = new LinkedHashMap<>();
+    private boolean hasWindows;
 
     SplitClients(MemoryCluster cluster, Volume volume, WallClock clock, Random random) {
         this.cluster = cluster;
@@ -121,12 +121,44 @@ final class SplitClients {
                     new PartitionCommand.ApplySettings(
                             bucket.id(), only.id(), new PartitionSettings(Versioning.ENABLED, ObjectLock.OFF, 2)));
         }
-        Bucket logged = known.get("logged");
-        Partition partition = logged.partitions().getFirst();
-        metadata.tell(
-                partition.group(),
-                new ChangeCommand.SetSubscriptions(
-                        logged.id(), partition.id(), 1, List.of(new Subscription(CONSUMER, ByteBuffer.allocate(1)))));
+        consumer = new SplitConsumer(metadata, known.get("logged"));
+    }
+
+    /** Sets the windows of all buckets. No group may be paused. */
+    void setWindows(RecoveryWindow window) {
+        for (String name : BUCKETS) {
+            Bucket bucket = metadata.bucket(name);
+            PartitionSettings settings = new PartitionSettings(
+                    versioning(new Name(name, "")),
+                    ObjectLock.OFF,
+                    window.isOn() ? 3 : 4,
+                    PolicyChange.NONE,
+                    List.of(),
+                    window);
+            bucket.partitions()
+                    .forEach(partition -> metadata.tell(
+                            partition.group(),
+                            new PartitionCommand.ApplySettings(bucket.id(), partition.id(), settings)));
+        }
+        hasWindows = window.isOn();
+        kept.clear();
+        moments.clear();
+    }
+
+    /** Remembers a moment that lies between two commands in every group. */
+    void noteMoment(long micros) {
+        if (hasWindows) {
+            moments.put(
+                    micros,
+                    versions.keySet().stream().collect(Collectors.toMap(name -> name, name -> List.copyOf(of(name)))));
+        }
+    }
+
+    private void remove(Name name, List<Version> removed) {
+        if (hasWindows) {
+            kept.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(removed);
+        }
+        of(name).removeAll(List.copyOf(removed));
     }
 
     String anyKey() {
@@ -149,7 +181,7 @@ final class SplitClients {
             case 6 -> append(name);
             case 7 -> beginUpload(name);
             case 8, 9 -> continueUpload();
-            case 10 -> deliver(any(metadata.map().bucketGroups()));
+            case 10 -> consumer.deliver(any(metadata.map().bucketGroups()));
             case 11 -> {
                 read(name);
                 if (random.nextInt(10) == 0) {
@@ -222,12 +254,12 @@ final class SplitClients {
             assertThat(version.id()).isGreaterThan(all.getLast().id());
         }
         if (versioning(name) == Versioning.UNVERSIONED) {
-            all.clear();
+            remove(name, all);
         }
         all.add(version);
         version.extents().forEach(uncommitted::remove);
         if (name.bucket().equals("logged")) {
-            undelivered.computeIfAbsent(name.key(), _ -> new ArrayDeque<>()).add(version.id());
+            consumer.expect(name.key(), version.id());
         }
     }
 
@@ -328,7 +360,7 @@ final class SplitClients {
             if (versioning(from) == Versioning.UNVERSIONED) {
                 id = metadata.attempt(group, renaming(partition, from.key(), to.key()))
                         .version();
-                of(from).clear();
+                remove(from, of(from));
             } else {
                 id = metadata.attempt(group, composing(partition, from.key(), to.key(), Versioning.ENABLED))
                         .version();
@@ -456,7 +488,7 @@ final class SplitClients {
             if (hides) {
                 add(name, new Version(reply.version(), true, 0, List.of()));
             } else {
-                of(name).remove(version);
+                remove(name, List.of(version));
             }
         });
     }
@@ -480,31 +512,6 @@ final class SplitClients {
         }
     }
 
-    /** Each new version is delivered once, in the order of its key. */
-    void deliver(GroupId group) {
-        BucketId bucket = known.get("logged").id();
-        try {
-            long position = metadata.attempt(group, new ChangeCommand.AdvanceCursor(bucket, CONSUMER, 1, 0, "", 0))
-                    .position();
-            ChangesPage page = metadata.attempt(group, new ChangeQuery.ReadChanges(bucket, CONSUMER, position));
-            assertThat(page.first()).isEqualTo(position + 1);
-            for (ObjectChange change : page.changes()) {
-                if (change.kind() != ObjectChange.Kind.IN_OTHER_GROUP
-                        && change.kind() != ObjectChange.Kind.VERSION_DELETED) {
-                    assertThat(change.version())
-                            .isEqualTo(undelivered.get(change.key()).poll());
-                }
-            }
-            metadata.attempt(group, new ChangeCommand.AdvanceCursor(bucket, CONSUMER, 1, page.last(), "", 0));
-        } catch (RefusedException e) {
-            assertThat(e.refusal()).isIn(Refusal.SPLITTING, Refusal.STALE_EPOCH, Refusal.NO_SUCH_ENTITY);
-        }
-    }
-
-    boolean isDelivered() {
-        return undelivered.values().stream().allMatch(Deque::isEmpty);
-    }
-
     /** The extents of the versions and parts in some groups. */
     Set<ExtentId> extents(Predicate<GroupId> groups) {
         Map<String, Bucket> buckets = BUCKETS.stream().collect(Collectors.toMap(name -> name, metadata::bucket));
@@ -513,7 +520,7 @@ final class SplitClients {
         Set<ExtentId> extents = new HashSet<>();
         versions.keySet().stream()
                 .filter(isThere)
-                .flatMap(name -> of(name).stream())
+                .flatMap(name -> Stream.concat(of(name).stream(), kept.getOrDefault(name, List.of()).stream()))
                 .forEach(version -> extents.addAll(version.extents()));
         uploads.stream().filter(upload -> isThere.test(upload.name())).forEach(upload -> extents.addAll(upload.part()));
         return extents;
@@ -548,7 +555,9 @@ final class SplitClients {
         List<OpenUpload> open =
                 uploads.stream().filter(upload -> isThere.test(upload.name())).toList();
         long markers = all.stream().filter(Version::marker).count();
-        assertThat(metadata.attempt(partition.group(), new GetUsage(ref(bucket, partition))))
+        UsageReply usage = metadata.attempt(partition.group(), new GetUsage(ref(bucket, partition)));
+        // RowInvariants checks the kept bytes.
+        assertThat(usage)
                 .isEqualTo(new UsageReply(
                         names.stream().filter(name -> current(name) != null).count(),
                         all.size() - markers,
@@ -558,13 +567,28 @@ final class SplitClients {
                                 + open.stream()
                                         .mapToLong(upload -> upload.part().size())
                                         .sum(),
-                        0,
-                        0));
+                        names.stream()
+                                .mapToLong(name ->
+                                        kept.getOrDefault(name, List.of()).size())
+                                .sum(),
+                        usage.keptBytes()));
+        checkListing(partition, ref(bucket, partition), all);
+        if (!moments.isEmpty()) {
+            long moment = any(List.copyOf(moments.keySet()));
+            checkListing(
+                    partition,
+                    new PartitionRef(bucket.id(), partition.id(), partition.epoch(), 0, null, moment, ""),
+                    names.stream()
+                            .flatMap(name -> moments.get(moment).getOrDefault(name, List.of()).reversed().stream())
+                            .toList());
+        }
+    }
+
+    private void checkListing(Partition partition, PartitionRef ref, List<Version> all) throws RefusedException {
         assertThat(metadata
                         .attempt(
                                 partition.group(),
-                                new ObjectQuery.ListVersions(
-                                        ref(bucket, partition), "", "", "", null, Query.MAX_PAGE, false, null))
+                                new ObjectQuery.ListVersions(ref, "", "", "", null, Query.MAX_PAGE, false, null))
                         .entries()
                         .stream()
                         .map(entry ->

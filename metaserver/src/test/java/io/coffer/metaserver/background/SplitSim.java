@@ -21,6 +21,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.metadata.cluster.BackupMarks;
 import io.coffer.common.metadata.split.Cut;
 import io.coffer.common.metadata.split.Fork;
@@ -80,7 +81,7 @@ final class SplitSim {
         Seeds.simulate("SplitSim", RUNS, seed -> {
             Run run = new Run(new Random(seed));
             try (run.cluster) {
-                run.simulate();
+                run.simulate(seed % 2 == 0);
             }
         });
     }
@@ -174,12 +175,17 @@ final class SplitSim {
                     OrphanCollector.ofAllowed(calls, chunks, this, time, age, notes));
         }
 
-        void simulate() throws Exception {
+        void simulate(boolean withWindows) throws Exception {
+            if (withWindows) {
+                clients.setWindows(RecoveryWindow.ofLength(RecoveryWindow.LONGEST.toMillis()));
+            }
             faultRate = 0.02;
             for (int i = 0; i < STEPS; i++) {
                 step();
                 checkChunks();
                 if (i % 20 == 0) {
+                    time.advance(Duration.ofSeconds(2));
+                    clients.noteMoment(1000 * (time.millis() - 1000));
                     checkRows();
                 }
             }
@@ -189,12 +195,14 @@ final class SplitSim {
                 int groups = all().size();
                 quiet = splitters.getFirst().run() == Step.Progress.DONE && groups == all().size() ? quiet + 1 : 0;
             }
-            for (int round = 0; round < 2; round++) {
+            checkRows();
+            clients.setWindows(RecoveryWindow.NONE);
+            for (int round = 0; round < 3; round++) {
                 time.advance(Duration.ofDays(2));
                 for (Step job : reclaimers) {
                     while (job.run() == Step.Progress.MORE) {}
                 }
-                all().forEach(clients::deliver);
+                all().forEach(clients.consumer::deliver);
             }
             checkChunks();
             checkRows();
@@ -204,7 +212,7 @@ final class SplitSim {
                             .returns(null, SplitState::cut)
                             .returns(null, SplitState::fork)
                             .returns(false, SplitState::leftovers));
-            assertThat(clients.isDelivered()).isTrue();
+            assertThat(clients.consumer.isDelivered()).isTrue();
             Set<ExtentId> stored = new HashSet<>(stored());
             stored.removeAll(clients.uncommitted());
             assertThat(stored).isEqualTo(clients.extents(_ -> true));

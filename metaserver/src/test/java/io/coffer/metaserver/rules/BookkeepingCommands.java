@@ -11,6 +11,7 @@ import io.coffer.common.metadata.change.RefusedChange;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.SetAllowance;
+import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.SourceEntry;
 import io.coffer.common.metadata.search.UpdateSearchIndex;
@@ -99,6 +100,8 @@ final class BookkeepingCommands {
                         "uncounted")));
         all.put(SplitCommand.EndFork.class, () -> new SplitCommand.EndFork(new GroupId(100), true));
         all.put(SplitCommand.DropLeftovers.class, () -> new SplitCommand.DropLeftovers(1000));
+        // The partition has no window, so HistoryRulesTest tries a running rollback against a lock.
+        all.put(RollBackKeys.class, () -> new RollBackKeys(PARTITION, 1, 1, TestGroup.OWNER, false, List.of()));
         return all;
     }
 }

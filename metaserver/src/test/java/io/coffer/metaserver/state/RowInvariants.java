@@ -7,6 +7,10 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.Histories;
+import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
@@ -19,6 +23,7 @@ import io.coffer.metaserver.state.content.StandInTotals;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredPiece;
 import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.state.upload.UploadRows;
@@ -60,6 +65,7 @@ public final class RowInvariants {
         rows.each(
                 ReclaimRows.DUE_RELEASES, new byte[] {2}, (key, any) -> rows.queued.add(ReclaimRows.releaseTask(key)));
         rows.checkVersions();
+        rows.checkHistory();
         rows.checkParts();
         rows.checkPieces();
         rows.checkUses();
@@ -93,6 +99,10 @@ public final class RowInvariants {
             use(version.content());
         });
         each(ObjectRows.VERSIONS, (row, version) -> {
+            if (HistoryRows.isKept(row)) {
+                use(version.content());
+                return;
+            }
             assertThat(versionSequence(row)).isEqualTo(version.sequence());
             use(version.content());
             byte[] key = Keys.escapedKey(row);
@@ -134,6 +144,43 @@ public final class RowInvariants {
                 (row, bytes) ->
                         assertThat(replaced.remove(ReclaimRows.volume(row))).isEqualTo(bytes));
         assertThat(replaced).isEmpty();
+    }
+
+    /** The journal names every kept version and every tenure, a task will release them, and the counters are exact. */
+    private void checkHistory() {
+        Set<ByteBuffer> keptInJournal = new HashSet<>();
+        Set<ByteBuffer> tenuresInJournal = new HashSet<>();
+        each(Histories.ROWS, new byte[] {0x40}, (row, history) -> {
+            BucketId bucket = BucketRows.bucketOfRow(row);
+            assertThat(queued).contains(new ReleaseTask.History(bucket, history.getGeneration()));
+            StoredPartition partition = reader.get(BucketRows.PARTITIONS, Keys.number(history.getPartition()));
+            each(HistoryRows.JOURNAL, Arrays.copyOf(HistoryRows.journal(bucket, 0), row.length), (_, entry) -> {
+                if (!partition.gone() && partition.contains(entry.getKey())) {
+                    byte[] key = Keys.utf8(entry.getKey());
+                    tenuresInJournal.add(ByteBuffer.wrap(HistoryRows.tenure(bucket, key, entry.getMicros())));
+                    if (entry.getKept() != 0) {
+                        assertThat(keptInJournal.add(ByteBuffer.wrap(
+                                        HistoryRows.kept(bucket, key, entry.getKept(), entry.getMicros()))))
+                                .isTrue();
+                    }
+                }
+            });
+            List<StoredVersion> kept = reader.all(HistoryRows.KEPT, HistoryRows.kept(Keys.bucket(bucket)));
+            assertThat(Usage.of(reader, partition.partition().id()))
+                    .returns((long) kept.size(), Usage::keptVersions)
+                    .returns(kept.stream().mapToLong(StoredVersion::keptBytes).sum(), Usage::keptBytes);
+        });
+        each(
+                HistoryRows.KEPT,
+                new byte[] {(byte) 0x80},
+                (row, _) ->
+                        assertThat(keptInJournal.remove(ByteBuffer.wrap(row))).isTrue());
+        assertThat(keptInJournal).isEmpty();
+        each(
+                HistoryRows.TENURES,
+                new byte[] {0x41},
+                (row, _) -> assertThat(tenuresInJournal.contains(ByteBuffer.wrap(row)))
+                        .isTrue());
     }
 
     private void checkParts() {

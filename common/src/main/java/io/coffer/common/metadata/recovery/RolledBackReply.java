@@ -7,7 +7,7 @@ import java.util.List;
  * The indexes of the differences that remain after {@link RollBackKeys}.
  *
  * @param overtaken a client has written the key since the rollback began
- * @param failed the bytes have never left an adopted store, another version has taken the id, or a lock forbids the change
+ * @param failed the bytes have never left an adopted store, or a lock forbids the change
  */
 public record RolledBackReply(List<Integer> overtaken, List<Integer> failed) implements Reply {
     public RolledBackReply {

@@ -70,14 +70,14 @@ final class AccountOperations {
     }
 
     private TreeMap<String, Container> containers(Account account) throws RequestException {
-        List<Bucket> all = Pages.all(buckets.pages(account.id()));
+        List<Bucket> all = Pages.all(buckets.pagesWithViews(account.id()));
         all.removeIf(bucket -> bucket.state() == Bucket.State.CREATING);
         Set<String> taken = all.stream().map(Bucket::name).collect(Collectors.toSet());
         TreeMap<String, Container> containers = new TreeMap<>(KeyOrder::compare);
         for (Bucket bucket : all) {
             String name = stored.of(bucket).name();
             containers.put(
-                    name.isEmpty() || taken.contains(name) ? bucket.name() : name,
+                    name.isEmpty() || bucket.isView() || taken.contains(name) ? bucket.name() : name,
                     new Container(bucket, Usage.of(bucket, buckets)));
         }
         return containers;

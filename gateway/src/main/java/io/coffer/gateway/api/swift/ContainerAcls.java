@@ -192,8 +192,8 @@ final class ContainerAcls {
                 actions(list.getKey(), element).forEach(statement.putArray("Action")::add);
                 statement
                         .putArray("Resource")
-                        .add("arn:aws:s3:::" + bucket.name())
-                        .add("arn:aws:s3:::" + bucket.name() + "/*");
+                        .add("arn:aws:s3:::" + bucket.resourceName())
+                        .add("arn:aws:s3:::" + bucket.resourceName() + "/*");
                 if (element.equals(ANY + ":" + ANY)) {
                     statement.putObject("Condition").putObject("Null").put(ACCOUNT_KEY, "false");
                 } else if (!element.startsWith(".") || !list.getValue().contains(EVERYBODY)) {

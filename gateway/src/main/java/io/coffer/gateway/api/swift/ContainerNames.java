@@ -9,8 +9,12 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.BucketNames;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.metadata.Pages;
+import io.coffer.gateway.store.object.BucketService;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -25,8 +29,10 @@ final class ContainerNames {
     private static final int DIGEST_BYTES = 8;
 
     private final BucketCache buckets;
+    private final BucketService lists;
 
-    ContainerNames(BucketCache buckets) {
+    ContainerNames(BucketCache buckets, BucketService lists) {
+        this.lists = lists;
         this.buckets = buckets;
     }
 
@@ -68,6 +74,20 @@ final class ContainerNames {
             }
             throw e;
         }
+    }
+
+    /** The view that shows a container of segments at the moment of a manifest's view. Today's segments would give other bytes. */
+    Bucket segmentsAt(Bucket view, Account account, String container) throws RequestException {
+        Set<String> wanted = Set.of(BucketName.fold(container), derived(account, container));
+        Predicate<Bucket> fits = other ->
+                other.momentMicros() == view.momentMicros() && wanted.contains(BucketName.fold(other.resourceName()));
+        return fits.test(view)
+                ? view
+                : Pages.all(lists.pagesWithViews(account.id())).stream()
+                        .filter(fits)
+                        .findFirst()
+                        .orElseThrow(() ->
+                                Segment.conflict("The container of the segments needs a view of the same moment."));
     }
 
     /** Only senders of the account learn that a container is missing. */

@@ -130,7 +130,10 @@ final class ContainerOperations {
             S3Call.of(call, "HEAD", bucket, "").run();
         }
         // The name is not stored in one step with the bucket, so any later PUT repairs it.
-        if (put && !bucket.isNamed(container) && stored.of(bucket).name().isEmpty()) {
+        if (put
+                && !bucket.isView()
+                && !bucket.isNamed(container)
+                && stored.of(bucket).name().isEmpty()) {
             stored.change(bucket, before -> before.named(container));
         }
         if (!lists.isEmpty()) {

@@ -8,6 +8,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.store.metadata.Refusals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -87,6 +88,10 @@ final class Deletions {
         Bucket bucket = names.require(call, account, address.container(), false);
         ObjectVersion version =
                 S3Call.of(call, "HEAD", bucket, address.object()).run().version();
+        if (bucket.isView()) {
+            // Its manifests name segments outside the view.
+            throw Refusals.readOnlyView();
+        }
         Set<Address> segments = new LinkedHashSet<>();
         if (Manifest.of(version) instanceof Manifest.Static) {
             for (JsonNode entry : manifests.read(call, bucket, version)) {

@@ -80,11 +80,15 @@ final class LargeObjects {
                         etag,
                         call.method().equals("HEAD")
                                 ? List.of()
-                                : manifests.segments(account, address, manifests.read(call, bucket, version)));
+                                : manifests.segments(account, address, bucket, manifests.read(call, bucket, version)));
             case Manifest.Dynamic dynamic -> {
                 Address prefix = prefixOf(address, dynamic);
-                List<Segment> segments =
-                        list(call, names.require(call, account, prefix.container(), false), prefix.object());
+                List<Segment> segments = list(
+                        call,
+                        bucket.isView()
+                                ? names.segmentsAt(bucket, account, prefix.container())
+                                : names.require(call, account, prefix.container(), false),
+                        prefix.object());
                 yield new Content(
                         segments.stream().mapToLong(Segment::length).sum(),
                         Texts.md5(segments.stream().map(Segment::etag).collect(Collectors.joining())),

@@ -182,15 +182,17 @@ final class StaticManifests {
         return sent;
     }
 
-    List<Segment> segments(Account account, Address manifest, JsonNode stored) throws RequestException {
+    List<Segment> segments(Account account, Address manifest, Bucket holder, JsonNode stored) throws RequestException {
         Map<String, Bucket> buckets = new HashMap<>();
         List<Segment> segments = new ArrayList<>();
         for (JsonNode entry : stored) {
             Address address = manifest.sibling(entry.path("name").asString(""));
             Bucket bucket = buckets.get(address.container());
             if (bucket == null) {
-                bucket = names.find(account, address.container(), false)
-                        .orElseThrow(() -> Segment.conflict("The container of a segment was deleted."));
+                bucket = holder.isView()
+                        ? names.segmentsAt(holder, account, address.container())
+                        : names.find(account, address.container(), false)
+                                .orElseThrow(() -> Segment.conflict("The container of a segment was deleted."));
                 buckets.put(address.container(), bucket);
             }
             Span span = spanOf(entry);

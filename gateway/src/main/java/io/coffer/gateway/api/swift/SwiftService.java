@@ -50,7 +50,7 @@ public final class SwiftService implements ExchangeHandler, Measured {
     public SwiftService(SwiftParts parts) {
         this.parts = parts;
         this.knownAccounts = new Recent<>(parts.clock());
-        this.names = new ContainerNames(parts.buckets());
+        this.names = new ContainerNames(parts.buckets(), parts.bucketService());
         StoredMetadata stored = new StoredMetadata(parts);
         StaticManifests manifests = new StaticManifests(names);
         LargeObjects large = new LargeObjects(parts, names, manifests);

@@ -22,7 +22,7 @@ record LogRoute(String source, AccountId owner, String region, BucketLoggingStat
             DateTimeFormatter.ofPattern("uuuu/MM/dd/", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     static LogRoute of(Bucket source, BucketLoggingStatus.Stored logging) {
-        return new LogRoute(source.name(), source.owner(), source.region(), logging);
+        return new LogRoute(source.resourceName(), source.owner(), source.region(), logging);
     }
 
     BucketLoggingStatus status() {

@@ -220,8 +220,16 @@ public final class BucketService {
 
     /** The buckets of an account, or those of all for null, for a walk with {@link Pages}. */
     public Pages.Source<Bucket, RuntimeException> pages(@Nullable AccountId owner) {
+        return pages(owner, false);
+    }
+
+    public Pages.Source<Bucket, RuntimeException> pagesWithViews(AccountId owner) {
+        return pages(owner, true);
+    }
+
+    private Pages.Source<Bucket, RuntimeException> pages(@Nullable AccountId owner, boolean views) {
         return after -> {
-            BucketsReply page = list(owner, "", after, "", Query.MAX_PAGE);
+            BucketsReply page = list(new BucketQuery.ListBuckets(owner, "", after, "", Query.MAX_PAGE, views, false));
             return new Page<>(
                     page.buckets(), page.truncated() ? page.buckets().getLast().qualifiedName() : "");
         };

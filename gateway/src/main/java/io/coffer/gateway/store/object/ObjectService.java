@@ -287,6 +287,8 @@ public final class ObjectService {
             throws RequestException, IOException {
         Optional<Copied<ObjectCopy, PutReply>> copied = copy(copy, replan, true);
         if (copied.isEmpty()) {
+            // Once its answer has begun, a request cannot be repeated for a bucket that was just created again.
+            metadata.again(copy.target().bucket());
             ingest.checkEarly(copy.target(), 0);
         }
         return copied;

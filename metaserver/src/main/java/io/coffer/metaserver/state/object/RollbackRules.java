@@ -99,25 +99,35 @@ public final class RollbackRules {
             KeyDifference difference = c.differences().get(i);
             scope.checkKey(difference.key());
             RollbackRules rules = new RollbackRules(scope, c, difference.key());
-            int before = tx.mark();
-            try {
-                boolean isOvertaken = rules.isWrittenSince(beganMicros);
-                StoredVersion newest = rules.past.newest();
-                boolean isBack = newest == null || rules.bringBack(difference.sequence(), newest);
-                if (!isOvertaken) {
-                    rules.makeCurrent(newest);
-                }
-                if (!isBack) {
-                    failed.add(i);
-                } else if (isOvertaken && difference.kind() != KeyDifference.Kind.MISSING_VERSION) {
-                    overtaken.add(i);
-                }
-            } catch (RefusedException e) {
-                tx.rollback(before);
+            boolean isOvertaken = rules.isWrittenSince(beganMicros);
+            StoredVersion newest = rules.past.newest();
+            // A version that cannot have its id back still becomes the current object.
+            boolean isBack = newest == null || succeeds(tx, () -> rules.bringBack(difference.sequence(), newest));
+            boolean isCurrent = isOvertaken
+                    || succeeds(tx, () -> new RollbackRules(scope, c, difference.key()).makeCurrent(newest));
+            if (!isBack || !isCurrent) {
                 failed.add(i);
+            } else if (isOvertaken && difference.kind() != KeyDifference.Kind.MISSING_VERSION) {
+                overtaken.add(i);
             }
         }
         return new RolledBackReply(overtaken, failed);
+    }
+
+    @FunctionalInterface
+    private interface Change {
+        void make() throws RefusedException;
+    }
+
+    private static boolean succeeds(Transaction tx, Change change) {
+        int before = tx.mark();
+        try {
+            change.make();
+            return true;
+        } catch (RefusedException e) {
+            tx.rollback(before);
+            return false;
+        }
     }
 
     private boolean isWrittenSince(long micros) {
@@ -127,23 +137,29 @@ public final class RollbackRules {
                 && newest.mark().original() == 0;
     }
 
-    /** Puts a deleted version back into its place. Returns false if another version has taken its id. */
-    private boolean bringBack(long sequence, StoredVersion newest) throws RefusedException {
+    /** Puts a deleted version back into its place. A replica that has taken its id goes into the history. */
+    private void bringBack(long sequence, StoredVersion newest) throws RefusedException {
         StoredVersion then = sequence <= 0 ? null : past.find(sequence);
         if (then == null || !isMissing(past, then, sequence == newest.sequence())) {
-            return true;
+            return;
         }
-        String foreign = then.id().foreign();
-        if (versions.find(new VersionSelector.Exact(then.id())) != null
-                || !foreign.isEmpty() && versions.find(new VersionSelector.Foreign(foreign)) != null) {
-            return false;
+        removeIfPresent(new VersionSelector.Exact(then.id()));
+        if (!then.id().foreign().isEmpty()) {
+            removeIfPresent(new VersionSelector.Foreign(then.id().foreign()));
         }
+
         // Without its receipts, replication sends it again.
         Provenance provenance = then.provenance().arrivedAt(then.provenance().arrivedMillis());
         versions.insert(share(then)
                 .withId(sequence, then.nullVersion() && versions.find(VersionSelector.NULL) == null)
                 .withProvenance(provenance));
-        return true;
+    }
+
+    private void removeIfPresent(VersionSelector selector) throws RefusedException {
+        StoredVersion version = versions.find(selector);
+        if (version != null) {
+            versions.remove(version, false);
+        }
     }
 
     private void makeCurrent(@Nullable StoredVersion then) throws RefusedException {

@@ -7,10 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.TestValues;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.VersionsPage;
@@ -18,10 +22,14 @@ import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.machine.TestGroup;
+import io.coffer.metaserver.state.recovery.WindowedGroup;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +38,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
@@ -121,6 +131,39 @@ class ManyVersionsTest {
             long marker = medianComparisons(
                     "a delete marker", 50, () -> group.tell(TestGroup.delete("key", null, Versioning.ENABLED)));
             assertThat(marker).isLessThan(FEW_COMPARISONS);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void neitherAViewNorItsBucketScansTheHistoryOfAKey(Versioning versioning) throws RefusedException {
+        try (TestGroup group = TestGroup.bucket(directory)) {
+            WindowedGroup windowed = new WindowedGroup(group);
+            windowed.set(versioning);
+            windowed.set(RecoveryWindow.ofLength(Duration.ofDays(1).toMillis()));
+            Map<PartitionRef, VersionId> expected = new LinkedHashMap<>();
+            for (int i = 0; i < 100_000; i++) {
+                VersionId version = put(group, versioning);
+                expected.put(i % 49_000 == 0 ? WindowedGroup.at(windowed.now()) : PARTITION, version);
+            }
+            for (Map.Entry<PartitionRef, VersionId> view : expected.entrySet()) {
+                ObjectQuery.ListObjects objects =
+                        new ObjectQuery.ListObjects(view.getKey(), "", "", "", 10, false, null);
+                assertThat(group.ask(objects).entries())
+                        .singleElement()
+                        .returns(
+                                view.getValue(),
+                                line -> ((Entry.Item<ObjectVersion>) line)
+                                        .value()
+                                        .version());
+                assertThat(comparisons(() -> group.ask(objects))).isLessThan(FEW_COMPARISONS);
+                // With versioning, a view's list of versions steps over those that were removed before its moment.
+                if (versioning != Versioning.SUSPENDED || !view.getKey().isPast()) {
+                    assertThat(comparisons(
+                                    () -> group.ask(TestValues.listVersions(view.getKey(), "", "", "", null, 10))))
+                            .isLessThan(FEW_COMPARISONS);
+                }
+            }
         }
     }
 

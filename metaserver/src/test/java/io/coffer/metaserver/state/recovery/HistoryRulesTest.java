@@ -1,0 +1,226 @@
+package io.coffer.metaserver.state.recovery;
+
+import static io.coffer.metaserver.machine.TestGroup.BUCKET;
+import static io.coffer.metaserver.machine.TestGroup.ETAG;
+import static io.coffer.metaserver.machine.TestGroup.OWNER;
+import static io.coffer.metaserver.machine.TestGroup.PARTITION;
+import static io.coffer.metaserver.machine.TestGroup.refusal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.id.VersionId;
+import io.coffer.common.io.MemoryTempDirFactory;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.bucket.PolicyChange;
+import io.coffer.common.metadata.bucket.RecoveryWindow;
+import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectCondition;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionChange;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.recovery.KeyDifference;
+import io.coffer.common.metadata.recovery.RollBackKeys;
+import io.coffer.common.metadata.replica.ReplicaCommand;
+import io.coffer.metaserver.machine.TestGroup;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class HistoryRulesTest {
+    private static final long DAY = Duration.ofDays(1).toMillis();
+    private static final RecoveryWindow WINDOW = RecoveryWindow.ofLength(DAY);
+
+    @TempDir(factory = MemoryTempDirFactory.class)
+    Path directory;
+
+    @AutoClose
+    TestGroup group;
+
+    WindowedGroup windowed;
+    VersionId first;
+    long moment;
+
+    @BeforeEach
+    void writeUnderAWindow() throws RefusedException {
+        group = TestGroup.bucket(directory);
+        windowed = new WindowedGroup(group);
+        windowed.set(WINDOW);
+        first = group.tell(TestGroup.put("key", "good")).version();
+        moment = windowed.now();
+    }
+
+    private String then() throws RefusedException {
+        return TestGroup.text(group.ask(new ObjectQuery.GetObject(
+                        WindowedGroup.at(moment), "key", VersionSelector.LATEST, new Window.Range(0, 100)))
+                .runs());
+    }
+
+    @Test
+    void neitherAWrongClockNorNewLeadersEndTheWindowEarly() throws RefusedException {
+        group.tell(TestGroup.put("key", "bad"));
+        for (int i = 0; i < 10; i++) {
+            group.setAhead(365 * DAY);
+            group.changeLeader();
+            group.releaseAll();
+        }
+        group.pass(DAY - 1000);
+        group.tell(new ReclaimCommand.ReleaseParts(100));
+        group.setAhead(DAY);
+        group.tell(new ReclaimCommand.ReleaseParts(100));
+        assertThat(then()).isEqualTo("good");
+
+        group.releaseAll();
+        assertThat(refusal(this::then)).isEqualTo(Refusal.OUTSIDE_WINDOW);
+    }
+
+    @Test
+    void aPinOutlastsTheWindow() throws RefusedException {
+        windowed.set(RecoveryWindow.NONE.withPins(moment, 0));
+        group.tell(TestGroup.put("key", "bad"));
+        group.pass(10 * DAY);
+        group.releaseAll();
+        assertThat(then()).isEqualTo("good");
+
+        windowed.set(WINDOW);
+        group.releaseAll();
+        assertThat(group.usage().keptVersions()).isZero();
+    }
+
+    @Test
+    void aWindowThatWasOffShowsNothingFromBefore() throws RefusedException {
+        windowed.set(RecoveryWindow.NONE);
+        group.tell(TestGroup.put("key", "unrecorded"));
+        windowed.set(WINDOW);
+
+        assertThat(refusal(this::then)).isEqualTo(Refusal.OUTSIDE_WINDOW);
+    }
+
+    @Test
+    void aViewIsTheSourceOfCopiesAndTakesNoCommand() throws RefusedException {
+        group.tell(TestGroup.put("key", "bad"));
+        group.tell(TestGroup.put(
+                "copy",
+                4,
+                new Payload.Shared(WindowedGroup.at(moment), "key", first, 0, 4),
+                WriteCondition.NONE,
+                Versioning.UNVERSIONED));
+
+        assertThat(group.body("copy")).isEqualTo("good");
+        assertThat(refusal(() -> group.tell(new ObjectCommand.DeleteObject(
+                        WindowedGroup.at(moment), TestGroup.target("key", null), Versioning.UNVERSIONED, OWNER))))
+                .isEqualTo(Refusal.READ_ONLY_VIEW);
+    }
+
+    @Test
+    void aDownloadOutlivesTheRemovalOfItsVersion() throws RefusedException {
+        group.tell(TestGroup.put("key", "bad"));
+
+        assertThat(TestGroup.text(group.ask(new ObjectQuery.ReadRuns(PARTITION, "key", first, 2, 2))
+                        .runs()))
+                .isEqualTo("od");
+    }
+
+    @Test
+    void appendsRenamesAndRollbacksCountTheirBytesOnce() throws RefusedException {
+        group.tell(new ObjectCommand.AppendObject(
+                PARTITION,
+                "key",
+                OWNER,
+                ETAG,
+                6,
+                List.of(),
+                false,
+                ObjectAttributes.EMPTY,
+                new Payload.Inline(ByteBuffer.allocate(6)),
+                WriteCondition.NONE,
+                Versioning.UNVERSIONED,
+                -1));
+        group.tell(new ObjectCommand.RenameObject(
+                PARTITION,
+                "key",
+                null,
+                ObjectCondition.NONE,
+                "other",
+                ObjectCondition.NONE,
+                Versioning.UNVERSIONED,
+                OWNER,
+                null));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 10, 2, 0));
+
+        long renamed = windowed.now();
+        group.tell(TestGroup.delete("other", null, Versioning.UNVERSIONED));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 3, 10));
+
+        windowed.beginRollback();
+        windowed.rollBack(renamed, windowed.differences(renamed, ""));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 10, 3, 0));
+    }
+
+    @Test
+    void aRollbackSparesLaterWritesAndEndsWithItsSuccessor() throws RefusedException {
+        long former = windowed.beginRollback();
+        group.tell(TestGroup.put("key", "newer"));
+        List<KeyDifference> differences = windowed.differences(moment, "");
+
+        assertThat(windowed.rollBack(moment, differences).overtaken()).containsExactly(0);
+        windowed.beginRollback();
+        assertThat(refusal(() -> group.tell(new RollBackKeys(PARTITION, former, moment, OWNER, false, differences))))
+                .isEqualTo(Refusal.PRECONDITION_FAILED);
+        assertThat(group.body("key")).isEqualTo("newer");
+    }
+
+    @Test
+    void aReplicaWithTheIdAndTheEtagOfADeletedVersionIsNotTakenForIt() throws RefusedException {
+        windowed.set(Versioning.ENABLED);
+        VersionId id = group.tell(TestGroup.put("key", "true")).version();
+        ObjectVersion description = group.get("key").version();
+        moment = windowed.now();
+        group.tell(TestGroup.delete("key", new VersionSelector.Exact(id), Versioning.ENABLED));
+        group.tell(new ReplicaCommand.PutReplica(
+                PARTITION, description, new Payload.Inline(StandardCharsets.UTF_8.encode("fake")), false));
+        assertThat(then()).isEqualTo("true");
+
+        windowed.beginRollback();
+        assertThat(windowed.rollBack(moment, windowed.differences(moment, "")).failed())
+                .isEmpty();
+        assertThat(group.get("key").version().version()).isEqualTo(id);
+        assertThat(group.body("key")).isEqualTo("true");
+    }
+
+    @Test
+    void aRollbackRemovesNoLockedVersion() throws RefusedException {
+        group.tell(TestGroup.put("key", "held"));
+        RecoveryWindow running = WINDOW.withPins(moment, 1);
+        group.tell(new PartitionCommand.ApplySettings(
+                BUCKET,
+                PARTITION.partition(),
+                new PartitionSettings(
+                        Versioning.ENABLED, new ObjectLock(true, null), 9, PolicyChange.NONE, List.of(), running)));
+        group.tell(TestValues.changeVersion(PARTITION, "key", VersionSelector.NULL, new VersionChange.LegalHold(true)));
+
+        group.tell(new RollBackKeys(PARTITION, 1, moment, OWNER, false, windowed.differences(moment, "")));
+
+        assertThat(group.body("key")).isEqualTo("good");
+        assertThat(TestGroup.text(group.get("key", VersionSelector.NULL, new Window.Range(0, 4))
+                        .runs()))
+                .isEqualTo("held");
+    }
+}
