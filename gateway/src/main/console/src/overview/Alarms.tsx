@@ -15,6 +15,7 @@ export const TONES: Record<Cause["severity"], Tone> = { CRITICAL: "bad", WARNING
 
 const HARDWARE = { label: t.open.hardware, path: "/hardware" };
 const BACKUPS = { label: t.open.backups, path: "/backups" };
+const BUCKETS = { label: t.open.buckets, path: "/buckets" };
 const CERTIFICATES = { label: t.open.certificates, path: "/system/certificates" };
 const EVENTS = { label: t.open.events, path: "/events" };
 const REPLICATION = { label: t.open.replication, path: "/replication" };
@@ -39,7 +40,9 @@ const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
   SHARED_ADDRESS_CONFLICT: { ...HARDWARE, path: "/hardware/nodes" },
   SHARED_ADDRESS_UNHELD: { ...HARDWARE, path: "/hardware/nodes" },
   TIER_OBJECTS_UNREADABLE: { label: t.open.tiers, path: "/tiers" },
-  WORK_STOPPED: { label: t.open.buckets, path: "/buckets" },
+  UNUSUAL_LOSSES: BUCKETS,
+  WINDOW_SHORTENING: BUCKETS,
+  WORK_STOPPED: BUCKETS,
   UPGRADE_UNFINISHED: { label: t.open.upgrade, path: "/system/upgrade" },
 };
 

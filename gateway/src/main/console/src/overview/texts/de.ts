@@ -63,6 +63,8 @@ export const de: typeof en = {
     REPLICATION_LEAVES_SITES: "Objekte verlassen ihre Standorte",
     LOCKED_VERSIONS_EXPOSED: "Gesperrte Versionen im Tier ungeschützt",
     QUOTA_NEARLY_FULL: "Kontingent fast voll",
+    UNUSUAL_LOSSES: "Ungewöhnliche Verluste in einem Bucket",
+    WINDOW_SHORTENING: "Wiederherstellungsfenster wird verkürzt",
     BUCKET_OUTGROWS_GROUP: "Bucket entwächst seiner Gruppe",
     CERTIFICATE_ORDER_FAILED: "Zertifikatsbestellung fehlgeschlagen",
     CERTIFICATE_EXPIRING: "Zertifikat läuft bald ab",

@@ -62,6 +62,8 @@ export const en = {
     REPLICATION_LEAVES_SITES: "Objects leave their sites",
     LOCKED_VERSIONS_EXPOSED: "Locked versions exposed in a tier",
     QUOTA_NEARLY_FULL: "Quota nearly full",
+    UNUSUAL_LOSSES: "Unusual losses in a bucket",
+    WINDOW_SHORTENING: "Recovery window will be shortened",
     BUCKET_OUTGROWS_GROUP: "Bucket outgrows its group",
     CERTIFICATE_ORDER_FAILED: "Certificate order failed",
     CERTIFICATE_EXPIRING: "Certificate expires soon",

@@ -62,6 +62,8 @@ export const ko: typeof en = {
     REPLICATION_LEAVES_SITES: "객체가 사이트를 벗어남",
     LOCKED_VERSIONS_EXPOSED: "계층에서 보호되지 않는 잠긴 버전",
     QUOTA_NEARLY_FULL: "할당량 거의 가득 참",
+    UNUSUAL_LOSSES: "버킷의 비정상적인 데이터 손실",
+    WINDOW_SHORTENING: "복구 기간 단축 예정",
     BUCKET_OUTGROWS_GROUP: "버킷이 그룹 한도 초과",
     CERTIFICATE_ORDER_FAILED: "인증서 발급 실패",
     CERTIFICATE_EXPIRING: "인증서 곧 만료",

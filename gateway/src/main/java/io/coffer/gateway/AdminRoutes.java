@@ -22,6 +22,7 @@ import io.coffer.gateway.api.admin.profile.ProfileRoutes;
 import io.coffer.gateway.api.admin.quota.QuotaRoutes;
 import io.coffer.gateway.api.admin.quota.RateLimitRoutes;
 import io.coffer.gateway.api.admin.recovery.RollbackRoutes;
+import io.coffer.gateway.api.admin.recovery.TimelineRoutes;
 import io.coffer.gateway.api.admin.recovery.WindowRoutes;
 import io.coffer.gateway.api.admin.remote.AdoptionRoutes;
 import io.coffer.gateway.api.admin.remote.DestinationRoutes;
@@ -116,6 +117,7 @@ final class AdminRoutes {
         routes.addAll(WindowRoutes.of(admin, reach, settings.locks().longestWindow()));
         routes.addAll(RollbackRoutes.of(admin, reach, features.rollbacks, access.authorizer, access.newBuckets));
         routes.addAll(MonitoringRoutes.of(admin, features.alarmDelivery, features.health, features.history));
+        routes.addAll(TimelineRoutes.of(admin, reach, features.windowWatch.incidents()));
         routes.addAll(BrandingRoutes.of(reach, features.branding));
         routes.addAll(ScrapeRoutes.of(
                 admin,

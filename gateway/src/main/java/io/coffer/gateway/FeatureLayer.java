@@ -26,6 +26,7 @@ import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.feature.health.PublicMetrics;
+import io.coffer.gateway.feature.health.window.WindowWatch;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.history.Sample;
 import io.coffer.gateway.feature.inspect.HostMetrics;
@@ -88,6 +89,7 @@ final class FeatureLayer implements Measured {
     final UsageReports usageReports;
     final Quotas quotas;
     final QuotaSurvey quotaSurvey;
+    final WindowWatch windowWatch;
     final ClusterHealth health;
     final AlarmDelivery alarmDelivery;
     final ClusterSettings clusterSettings;
@@ -199,8 +201,10 @@ final class FeatureLayer implements Measured {
 
         backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
         usage = measured(new TrafficRecorder(metadata, clock, parts.secrets().nextLong()));
-        StorageSampler storageSampler = measured(
-                new StorageSampler(metadata, store.bucketService, store.maps, store.protections.configured(), clock));
+        windowWatch = new WindowWatch(metadata, store.bucketService, clock);
+        jobs.add(_ -> windowWatch.job());
+        StorageSampler storageSampler = measured(new StorageSampler(
+                metadata, store.bucketService, store.maps, store.protections.configured(), clock, windowWatch::offer));
         jobs.add(at -> storageSampler.job(at.share()));
         jobs.add(at -> new UsageRetention(metadata, at.share()).job());
 
@@ -225,6 +229,7 @@ final class FeatureLayer implements Measured {
                 new CertificateInventory(metadata, domains, parts.authority()),
                 history,
                 quotaSurvey::atSoftLevel,
+                windowWatch.incidents(),
                 store.tiers,
                 residency,
                 new PublicMetrics(

@@ -151,7 +151,12 @@ public enum JobKind {
             "Creates the volumes that protection policies need, and closes full ones."),
     VOLUME_DELETION(Ownership.LEADER, Pause.REFUSED, "", "Deletes unused volumes."),
     WINDOW_EXPIRY(
-            Ownership.LEADER, Pause.ALLOWED, "", "Ends the views, recovery windows and deleted buckets that are due.");
+            Ownership.LEADER, Pause.ALLOWED, "", "Ends the views, recovery windows and deleted buckets that are due."),
+    WINDOW_WATCH(
+            Ownership.SHARE,
+            Pause.REFUSED,
+            "",
+            "Looks for unusual losses in buckets with a recovery window, and for windows that will become shorter.");
 
     /** Which processes do a job's work. */
     public enum Ownership {

@@ -1,17 +1,15 @@
 package io.coffer.common.metadata.recovery;
 
 import io.coffer.proto.metadata.RecoveryMessages;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The writes and losses that one actor has caused in a partition within one minute. A loss is an object that was deleted, overwritten or hidden.
+ * The writes and losses that one actor has caused within a minute, or within a longer step that begins with it. A loss is a version that was deleted, overwritten or hidden.
  *
- * <p>Backup programs delete their own lock files, and that must not date an attack before the last good backup. The loss of a young object is
- * therefore excused by two further writes, unless many such losses add up.
- *
- * @param actor an access key, one of the constants, or empty if it is unknown
- * @param onsetMicros the time of the first loss that is not excused; 0 for none
- * @param debt the number of writes that would excuse the losses since the onset, up to {@link #INEXCUSABLE}
+ * @param actor a permanent access key, the ARN of somebody who has logged in without one, one of the constants, or empty if it is unknown
+ * @param firstLossMicros 0 without losses, like {@code lastLossMicros}
  */
 public record BucketActivity(
         long minute,
@@ -21,54 +19,47 @@ public record BucketActivity(
         long losses,
         long lostBytes,
         long firstLossMicros,
-        long onsetMicros,
-        long writesBeforeOnset,
-        long debt) {
+        long lastLossMicros) {
     public static final String LIFECYCLE = "(lifecycle)";
     public static final String FORCED_DELETION = "(forced deletion)";
     public static final String ROLLBACK = "(rollback)";
 
-    public static final long INEXCUSABLE = 16;
-
-    private static final long WRITES_PER_LOSS = 2;
-    private static final long YOUNG_MICROS = TimeUnit.MINUTES.toMicros(15);
+    /** The alarm learns the usual losses from this time, so the activity is kept at least as long. */
+    public static final Duration LEAST_KEPT = Duration.ofDays(35);
 
     public static BucketActivity none(long minute, String actor) {
-        return new BucketActivity(minute, actor, 0, 0, 0, 0, 0, 0, 0, 0);
+        return new BucketActivity(minute, actor, 0, 0, 0, 0, 0, 0);
     }
 
     public static long minuteOf(long micros) {
         return TimeUnit.MICROSECONDS.toMinutes(micros);
     }
 
-    public BucketActivity plusWrite(long bytes) {
-        long left = debt == INEXCUSABLE ? debt : Math.max(0, debt - 1);
-        return new BucketActivity(
-                minute,
-                actor,
-                writes + 1,
-                writtenBytes + bytes,
-                losses,
-                lostBytes,
-                firstLossMicros,
-                left == 0 ? 0 : onsetMicros,
-                writesBeforeOnset,
-                left);
+    /** The sum has neither a minute nor an actor. */
+    public static BucketActivity sum(Collection<BucketActivity> parts) {
+        return parts.stream().reduce(none(0, ""), BucketActivity::plus);
     }
 
-    public BucketActivity plusLoss(long bytes, long bornMicros, long nowMicros) {
-        long owed = nowMicros - bornMicros < YOUNG_MICROS ? WRITES_PER_LOSS : INEXCUSABLE;
+    public BucketActivity plusWrite(long bytes) {
+        return plus(new BucketActivity(minute, actor, 1, bytes, 0, 0, 0, 0));
+    }
+
+    public BucketActivity plusLoss(long bytes, long micros) {
+        return plus(new BucketActivity(minute, actor, 0, 0, 1, bytes, micros, micros));
+    }
+
+    /** The result has the minute and the actor of this one. */
+    public BucketActivity plus(BucketActivity other) {
+        boolean isFirst = other.losses == 0 || (losses > 0 && firstLossMicros < other.firstLossMicros);
         return new BucketActivity(
                 minute,
                 actor,
-                writes,
-                writtenBytes,
-                losses + 1,
-                lostBytes + bytes,
-                losses == 0 ? nowMicros : firstLossMicros,
-                debt == 0 ? nowMicros : onsetMicros,
-                debt == 0 ? writes : writesBeforeOnset,
-                Math.min(INEXCUSABLE, debt + owed));
+                writes + other.writes,
+                writtenBytes + other.writtenBytes,
+                losses + other.losses,
+                lostBytes + other.lostBytes,
+                isFirst ? firstLossMicros : other.firstLossMicros,
+                Math.max(lastLossMicros, other.lastLossMicros));
     }
 
     public RecoveryMessages.BucketActivity toMessage() {
@@ -80,9 +71,7 @@ public record BucketActivity(
                 .setLosses(losses)
                 .setLostBytes(lostBytes)
                 .setFirstLossMicros(firstLossMicros)
-                .setOnsetMicros(onsetMicros)
-                .setWritesBeforeOnset(writesBeforeOnset)
-                .setDebt(debt)
+                .setLastLossMicros(lastLossMicros)
                 .build();
     }
 
@@ -95,8 +84,6 @@ public record BucketActivity(
                 m.getLosses(),
                 m.getLostBytes(),
                 m.getFirstLossMicros(),
-                m.getOnsetMicros(),
-                m.getWritesBeforeOnset(),
-                m.getDebt());
+                m.getLastLossMicros());
     }
 }

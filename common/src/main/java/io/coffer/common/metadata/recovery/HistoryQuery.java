@@ -18,9 +18,6 @@ public sealed interface HistoryQuery<R extends Reply> extends BucketGroupQuery<R
     record FindDifferences(PartitionRef partition, String prefix, boolean oneKey, String startKey, long below)
             implements HistoryQuery<DifferencesPage> {}
 
-    /** A page of whole minutes, which are counted from 1970. The end is exclusive. */
-    record ReadActivity(PartitionRef partition, long fromMinute, long toMinute) implements HistoryQuery<ActivityPage> {}
-
     /**
      * The kept versions that follow one, by key and with the newest first. Only a full page is followed by another.
      *
@@ -29,4 +26,7 @@ public sealed interface HistoryQuery<R extends Reply> extends BucketGroupQuery<R
     record ListKept(
             PartitionRef partition, String prefix, String afterKey, long afterSequence, long afterMicros, int limit)
             implements HistoryQuery<KeptPage> {}
+    /** A page of whole minutes, which are counted from 1970. The end is exclusive. They are summed in steps that are counted back from the end, and a step may continue on the next page. */
+    record ReadActivity(PartitionRef partition, long fromMinute, long toMinute, long stepMinutes)
+            implements HistoryQuery<ActivityPage> {}
 }

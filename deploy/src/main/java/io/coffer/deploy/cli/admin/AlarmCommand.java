@@ -3,12 +3,13 @@ package io.coffer.deploy.cli.admin;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** {@code coffer admin alarm}. */
 @Command(
         name = "alarm",
-        description = "Messages about alarms, by e-mail and webhook. 'health' lists the alarms.",
+        description = "Acknowledge alarms, and check their messages by e-mail and webhook. 'health' lists the alarms.",
         synopsisSubcommandLabel = "COMMAND")
 final class AlarmCommand extends Noun {
     private static final List<String> COLUMNS = List.of("node", "destination", "address", "lastSent", "failure");
@@ -35,5 +36,12 @@ final class AlarmCommand extends Noun {
             }
         }
         return 0;
+    }
+
+    @Command(
+            name = "acknowledge",
+            description = "End the alarms about a bucket's unusual losses and about its shorter recovery window.")
+    int acknowledge(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
+        return send("POST", Map.of(), "buckets", bucket, "acknowledge");
     }
 }

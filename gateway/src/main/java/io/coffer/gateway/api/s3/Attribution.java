@@ -27,7 +27,7 @@ final class Attribution {
                 request.id(),
                 hostId,
                 agent.substring(0, Math.min(agent.length(), MAX_AGENT_CHARS)));
-        String accessKey = request.identity() instanceof Identity.Signed signed ? signed.accessKey() : "";
+        String accessKey = actor(request.identity());
         S3Response response = RequestOrigin.during(origin, accessKey, () -> operation.handle(request));
         return response.content() instanceof S3Response.Content.Slow(S3Response.SlowDocument document)
                 ? new S3Response(
@@ -41,5 +41,13 @@ final class Attribution {
     private static String principal(Request request) {
         Principal principal = request.identity().principal();
         return principal instanceof Principal.Anonymous ? "Anonymous" : "AWS:" + principal.userId();
+    }
+
+    /** The key of a session can be neither looked up nor disabled, so a session acts as the key or the person that began it. */
+    private static String actor(Identity identity) {
+        String key = identity instanceof Identity.Signed signed
+                ? signed.standing().lineage().accessKey()
+                : "";
+        return key.isEmpty() ? identity.principal().arn() : key;
     }
 }

@@ -14,6 +14,8 @@ public enum AlarmKind {
     ROOT_KEY_UNUSABLE(Severity.CRITICAL),
     CERTIFICATE_EXPIRED(Severity.CRITICAL),
     SHARED_ADDRESS_UNHELD(Severity.CRITICAL),
+    UNUSUAL_LOSSES(Severity.WARNING),
+    WINDOW_SHORTENING(Severity.WARNING),
     SITE_DOWN(Severity.WARNING),
     RACK_DOWN(Severity.WARNING),
     HOST_DOWN(Severity.WARNING),

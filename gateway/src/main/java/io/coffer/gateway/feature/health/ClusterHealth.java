@@ -26,6 +26,7 @@ import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.repair.StandInBacklog;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.health.window.Incidents;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.store.metadata.GroupRotation;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -90,6 +91,7 @@ public final class ClusterHealth implements Measured {
             CertificateInventory certificates,
             History history,
             Supplier<List<QuotaUse>> quotasAtSoftLevel,
+            Incidents incidents,
             Tiers tiers,
             Residency residency,
             PublicMetrics publicMetrics,
@@ -251,7 +253,8 @@ public final class ClusterHealth implements Measured {
                 parts.residency().recentlyUnallowed(),
                 parts.publicMetrics().survey(),
                 SharedAddresses.stored(metadata).read().value(),
-                OutgrownBucket.find(metadata));
+                OutgrownBucket.find(metadata),
+                parts.incidents().survey());
         List<Alarm> alarms = findings.alarms();
         Map<String, Long> known = alarms.isEmpty() ? Map.of() : onsets.read();
         Verdict verdict = Verdict.of(findings, alarms, id -> known.getOrDefault(id, now));

@@ -13,6 +13,7 @@ import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.repair.RepairOutlook;
 import io.coffer.gateway.feature.durability.Tolerance;
+import io.coffer.gateway.feature.health.window.Incidents;
 import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.residency.Exit;
@@ -65,7 +66,8 @@ public record Findings(
         List<Exit> unallowedExits,
         boolean metricsNameCustomers,
         SharedAddresses sharedAddresses,
-        List<OutgrownBucket> outgrownBuckets) {
+        List<OutgrownBucket> outgrownBuckets,
+        Incidents.Survey incidents) {
     /** The most urgent come first. */
     public List<Alarm> alarms() {
         return Stream.of(
@@ -75,6 +77,7 @@ public record Findings(
                         DrainAlarms.of(map, dataservers),
                         AddressAlarms.of(sharedAddresses, map, millis),
                         RedundancyAlarms.of(this),
+                        WindowAlarms.of(incidents),
                         UpkeepAlarms.of(this))
                 .flatMap(List::stream)
                 .sorted(Alarm.MOST_URGENT_FIRST)

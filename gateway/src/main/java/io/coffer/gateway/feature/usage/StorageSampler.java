@@ -16,6 +16,7 @@ import io.coffer.common.metadata.usage.ListPartitionSizes;
 import io.coffer.common.metadata.usage.SizesReply;
 import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.common.metadata.usage.UsageQuery;
+import io.coffer.common.metadata.usage.WindowSample;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestException;
@@ -25,6 +26,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
@@ -49,17 +52,21 @@ public final class StorageSampler implements Measured {
     private final InstantSource clock;
     private final LargestBuckets largest;
 
+    private final Consumer<Collection<WindowSample>> windowWatch;
     private volatile int buckets;
     private volatile OptionalLong objects = OptionalLong.empty();
 
-    private record Sizes(Map<BucketId, Quantity> buckets, long currentObjects) {}
+    private record Sizes(Map<BucketId, Quantity> buckets, long currentObjects, List<WindowSample> windows) {}
 
+    /** @param windowWatch gets the buckets with a recovery window in each pass */
     public StorageSampler(
             MetadataService metadata,
             BucketService bucketService,
             ClusterMapCache maps,
             String defaultPolicy,
-            InstantSource clock) {
+            InstantSource clock,
+            Consumer<Collection<WindowSample>> windowWatch) {
+        this.windowWatch = windowWatch;
         this.metadata = metadata;
         this.maps = maps;
         this.defaultPolicy = defaultPolicy;
@@ -96,10 +103,13 @@ public final class StorageSampler implements Measured {
                 read(GroupId.SYSTEM, UsageQuery.ListRecordedSizes::new).buckets();
         Map<BucketId, Quantity> actual = new HashMap<>();
         long sum = 0;
+        Map<BucketId, WindowSample> windows = new HashMap<>();
         for (Sizes group : readAllGroups()) {
+            group.windows().forEach(part -> windows.merge(part.bucket(), part, WindowSample::plus));
             group.buckets().forEach((bucket, size) -> actual.merge(bucket, size, Quantity::plus));
             sum += group.currentObjects();
         }
+        windowWatch.accept(windows.values());
         objects = OptionalLong.of(sum);
         buckets = actual.size();
         recorded.keySet().forEach(bucket -> actual.putIfAbsent(bucket, Quantity.ZERO));
@@ -145,12 +155,14 @@ public final class StorageSampler implements Measured {
         Map<BucketId, Quantity> sizes = new HashMap<>();
         long sum = 0;
         long start = 0;
+        List<WindowSample> windows = new ArrayList<>();
         do {
             SizesReply page = metadata.query(group, pageAt.apply(start));
             page.sizes().forEach(size -> sizes.merge(size.bucket(), size.size(), Quantity::plus));
             sum += page.currentObjects();
+            windows.addAll(page.windows());
             start = page.next();
         } while (start != 0);
-        return new Sizes(sizes, sum);
+        return new Sizes(sizes, sum, windows);
     }
 }

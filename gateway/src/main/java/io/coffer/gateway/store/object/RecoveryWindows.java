@@ -7,6 +7,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.recovery.ActivityPage;
+import io.coffer.common.metadata.recovery.ActivitySteps;
 import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.recovery.DifferencesPage;
 import io.coffer.common.metadata.recovery.HistoryQuery;
@@ -22,8 +23,6 @@ import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -65,23 +64,23 @@ public final class RecoveryWindows {
         });
     }
 
-    /** The activity of all partitions in some minutes, by minute. An actor may have one entry for each partition. */
-    public List<BucketActivity> activity(Bucket bucket, long fromMinute, long toMinute)
+    /** The activity of all partitions by step and actor, in the order of time. The steps are counted back from the exclusive end. */
+    public List<BucketActivity> activity(Bucket bucket, long fromMinute, long toMinute, long stepMinutes)
             throws RefusedException, RequestException {
         return metadata.following(bucket, now -> {
-            List<BucketActivity> all = new ArrayList<>();
+            ActivitySteps all = new ActivitySteps(toMinute, stepMinutes);
             for (Partition partition : now.partitions()) {
                 long from = fromMinute;
                 do {
                     ActivityPage page = metadata.query(
                             partition.group(),
-                            new HistoryQuery.ReadActivity(MetadataService.ref(now, partition), from, toMinute));
-                    all.addAll(page.minutes());
+                            new HistoryQuery.ReadActivity(
+                                    MetadataService.ref(now, partition), from, toMinute, stepMinutes));
+                    page.minutes().forEach(all::add);
                     from = page.nextMinute();
                 } while (from != 0);
             }
-            all.sort(Comparator.comparingLong(BucketActivity::minute));
-            return all;
+            return all.toList();
         });
     }
 

@@ -251,6 +251,8 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             F         POST certificates/renew {'name':'s3.example.org'}
             FOR       GET alarm-destinations
             FO        POST alarm-destinations/test
+            FO        POST buckets/lab-data/acknowledge
+            FORTAL    GET buckets/lab-data/timeline
             FO        POST scrape-config {}
             FOR       POST trace
             FOR       GET trace?after=0

@@ -38,7 +38,8 @@ abstract class UsageFixture extends TenantsFixture {
             new BucketService(metadata, new BucketCache(metadata, clock)),
             new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY),
             "replica-3",
-            clock);
+            clock,
+            _ -> {});
 
     void upgrade() throws RequestException {
         group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));

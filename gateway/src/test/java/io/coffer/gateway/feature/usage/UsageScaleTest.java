@@ -143,7 +143,8 @@ final class UsageScaleTest {
                     new BucketService(metadata, new BucketCache(metadata, clock)),
                     new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY),
                     "ec-4+2",
-                    clock);
+                    clock,
+                    _ -> {});
             timed("first sample", () -> sampler.sample(() -> _ -> true));
             assertThat(sampler.metrics().series()).hasSize(2 * LargestBuckets.COUNT);
             long before = groups.systemBytes();

@@ -4,6 +4,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.RecoveryWindow;
+import io.coffer.common.metadata.usage.WindowSample;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.content.LockQueue;
 import io.coffer.metaserver.state.content.MoveQueue;
@@ -92,5 +93,24 @@ public final class Histories {
         if (momentMicros < earliestMicros(reader, partition) || momentMicros == Long.MAX_VALUE) {
             throw new RefusedException(Refusal.OUTSIDE_WINDOW);
         }
+    }
+
+    /** Records the minute of a loss, by which the alarm finds the buckets to examine. */
+    public static void noteLoss(Transaction tx, BucketId bucket, long minute) {
+        RecoveryMessages.HistoryRow history = find(tx, bucket);
+        if (history != null) {
+            tx.put(ROWS, row(bucket), history.toBuilder().setLossMinute(minute).build());
+        }
+    }
+
+    /** A lost version moves from the current to the noncurrent ones, or from either to the kept ones. Those therefore weigh twice. */
+    public static WindowSample sample(Reader reader, BucketId bucket, Usage usage) {
+        RecoveryMessages.HistoryRow history = find(reader, bucket);
+        return new WindowSample(
+                bucket,
+                usage.objects(),
+                usage.versionBytes(),
+                history == null ? 0 : history.getLossMinute(),
+                2 * usage.keptVersions() + usage.noncurrent());
     }
 }

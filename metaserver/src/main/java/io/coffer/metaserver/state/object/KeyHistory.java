@@ -2,15 +2,22 @@ package io.coffer.metaserver.state.object;
 
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.recovery.BucketActivity;
+import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import io.coffer.proto.metadata.RecoveryMessages;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Records the changes that one command makes to a key under a recovery window. They all have the command's time, so no view shows a part of them. */
 final class KeyHistory {
+    private static final Pattern LOCK_NAME = Pattern.compile("(?<![a-z])locks?(?![a-z])");
+    private static final long MAX_LOCK_BYTES = 4096;
+    private static final long MAX_LOCK_MICROS = TimeUnit.MINUTES.toMicros(30);
+
     private final PartitionScope scope;
     private final Transaction tx;
     private final String key;
@@ -33,7 +40,8 @@ final class KeyHistory {
         this.actor = switch (cause) {
             case BY_CLIENT -> scope.accessKey();
             case BY_LIFECYCLE -> BucketActivity.LIFECYCLE;
-            case BY_PURGE -> BucketActivity.FORCED_DELETION;
+            // An open partition follows the deletions of an adopted store.
+            case BY_PURGE -> scope.partition().closed() ? BucketActivity.FORCED_DELETION : "";
         };
     }
 
@@ -73,9 +81,22 @@ final class KeyHistory {
 
     /** Counts a version that is removed or hidden. */
     void countLoss(StoredVersion version) {
-        if (!version.deleteMarker() && version.sequence() != handedOn) {
-            count(activity -> activity.plusLoss(version.size(), version.sequence(), nowMicros));
+        if (!version.deleteMarker() && version.sequence() != handedOn && !isLockFile(version)) {
+            count(activity -> {
+                if (activity.losses() == 0) {
+                    Histories.noteLoss(tx, scope.bucket(), activity.minute());
+                }
+                return activity.plusLoss(version.size(), nowMicros);
+            });
         }
+    }
+
+    /** Backup programs delete their own lock files, and that must not date an attack before the last good backup. */
+    private boolean isLockFile(StoredVersion version) {
+        return version.size() <= MAX_LOCK_BYTES
+                && nowMicros - version.sequence() < MAX_LOCK_MICROS
+                && key.contains("lock")
+                && LOCK_NAME.matcher(key).find();
     }
 
     private void enter(long tick, long kept) {

@@ -33,12 +33,14 @@ final class PartitionPurge {
     private PartitionPurge() {}
 
     static Reply purge(Transaction tx, Stamp stamp, PurgePartition c) throws RefusedException {
-        StoredPartition stored = Partitions.find(tx, new PartitionRef(c.bucket(), c.partition(), 0));
+        PartitionRef ref = new PartitionRef(c.bucket(), c.partition(), 0);
+        StoredPartition stored = Partitions.find(tx, ref);
         if (c.purge() != 0 && c.purge() <= stored.endedPurge()) {
             throw new RefusedException(Refusal.PRECONDITION_FAILED, "this purge has ended");
         }
         if (!stored.closed()) {
             PartitionRules.close(tx, stamp, stored);
+            stored = Partitions.find(tx, ref);
         }
         Round round = new Round(
                 PartitionScope.ofClosed(tx, stamp, stored), Math.min(c.maxVersions(), StateLimits.MAX_PURGED));

@@ -28,9 +28,6 @@ public final class HistoryExpiry {
     private static final long SHORTEST_WAIT_MILLIS = Duration.ofSeconds(1).toMillis();
     private static final long LONGEST_WAIT_MILLIS = Duration.ofDays(1).toMillis();
 
-    /** The alarm needs a month's activity to know the usual losses, even under a shorter window. */
-    private static final long LEAST_ACTIVITY_MILLIS = Duration.ofDays(35).toMillis();
-
     private final PartitionScope scope;
     private final Transaction tx;
     private final RecoveryWindow window;
@@ -121,7 +118,8 @@ public final class HistoryExpiry {
     }
 
     private void expireActivity() {
-        long endMillis = scope.stamp().lockMillis() - Math.max(window.lengthMillis(), LEAST_ACTIVITY_MILLIS);
+        long endMillis =
+                scope.stamp().lockMillis() - Math.max(window.lengthMillis(), BucketActivity.LEAST_KEPT.toMillis());
         long endMinute =
                 window.isOn() ? Math.max(0, Duration.ofMillis(endMillis).toMinutes()) : Long.MAX_VALUE;
         List<byte[]> due = new ArrayList<>();

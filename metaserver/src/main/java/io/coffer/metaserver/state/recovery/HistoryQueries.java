@@ -4,6 +4,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.recovery.ActivityPage;
+import io.coffer.common.metadata.recovery.ActivitySteps;
 import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.recovery.HistoryQuery;
 import io.coffer.common.metadata.recovery.HistoryReply;
@@ -19,8 +20,6 @@ import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Steps;
 import io.coffer.proto.metadata.RecoveryMessages;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Answers the {@link HistoryQuery}s. */
 public final class HistoryQueries {
@@ -54,20 +53,21 @@ public final class HistoryQueries {
         BucketId bucket = Partitions.requireOpenOrClosed(reader, q.partition()).bucket();
         RecoveryMessages.HistoryRow history = Histories.find(reader, bucket);
         long from = history == null ? Long.MAX_VALUE : Math.max(q.fromMinute(), history.getFirstMinute());
-        List<BucketActivity> found = new ArrayList<>();
+        ActivitySteps found = new ActivitySteps(q.toMinute(), Math.max(1, q.stepMinutes()));
+        long minute = from;
         try (Rows<BucketActivity> rows = reader.scan(
                 HistoryRows.ACTIVITY,
                 HistoryRows.activity(bucket, from, ""),
                 HistoryRows.activity(bucket, Math.max(from, q.toMinute()), ""))) {
-            for (; rows.valid(); rows.next()) {
+            for (int read = 0; rows.valid(); rows.next(), read++) {
                 BucketActivity activity = rows.value();
-                if (found.size() >= ACTIVITY_PER_PAGE
-                        && activity.minute() != found.getLast().minute()) {
-                    return new ActivityPage(found, activity.minute());
+                if (read >= ACTIVITY_PER_PAGE && activity.minute() != minute) {
+                    return new ActivityPage(found.toList(), activity.minute());
                 }
                 found.add(activity);
+                minute = activity.minute();
             }
         }
-        return new ActivityPage(found, 0);
+        return new ActivityPage(found.toList(), 0);
     }
 }

@@ -15,7 +15,9 @@ import io.coffer.common.metadata.usage.UsageSubject;
 import io.coffer.common.metadata.usage.UsageTotals;
 import io.coffer.common.metadata.usage.UsageTotalsReply;
 import io.coffer.common.metadata.usage.UsageTotalsReply.SubjectTotals;
+import io.coffer.common.metadata.usage.WindowSample;
 import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.store.Keys;
@@ -84,28 +86,34 @@ public final class UsageQueries {
                         row.outdated() ? OUTDATED : row.size()));
             }
             return new SizesReply(
-                    sizes, 0, rows.valid() ? sizes.getLast().bucket().value() + 1 : 0);
+                    sizes, 0, rows.valid() ? sizes.getLast().bucket().value() + 1 : 0, List.of());
         }
     }
 
     /** Answers in a bucket group. Every row of counters has a row of its partition with the same key. */
     public static SizesReply partitionSizes(Reader reader, ListPartitionSizes q) {
         List<BucketSize> sizes = new ArrayList<>();
+        List<WindowSample> windows = new ArrayList<>();
         long objects = 0;
         byte[] start = Keys.number(q.start());
         try (Rows<StoredPartition> partitions = reader.scan(BucketRows.PARTITIONS, start, null);
                 Rows<Usage> counters = reader.scan(BucketRows.COUNTERS, start, null)) {
             for (int visits = 0; partitions.valid() && visits < Query.MAX_PAGE; partitions.next(), visits++) {
+                StoredPartition partition = partitions.value();
+                Usage usage = Usage.NONE;
                 if (counters.valid() && Arrays.equals(counters.key(), partitions.key())) {
-                    Usage usage = counters.value();
+                    usage = counters.value();
                     if (!usage.quantity().equals(Quantity.ZERO)) {
-                        sizes.add(new BucketSize(partitions.value().bucket(), usage.quantity()));
+                        sizes.add(new BucketSize(partition.bucket(), usage.quantity()));
                     }
                     objects += usage.objects();
                     counters.next();
                 }
+                if (!partition.gone() && partition.settings().window().isOn()) {
+                    windows.add(Histories.sample(reader, partition.bucket(), usage));
+                }
             }
-            return new SizesReply(sizes, objects, partitions.valid() ? Keys.numberOf(partitions.key()) : 0);
+            return new SizesReply(sizes, objects, partitions.valid() ? Keys.numberOf(partitions.key()) : 0, windows);
         }
     }
 }

@@ -1,0 +1,58 @@
+package io.coffer.gateway.feature.health.window;
+
+import io.coffer.common.metadata.recovery.WindowState;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Unusual losses of a bucket, or the wait for its shorter window. It is stored as JSON: see {@code docs/internals/formats/documents.md}.
+ *
+ * @param raisedMillis the time of its discovery
+ * @param acknowledgedMicros the clock of the bucket's partitions when an operator acknowledged it; 0 until then
+ * @param losses null for a shortening, and the other way round
+ */
+public record Incident(
+        long bucket,
+        long raisedMillis,
+        long acknowledgedMicros,
+        @Nullable Losses losses,
+        WindowState.@Nullable Shortening shortening) {
+    static final Duration LOSSES_LAST = Duration.ofDays(7);
+
+    /** A thief with an operator's key must not end an alarm before its messages have gone out. */
+    private static final Duration SHORTEST = Duration.ofMinutes(30);
+
+    /**
+     * @param beforeMicros the moment before the first of them
+     * @param actors descriptions of the main ones, in the order in which they began
+     */
+    public record Losses(long beforeMicros, long lastMicros, long objects, long bytes, List<String> actors) {
+        boolean overlaps(Losses other) {
+            return beforeMicros <= other.lastMicros && other.beforeMicros <= lastMicros;
+        }
+
+        /** A later look at the same losses may no longer reach back to their beginning. */
+        Losses continuedBy(Losses later) {
+            return new Losses(
+                    Math.min(beforeMicros, later.beforeMicros),
+                    Math.max(lastMicros, later.lastMicros),
+                    Math.max(objects, later.objects),
+                    Math.max(bytes, later.bytes),
+                    later.objects > objects ? later.actors : actors);
+        }
+    }
+
+    /** The time at which its alarm ends, unless a shortening ends earlier. */
+    public long endMillis() {
+        return acknowledgedMicros == 0 ? expiryMillis() : raisedMillis + SHORTEST.toMillis();
+    }
+
+    long expiryMillis() {
+        return losses == null ? Long.MAX_VALUE : raisedMillis + LOSSES_LAST.toMillis();
+    }
+
+    Incident acknowledgedAt(long micros) {
+        return new Incident(bucket, raisedMillis, micros, losses, shortening);
+    }
+}

@@ -1,0 +1,181 @@
+package io.coffer.gateway.feature.health.window;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.recovery.WindowQuery;
+import io.coffer.common.metadata.recovery.WindowState;
+import io.coffer.common.metadata.recovery.WindowsReply;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The stored {@link Incident}s. Customers can cause them, so both their number and that of their alarms are bounded. Thread-safe; blocks. */
+public final class Incidents {
+    /** This limit and the next apply to each of the two kinds. */
+    private static final int MAX_STORED = 200;
+
+    private static final int MAX_NAMED = 20;
+
+    private static final Comparator<Incident> GRAVEST_FIRST = Comparator.comparing(
+                    (Incident one) -> one.acknowledgedMicros() != 0)
+            .thenComparingLong(one ->
+                    one.losses() == null ? one.raisedMillis() : -one.losses().bytes())
+            .thenComparingLong(Incident::bucket);
+
+    private final MetadataService metadata;
+    private final InstantSource clock;
+    private final NamedValue<List<Incident>, RequestException> stored;
+
+    /** Whether the last read has found any. */
+    private volatile boolean exist;
+
+    /** @param dueMillis the time of day at which a shortening is expected to apply */
+    public record Named(Incident incident, Bucket bucket, long dueMillis) {}
+
+    /** The incidents that raise alarms. */
+    public record Survey(List<Named> named, List<Incident> others) {}
+
+    Incidents(MetadataService metadata, InstantSource clock) {
+        this.metadata = metadata;
+        this.clock = clock;
+        this.stored = new NamedValue<>(
+                metadata,
+                ValueNames.WINDOW_INCIDENTS,
+                List.of(),
+                bytes -> List.of(JsonMapper.shared()
+                        .readValue(StandardCharsets.UTF_8.decode(bytes).toString(), Incident[].class)),
+                all -> ByteBuffer.wrap(JsonMapper.shared().writeValueAsBytes(all)));
+    }
+
+    boolean mayExist() {
+        return exist;
+    }
+
+    List<Incident> all() throws RequestException {
+        List<Incident> all = stored.read().value();
+        exist = !all.isEmpty();
+        return all;
+    }
+
+    /** Those whose alarms have not ended, the gravest first. */
+    private List<Incident> active() throws RequestException {
+        return all().stream().filter(one -> one.endMillis() > clock.millis()).toList();
+    }
+
+    public List<Incident> activeIn(BucketId bucket) throws RequestException {
+        return active().stream().filter(one -> one.bucket() == bucket.value()).toList();
+    }
+
+    public Survey survey() throws RefusedException, RequestException {
+        List<Named> named = new ArrayList<>();
+        List<Incident> others = new ArrayList<>();
+        for (List<Incident> kind : byKind(active())) {
+            int limit = named.size() + MAX_NAMED;
+            for (Incident incident : kind) {
+                if (named.size() < limit) {
+                    name(incident).ifPresent(named::add);
+                } else {
+                    others.add(incident);
+                }
+            }
+        }
+        return new Survey(named, others);
+    }
+
+    /** Empty if the bucket is gone with its history, or the shortening no longer waits. */
+    private Optional<Named> name(Incident incident) throws RefusedException, RequestException {
+        try {
+            WindowsReply reply = metadata.query(new WindowQuery.GetWindow(new BucketId(incident.bucket())));
+            WindowsReply.BucketWindow window = reply.windows().getFirst();
+            WindowState.Shortening shortening = incident.shortening();
+            return shortening == null || shortening.equals(window.state().shortening())
+                    ? Optional.of(new Named(
+                            incident,
+                            window.bucket(),
+                            shortening == null ? 0 : reply.timeOfDay(shortening.dueMillis())))
+                    : Optional.empty();
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Acknowledges the incidents of a bucket and its losses up to a moment, and returns those incidents. */
+    public List<Incident> acknowledge(BucketId bucket, long micros) throws RefusedException, RequestException {
+        return change(all -> all.replaceAll(one -> one.bucket() == bucket.value() && one.acknowledgedMicros() == 0
+                        ? one.acknowledgedAt(micros)
+                        : one))
+                .stream()
+                .filter(one -> one.bucket() == bucket.value())
+                .toList();
+    }
+
+    /** Losses that go on after an acknowledgement raise their alarm again. */
+    void add(BucketId bucket, Incident.Losses found) throws RefusedException, RequestException {
+        change(all -> {
+            for (int i = 0; i < all.size(); i++) {
+                Incident known = all.get(i);
+                if (known.bucket() == bucket.value()
+                        && known.losses() != null
+                        && known.losses().overlaps(found)) {
+                    boolean again = known.acknowledgedMicros() != 0 && found.lastMicros() > known.acknowledgedMicros();
+                    all.set(
+                            i,
+                            new Incident(
+                                    known.bucket(),
+                                    again ? clock.millis() : known.raisedMillis(),
+                                    again ? 0 : known.acknowledgedMicros(),
+                                    known.losses().continuedBy(found),
+                                    null));
+                    return;
+                }
+            }
+            all.add(new Incident(bucket.value(), clock.millis(), 0, found, null));
+        });
+    }
+
+    /** Replaces the shortenings, which are given by the ids of their buckets. Those that find no room wait for a later call. */
+    void setShortenings(Map<Long, WindowState.Shortening> waiting) throws RefusedException, RequestException {
+        change(all -> {
+            Map<Long, WindowState.Shortening> unknown = new TreeMap<>(waiting);
+            all.removeIf(one -> one.shortening() != null && !unknown.remove(one.bucket(), one.shortening()));
+            unknown.forEach((bucket, shortening) -> all.add(new Incident(bucket, clock.millis(), 0, null, shortening)));
+        });
+    }
+
+    private List<Incident> change(Consumer<List<Incident>> edit) throws RefusedException, RequestException {
+        return stored.update(before -> {
+                    List<Incident> all = new ArrayList<>(before);
+                    all.removeIf(one -> one.expiryMillis() <= clock.millis());
+                    edit.accept(all);
+                    return byKind(all).stream()
+                            .flatMap(kind -> kind.stream().sorted(GRAVEST_FIRST).limit(MAX_STORED))
+                            .toList();
+                })
+                .value();
+    }
+
+    private static Collection<List<Incident>> byKind(List<Incident> all) {
+        return all.stream()
+                .collect(Collectors.partitioningBy(one -> one.losses() == null))
+                .values();
+    }
+}

@@ -1,0 +1,246 @@
+package io.coffer.gateway.feature.health.window;
+
+import io.coffer.common.concurrent.Signal;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.common.metadata.identity.ResolvedReply;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.common.metadata.recovery.BucketActivity;
+import io.coffer.common.metadata.recovery.WindowQuery;
+import io.coffer.common.metadata.recovery.WindowState;
+import io.coffer.common.metadata.recovery.WindowsReply;
+import io.coffer.common.metadata.usage.WindowSample;
+import io.coffer.gateway.core.audit.Redaction;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.RecoveryWindows;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records {@link Incidents}. It works on the samples that the usage records need anyway, and reads the activity only of the buckets that have lost something since
+ * the last sample. Without windows it makes no call. One thread runs its steps.
+ */
+public final class WindowWatch implements Step {
+    private static final int BUCKETS_PER_STEP = 100;
+    private static final int REST_FACTOR = 4;
+    private static final int NAMED_ACTORS = 3;
+    private static final int MAX_ACTOR_CHARS = 200;
+
+    /** The minutes that it catches up after a pause. They are fewer than an incident lasts, so none comes back after a restart. */
+    private static final long CATCH_UP = 3 * UsualLosses.DAY;
+
+    private final MetadataService metadata;
+    private final BucketService buckets;
+    private final RecoveryWindows windows;
+    private final InstantSource clock;
+    private final Incidents incidents;
+    private final Signal sampled = new Signal();
+    private final AtomicReference<@Nullable List<WindowSample>> offered = new AtomicReference<>();
+    private final Deque<WindowSample> due = new ArrayDeque<>();
+    private final Map<BucketId, WindowSample> examined = new HashMap<>();
+    private final Map<BucketId, Learned> learned = new HashMap<>();
+
+    private record Learned(long hour, UsualLosses usual) {}
+
+    public WindowWatch(MetadataService metadata, BucketService buckets, InstantSource clock) {
+        this.metadata = metadata;
+        this.buckets = buckets;
+        this.windows = new RecoveryWindows(metadata, buckets);
+        this.clock = clock;
+        this.incidents = new Incidents(metadata, clock);
+    }
+
+    public Incidents incidents() {
+        return incidents;
+    }
+
+    public Job job() {
+        return Job.of(JobKind.WINDOW_WATCH, this, Duration.ZERO, Duration.ofMinutes(1))
+                .wokenBy(sampled)
+                .resting(REST_FACTOR)
+                .abandonedAfter(Duration.ZERO);
+    }
+
+    /** Hands over the samples of all buckets with a window. Any thread may call it. */
+    public void offer(Collection<WindowSample> samples) {
+        if (!samples.isEmpty() || incidents.mayExist()) {
+            offered.set(List.copyOf(samples));
+            sampled.raise();
+        }
+    }
+
+    @Override
+    public Progress run() throws RefusedException, RequestException {
+        List<WindowSample> samples = due.isEmpty() ? offered.getAndSet(null) : null;
+        if (samples != null) {
+            Set<BucketId> present = samples.stream().map(WindowSample::bucket).collect(Collectors.toSet());
+            examined.keySet().retainAll(present);
+            learned.keySet().retainAll(present);
+            samples.stream()
+                    .filter(this::hasNewLosses)
+                    .sorted(Comparator.comparingLong(WindowSample::lossMinute))
+                    .forEach(due::addFirst);
+            incidents.setShortenings(shortenings());
+        }
+        List<Incident> known = due.isEmpty() ? List.of() : incidents.all();
+        for (int i = 0; i < BUCKETS_PER_STEP && !due.isEmpty(); i++) {
+            // A bucket that fails holds up no other, and comes back with the next samples.
+            WindowSample sample = due.removeFirst();
+            examine(sample, known);
+            examined.put(sample.bucket(), sample);
+        }
+        return due.isEmpty() ? Progress.DONE : Progress.MORE;
+    }
+
+    private boolean hasNewLosses(WindowSample sample) {
+        WindowSample last = examined.get(sample.bucket());
+        boolean isRecent = sample.lossMinute() > TimeUnit.MILLISECONDS.toMinutes(clock.millis()) - CATCH_UP;
+        return isRecent
+                && (last == null || last.lossMinute() != sample.lossMinute() || last.lossMark() != sample.lossMark());
+    }
+
+    /** The window of a deleted bucket ends too, but no sooner than its kept data would have expired. */
+    private Map<Long, WindowState.Shortening> shortenings() throws RefusedException, RequestException {
+        Map<Long, WindowState.Shortening> waiting = new HashMap<>();
+        long start = 0;
+        do {
+            WindowsReply page = metadata.query(new WindowQuery.ListWindows(start));
+            for (WindowsReply.BucketWindow window : page.windows()) {
+                if (window.bucket().isLive() && window.state().shortening() != null) {
+                    waiting.put(window.bucket().id().value(), window.state().shortening());
+                }
+            }
+            start = page.next();
+        } while (start != 0);
+        return waiting;
+    }
+
+    /** Examines the hour before each minute with new losses. */
+    private void examine(WindowSample sample, List<Incident> known) throws RefusedException, RequestException {
+        Bucket bucket = buckets.findEvenDeleted(sample.bucket()).orElse(null);
+        if (bucket == null) {
+            return;
+        }
+        long acknowledged = known.stream()
+                .filter(one -> one.bucket() == bucket.id().value() && one.losses() != null)
+                .mapToLong(Incident::acknowledgedMicros)
+                .max()
+                .orElse(0);
+        WindowSample last = examined.get(bucket.id());
+        long from = last == null
+                ? sample.lossMinute() - UsualLosses.HOUR
+                : Math.max(last.lossMinute(), sample.lossMinute() - CATCH_UP);
+        NavigableMap<Long, List<BucketActivity>> minutes =
+                losses(bucket, from - UsualLosses.HOUR, sample.lossMinute() + 1, 1).stream()
+                        .filter(minute -> minute.lastLossMicros() > acknowledged)
+                        .collect(Collectors.groupingBy(BucketActivity::minute, TreeMap::new, Collectors.toList()));
+        for (long minute : minutes.tailMap(from, true).descendingKeySet()) {
+            List<BucketActivity> hour = minutes.subMap(minute - UsualLosses.HOUR, false, minute, true).values().stream()
+                    .flatMap(List::stream)
+                    .toList();
+            BucketActivity sum = BucketActivity.sum(hour);
+            if (hour.stream().anyMatch(one -> one.actor().equals(BucketActivity.FORCED_DELETION))
+                    || (UsualLosses.NONE.areExceededBy(sum, sample)
+                            && usual(bucket, minute).areExceededBy(sum, sample))) {
+                raise(bucket, minute + 1);
+                return;
+            }
+        }
+    }
+
+    private UsualLosses usual(Bucket bucket, long minute) throws RefusedException, RequestException {
+        Learned known = learned.get(bucket.id());
+        if (known == null || known.hour() != minute / UsualLosses.HOUR) {
+            known = new Learned(
+                    minute / UsualLosses.HOUR,
+                    UsualLosses.of(losses(
+                            bucket,
+                            minute - BucketActivity.LEAST_KEPT.toMinutes(),
+                            minute - UsualLosses.RECENT,
+                            UsualLosses.HOUR)));
+            learned.put(bucket.id(), known);
+        }
+        return known.usual();
+    }
+
+    private List<BucketActivity> losses(Bucket bucket, long from, long to, long step)
+            throws RefusedException, RequestException {
+        return windows.activity(bucket, from, to, step).stream()
+                .filter(one -> one.losses() > 0 && !one.actor().equals(BucketActivity.ROLLBACK))
+                .toList();
+    }
+
+    private void raise(Bucket bucket, long endMinute) throws RefusedException, RequestException {
+        List<BucketActivity> byActor =
+                LossOnset.trace(losses(bucket, endMinute - LossOnset.SPAN, endMinute, LossOnset.STEP), endMinute);
+        if (byActor.isEmpty()) {
+            return;
+        }
+        List<String> actors = new ArrayList<>();
+        for (BucketActivity main : byActor.stream()
+                .sorted(Comparator.comparingLong(BucketActivity::losses).reversed())
+                .limit(NAMED_ACTORS)
+                .sorted(Comparator.comparingLong(BucketActivity::firstLossMicros))
+                .toList()) {
+            actors.add(Redaction.forLog(describe(main.actor()), MAX_ACTOR_CHARS));
+        }
+        BucketActivity sum = BucketActivity.sum(byActor);
+        incidents.add(
+                bucket.id(),
+                new Incident.Losses(
+                        sum.firstLossMicros() - 1, sum.lastLossMicros(), sum.losses(), sum.lostBytes(), actors));
+    }
+
+    private String describe(String actor) throws RefusedException, RequestException {
+        return switch (actor) {
+            case "" -> "replication or other senders";
+            case "anonymous" -> "anonymous requests";
+            case BucketActivity.LIFECYCLE -> "a lifecycle rule";
+            case BucketActivity.FORCED_DELETION -> "the forced deletion of the bucket";
+            default ->
+                actor.startsWith("arn:")
+                        ? "a login of " + actor
+                        : "the access key " + actor + " (" + holder(actor) + ")";
+        };
+    }
+
+    private String holder(String accessKey) throws RefusedException, RequestException {
+        try {
+            ResolvedReply resolved = metadata.query(new IdentityQuery.ResolveKey(accessKey));
+            return resolved.entities().stream()
+                            .filter(User.class::isInstance)
+                            .map(user -> "user " + user.name() + " of ")
+                            .findFirst()
+                            .orElse("")
+                    + "account " + resolved.account().name();
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_ACCESS_KEY) {
+                throw e;
+            }
+            return "deleted";
+        }
+    }
+}
