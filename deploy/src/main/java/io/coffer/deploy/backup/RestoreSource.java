@@ -224,7 +224,9 @@ public final class RestoreSource implements Closeable {
         LostVersions.Totals totals = new LostVersions(states).find(one -> {
             lost.incrementAndGet();
             tell("lost: " + one.bucket() + "/" + printable(one.key())
-                    + (one.version().isEmpty() ? "" : " (version " + one.version() + ")"));
+                    + (one.version().isEmpty()
+                            ? ""
+                            : " (version " + one.version() + (one.kept() ? ", kept by the recovery window)" : ")")));
         });
         long all = totals.versions();
         if (lost.get() > 0) {

@@ -39,8 +39,9 @@ public final class LostVersions {
      * A version whose bytes aren't all on the disks.
      *
      * @param version its id; empty if it is the newest one of its key
+     * @param kept whether only a recovery window has it
      */
-    public record Lost(String bucket, String key, String version) {}
+    public record Lost(String bucket, String key, String version, boolean kept) {}
 
     /**
      * @param versions all of them, lost ones included
@@ -96,7 +97,8 @@ public final class LostVersions {
                             new Lost(
                                     metadata.nameOf(HistoryRows.bucketOf(row).value()),
                                     Keys.text(current ? ObjectRows.objectKey(row) : Keys.escapedKey(row), 0),
-                                    current ? "" : version.id().toString()));
+                                    current ? "" : version.id().toString(),
+                                    HistoryRows.isKept(row)));
                 }
             }
         }

@@ -9,6 +9,7 @@ import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.PolicyChange;
+import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.metadata.cluster.BackupMarks;
 import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.DocumentReply;
@@ -113,6 +114,10 @@ final class RenewedCluster {
                 (row, quota) -> tx.put(QuotaRows.QUOTAS, row, withoutGrants(quota)));
         Map<GroupId, Map<Long, StoredPartition>> partitions = new HashMap<>();
         each(tx, BucketRows.BUCKETS, 'b', (row, stored) -> {
+            if (stored.bucket().isView()) {
+                return;
+            }
+            RestoredWindows.renewRollback(tx, stored.bucket(), groups);
             Bucket bucket = renewed(stored.bucket(), renewConversion(stored.bucket()));
             tx.put(BucketRows.BUCKETS, row, new StoredBucket(bucket, stored.foldedName()));
             for (Partition partition : bucket.partitions()) {
@@ -246,6 +251,10 @@ final class RenewedCluster {
                                             wanted.settings())
                                     .withLogged(found.logged())
                                     .withRenames(found.renames()));
+            RestoredWindows.follow(
+                    group,
+                    found == null ? RecoveryWindow.NONE : found.settings().window(),
+                    wanted);
         });
     }
 }

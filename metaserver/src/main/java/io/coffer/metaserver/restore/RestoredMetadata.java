@@ -48,6 +48,7 @@ import io.coffer.metaserver.store.Transaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -244,6 +245,7 @@ public final class RestoredMetadata implements AutoCloseable {
             for (GroupId group : bucketGroups()) {
                 GroupStore store = store(group);
                 Map<Long, StoredPartition> expected = partitions.getOrDefault(group, Map.of());
+                RestoredWindows.endUnknown(store, expected.keySet());
                 for (StoredPartition left : unknown(store, expected)) {
                     purge(group, store, left);
                 }
@@ -253,12 +255,24 @@ public final class RestoredMetadata implements AutoCloseable {
                 RestoredCopies.dropAll(tx, clockMillis(tx));
                 ClusterVersionRules.raise(tx, version);
                 positions.put(group, commit(store, tx, notes.lastMillis(), nowMillis));
+                finishDeletions(group, system, expected.values());
             }
             positions.put(GroupId.SYSTEM, commit(system(), system, notes.lastMillis(), nowMillis));
             return positions;
         } catch (StoreException | RefusedException e) {
             throw new IOException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Moves the live versions of deleted buckets into their history. The group's clock has been renewed, so every view still shows them. */
+    private void finishDeletions(GroupId group, Transaction system, Collection<StoredPartition> partitions)
+            throws RefusedException {
+        for (StoredPartition partition : partitions) {
+            if (partition.closed() && RestoredWindows.isDeleted(system, partition.bucket())) {
+                purge(group, store(group), partition);
+            }
+        }
+        store(group).flush();
     }
 
     /** Open partitions of buckets that were deleted after the group was copied, and before the system group was. */
