@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.object;
 
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
@@ -54,6 +55,14 @@ public final class PastVersions {
                 HistoryRows.KEPT,
                 HistoryRows.kept(bucket, key, sequence, momentMicros + 1),
                 HistoryRows.kept(bucket, key, sequence, Long.MAX_VALUE));
+    }
+
+    /** Whether an adopted store had a version at the moment, which the bucket has learnt only later. */
+    boolean wasInOldStore(StoredVersion version) {
+        return version.provenance().source() == Provenance.Source.ADOPTION
+                && version.mark().original() == 0
+                && version.sequence() <= momentMicros
+                && ifArrived(version) == null;
     }
 
     /** A version of the present. */

@@ -59,6 +59,9 @@ public final class RollbackRules {
 
     private static @Nullable KeyDifference compareObjects(PastVersions past, String key, @Nullable StoredVersion then) {
         StoredVersion now = past.today(VersionSelector.LATEST);
+        if (now != null && past.wasInOldStore(now)) {
+            return null;
+        }
         if (then == null || then.deleteMarker()) {
             return now == null || now.deleteMarker()
                     ? null
@@ -170,6 +173,11 @@ public final class RollbackRules {
         // While versioning is suspended, a null version would replace one that the rollback has to preserve.
         boolean isNull = versioning == Versioning.UNVERSIONED
                 || versioning == Versioning.SUSPENDED && (then == null || then.nullVersion());
+        StoredVersion replaced = isNull ? versions.find(VersionSelector.NULL) : null;
+        if (replaced != null && replaced.provenance().absent()) {
+            throw new RefusedException(
+                    Refusal.SOURCE_CHANGED, "the window could not keep the bytes of an adopted version");
+        }
         if (then != null && !then.deleteMarker()) {
             versions.add(
                     share(then)
