@@ -299,6 +299,7 @@ final class FeatureLayer implements Measured {
                 parts.sealer(),
                 access.profiles,
                 new ReplicatedObjects(replications, logs),
+                settings.locks().longestWindow(),
                 clock,
                 parts.secrets())));
         jobs.add(at -> pairs.job(at.share()));

@@ -39,6 +39,7 @@ class TransitionJudgeTest {
     private List<StorageClass> classes = List.of(CODED, WARM, COLD);
     private LifecycleFilter filter = LifecycleFilter.ALL;
     private boolean minimumVaries;
+    private boolean hasWindow;
 
     private static StorageClass remote(long id, String name, boolean archive) {
         return new StorageClass(
@@ -72,7 +73,7 @@ class TransitionJudgeTest {
     /** The new class of each version, or a dash. */
     private List<String> judge(long nowMillis, List<LifecycleTransition> transitions, ObjectVersion... versions) {
         LifecycleRule rule = new LifecycleRule("r", true, false, filter, null, null, 0, false, transitions);
-        TransitionJudge judge = new TransitionJudge(new LifecycleRules(List.of(rule), minimumVaries), DAY, false);
+        TransitionJudge judge = new TransitionJudge(new LifecycleRules(List.of(rule), minimumVaries), DAY, hasWindow);
         return Stream.of(versions)
                 .map(version -> judge.show(
                                 version,
@@ -127,6 +128,14 @@ class TransitionJudgeTest {
                 VersionLock.NONE.withRetention(RetentionMode.COMPLIANCE, 100, EventHold.on(new HoldDuration(1, 0)));
         ObjectVersion held = plain.with(plain.owner(), plain.attributes().withLock(hold), plain.provenance());
         assertThat(judge(99, transitions, held)).containsExactly("CODED");
+    }
+
+    @Test
+    void underARecoveryWindowEveryVersionWaitsLikeALockedOne() {
+        hasWindow = true;
+
+        assertThat(judge(99, List.of(after(1, CODED), after(1, COLD)), version(0, true, LARGE, null)))
+                .containsExactly("CODED");
     }
 
     @Test

@@ -147,6 +147,10 @@ final class ReplicationTurn {
                 : subscriptions.of(bucket).find(turn.consumer()).orElse(null);
         if (bucket == null || subscription == null) {
             turn.giveUp();
+            // The bucket may have been brought back meanwhile. A scan finds the versions whose entries were dropped.
+            if (bucket == null && subscriptions.buckets().find(turn.bucket()).isPresent()) {
+                turn.startAnewAfter(0);
+            }
             return;
         }
         // A partition that has just moved has taken its cursor along.

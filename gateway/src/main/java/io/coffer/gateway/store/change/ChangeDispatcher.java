@@ -195,7 +195,7 @@ public final class ChangeDispatcher {
     }
 
     private void trim(GroupId group, ChangeLogsReply.Log log) throws RefusedException, RequestException {
-        boolean bucketGone = log.closed() && logs.bucket(log.bucket()).isEmpty();
+        boolean bucketGone = log.closed() && logs.isErased(log.bucket());
         metadata.submit(group, new ChangeCommand.TrimChangeLog(log.bucket(), bucketGone));
     }
 

@@ -162,6 +162,11 @@ public final class ChangeLogs {
         return buckets.find(id);
     }
 
+    /** Whether a bucket is deleted, and no recovery window can bring it back with its consumers. */
+    public boolean isErased(BucketId id) throws RequestException {
+        return buckets.findEvenDeleted(id).isEmpty();
+    }
+
     /** The progress that a consumer has noted in a group; empty for none. */
     public ByteBuffer progress(GroupId group, BucketId bucket, String consumer)
             throws RefusedException, RequestException {

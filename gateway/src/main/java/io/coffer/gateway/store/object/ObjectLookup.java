@@ -47,13 +47,18 @@ public final class ObjectLookup {
     ObjectReply locate(Bucket bucket, String key, VersionSelector version, Window window)
             throws RefusedException, RequestException {
         requireKnown(metadata, bucket, version);
-        if (adopted.learn(bucket, List.of(key)) && window instanceof Window.Part(int number)) {
+        if (mayHaveAbsent(bucket, key) && window instanceof Window.Part(int number)) {
             ObjectVersion found = ask(bucket, key, version, Window.NONE).version();
             if (found.provenance().absent() && found.parts() > 0) {
                 return adopted.part(bucket, found, number);
             }
         }
         return ask(bucket, key, version, window);
+    }
+
+    /** Learns the key. A view learns nothing, but shows the versions that its bucket has learnt. */
+    private boolean mayHaveAbsent(Bucket bucket, String key) throws RequestException {
+        return adopted.learn(bucket, List.of(key)) || bucket.isView();
     }
 
     /** Makes the bucket know the versions that an adopted store has of a key. */
@@ -73,7 +78,7 @@ public final class ObjectLookup {
     /** The same for a version that may be missing. */
     void fetch(Bucket bucket, String key, VersionSelector version) throws RequestException {
         try {
-            if (adopted.learn(bucket, List.of(key))) {
+            if (mayHaveAbsent(bucket, key)) {
                 withBytes(bucket, ask(bucket, key, version, Window.NONE).version());
             }
         } catch (RefusedException e) {

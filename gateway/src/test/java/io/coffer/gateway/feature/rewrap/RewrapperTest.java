@@ -9,6 +9,7 @@ import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Scheduler;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.encryption.Encryption;
@@ -19,6 +20,8 @@ import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.metadata.encryption.RewrapCodec;
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.encryption.SealTable;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.RandomSplits;
@@ -26,8 +29,11 @@ import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.kms.KeyStoreException;
 import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.kms.RootKeys;
+import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.RecoveryWindows;
 import io.coffer.gateway.store.payload.BodySealer;
 import io.coffer.gateway.store.payload.WrappingKey;
 import io.coffer.metaserver.memory.Interceptor;
@@ -157,6 +163,31 @@ class RewrapperTest {
         }
         assertAllOpenWith(2);
         assertThat(keys.find(key.id()).neededFrom()).isEqualTo(2);
+    }
+
+    @Test
+    void theKeptVersionsOfADeletedBucketAreWrappedAnewInTheirContexts() throws Exception {
+        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+        BucketService buckets = new BucketService(metadata, new BucketCache(metadata, clock));
+        Bucket sealed = new RecoveryWindows(metadata, buckets)
+                .change(new WindowCommand.SetWindow(
+                        groups.bucket("sealed").id(), Duration.ofDays(1).toMillis()));
+        bucket.put("grown", seal(CONTEXT), in(CONTEXT));
+        bucket.append("grown", seal(CONTEXT), in(CONTEXT));
+        groups.tell(
+                GroupId.ONLY_BUCKETS,
+                new ObjectCommand.PurgePartition(
+                        sealed.id(), sealed.partitions().getFirst().id(), ByteBuffer.allocate(0), 100, 0));
+        buckets.delete(sealed);
+        keys.rotate(key.id());
+        rewraps.begin(key.id());
+
+        try (Scheduler.Running _ = start()) {
+            assertThat(await(KeyRewrap.State.DONE).renewed()).isEqualTo(3);
+        }
+
+        assertAllOpenWith(2);
     }
 
     @Test

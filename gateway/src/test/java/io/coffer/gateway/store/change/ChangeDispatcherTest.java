@@ -17,11 +17,13 @@ import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -30,9 +32,11 @@ import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.RecoveryWindows;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +53,8 @@ import org.junit.jupiter.api.Test;
 final class ChangeDispatcherTest {
     private static final NodeId SELF = new NodeId(new UUID(1, 2));
 
-    private final InstantSource clock = InstantSource.system();
+    private volatile Duration ahead = Duration.ZERO;
+    private final InstantSource clock = () -> Instant.now().plus(ahead);
     private final MemoryMetadata groups = new MemoryMetadata(clock::millis);
     private final MetadataService metadata = new MetadataService(groups, clock, Random::new, Duration.ofMinutes(1));
     private final BucketCache cache = new BucketCache(metadata, clock);
@@ -159,6 +164,26 @@ final class ChangeDispatcherTest {
                 (System.nanoTime() - startedNanos) / Duration.ofMillis(50).toNanos() + 3;
         assertThat(polls).isBetween(1L, allowed);
         replication.awaitTurns(1);
+    }
+
+    @Test
+    void aBucketThatIsBroughtBackStillHasItsConsumers() throws Exception {
+        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+        RecoveryWindows windows = new RecoveryWindows(metadata, buckets);
+        Bucket bucket = subscriptions.change(
+                groups.given().bucket("kept", new AccountId("111122223333")), _ -> List.of(events.subscription()));
+        buckets.delete(windows.change(
+                new WindowCommand.SetWindow(bucket.id(), Duration.ofDays(1).toMillis())));
+        ahead = Duration.ofMinutes(1);
+        until(() -> !groups.calls(ChangeCommand.TrimChangeLog.class).isEmpty());
+
+        Bucket back = windows.change(new WindowCommand.UndeleteBucket(bucket.id()));
+        groups.given().object(back, "key", 1);
+
+        assertThat(logs.consumers(back))
+                .extracting(ChangeLogsReply.Consumer::waiting)
+                .containsExactly(1L);
     }
 
     private long polls() {

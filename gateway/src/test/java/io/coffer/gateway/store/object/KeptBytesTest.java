@@ -171,6 +171,25 @@ class KeptBytesTest extends LockFixture {
     }
 
     @Test
+    void bothSidesOfACutFetchTheirBytesForANewWindow() throws Exception {
+        StorageClass cold = tier(false);
+        for (String key : List.of("a", "z")) {
+            put(bucket, key, LARGE);
+            transition(key, cold);
+        }
+        finish(mover);
+        switchOn();
+        group.splits().cut("backups", "m");
+        maps.refresh();
+
+        finish(locker);
+        finish(locker);
+
+        assertThat(List.of("a", "z"))
+                .allSatisfy(key -> assertThat(volumes(head(key))).containsExactly(COPIES));
+    }
+
+    @Test
     void aCopyOfBytesInATierGetsThemBack() throws Exception {
         byte[] bytes = put(bucket, "k", LARGE);
         transition("k", tier(false));

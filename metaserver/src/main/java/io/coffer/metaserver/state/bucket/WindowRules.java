@@ -249,7 +249,9 @@ public final class WindowRules {
             BucketRules.erase(tx, changed);
             return bucket;
         }
-        if (!changed.equals(stored)) {
+        // A pair learns of a waiting shortening from the log of changed buckets.
+        if (!changed.equals(stored)
+                || !Objects.equals(state.shortening(), stateOf(tx, bucket.id()).shortening())) {
             BucketRules.put(tx, changed);
         }
         if (state.equals(WindowState.NONE)) {

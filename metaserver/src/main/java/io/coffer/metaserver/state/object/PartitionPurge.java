@@ -135,6 +135,11 @@ final class PartitionPurge {
             int before = scope.tx().mark();
             try {
                 keyVersions.remove(version, false);
+                // The window cannot keep these bytes, so a bucket that is brought back has to adopt them again.
+                if (version.provenance().absent()
+                        && scope.partition().settings().window().isOn()) {
+                    ReplicaRules.forget(scope, key, version);
+                }
                 versions++;
                 bytes += version.size();
             } catch (RefusedException e) {

@@ -284,7 +284,7 @@ public final class ReplicaRules {
         }
     }
 
-    private static void forget(PartitionScope scope, String key, StoredVersion adopted) {
+    static void forget(PartitionScope scope, String key, StoredVersion adopted) {
         scope.tx()
                 .delete(
                         SEEN,

@@ -316,6 +316,10 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
     @Override
     public void takeTurn(Turn turn) throws RefusedException, RequestException, InterruptedException {
         Bucket bucket = site.subscriptions().buckets().find(turn.bucket()).orElse(null);
+        if (bucket == null && !logs.isErased(turn.bucket())) {
+            turn.startAnewAfter(BETWEEN_IDLE_TURNS.toMillis());
+            return;
+        }
         if (bucket == null) {
             forgetSeen(turn, turn.group());
             turn.giveUp();

@@ -4,6 +4,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.replica.SourceEntry;
 import io.coffer.gateway.core.error.RequestError;
@@ -197,8 +198,29 @@ public final class FallThrough implements OldStores {
         }
     }
 
+    /** The old store serves only the versions that the bucket still has. */
+    private Bucket bucketOfView(Bucket view, ObjectVersion version) throws RequestException {
+        Bucket bucket = site.subscriptions().buckets().find(view.id()).orElse(null);
+        // The bytes may have arrived since the view was read.
+        if (bucket != null && (isAbsentIn(bucket, version) || !isAbsentIn(view, version))) {
+            return bucket;
+        }
+        throw new RequestException(
+                RequestError.INVALID_OBJECT_STATE,
+                "This version was removed before its bytes were copied from the old store, so the recovery window does not have them. Look for it in the old store.");
+    }
+
+    private boolean isAbsentIn(Bucket bucket, ObjectVersion version) throws RequestException {
+        ObjectVersion found =
+                site.objects().versions().find(bucket, version.key(), new VersionSelector.Exact(version.version()));
+        return found != null && found.provenance().absent();
+    }
+
     /** The bucket is read again if this gateway has not heard of its adoption yet. */
     private <T> T withBytes(Bucket bucket, ObjectVersion version, Use<T> use) throws RequestException {
+        if (bucket.isView()) {
+            return withBytes(bucketOfView(bucket, version), version, use);
+        }
         Bucket known = isAdopting(bucket) ? bucket : site.metadata().again(bucket);
         try {
             OldBucket old = OldBucket.of(

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.replication.pair;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
@@ -17,12 +18,17 @@ import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.encryption.BucketEncryption;
+import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.common.metadata.recovery.WindowQuery;
+import io.coffer.common.metadata.recovery.WindowState;
+import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.delivery.link.LinkBook;
 import io.coffer.gateway.feature.delivery.link.ListedLink;
 import io.coffer.gateway.feature.delivery.link.SigningKey;
 import io.coffer.gateway.store.metadata.Pages;
+import io.coffer.gateway.store.object.RecoveryWindows;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +45,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     private static final String LOCK = "lock";
     private static final String RETENTION = "retention";
     private static final String EVENT_HOLD = "event-hold";
+    private static final String WINDOW = "window";
     private static final String SIGNING_KEY = "signing-key/";
     private static final String LINK = "link/";
     private static final int DAYS_OF_A_YEAR = 365;
@@ -109,6 +116,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
                 .flag(LOCK, lock.enabled())
                 .put(RETENTION, json(Period.ofRetention(lock.defaultRetention())))
                 .put(EVENT_HOLD, json(Period.ofEventHold(lock.defaultRetention())))
+                .put(WINDOW, window(bucket))
                 .put("ownership", json(settings.ownership()))
                 .put("block", json(settings.publicAccessBlock()))
                 .put("encryption", json(settings.encryption()))
@@ -120,6 +128,32 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
             fields.set(kind.getKey(), document == null ? null : ItemFields.text(document));
         }
         return addLinks(fields, bucket, document(bucket, DocumentKind.DELIVERY));
+    }
+
+    /** The length that was last asked for, so that both sites wait for a shorter window at the same time. */
+    private String window(Bucket bucket) throws RefusedException, RequestException {
+        if (bucket.window().lengthMillis() == 0) {
+            return "";
+        }
+        WindowsReply.BucketWindow now = parts.metadata()
+                .query(new WindowQuery.GetWindow(bucket.id()))
+                .windows()
+                .getFirst();
+        WindowState.Shortening waiting = now.bucket().isLive() ? now.state().shortening() : null;
+        long millis = waiting == null ? now.bucket().window().lengthMillis() : waiting.lengthMillis();
+        return millis == 0 ? "" : Long.toString(millis);
+    }
+
+    /** Returns the reason for a refusal, which must not hold up the other settings; empty for none. */
+    private String setWindow(Bucket bucket, long millis) throws RefusedException, RequestException {
+        if (!parts.metadata().hasReached(KnownVersions.RELEASE_0_4)) {
+            return "its recovery window needs 'coffer admin upgrade finish' at the receiving site";
+        }
+        if (millis > Math.max(parts.longestWindow().toMillis(), bucket.window().lengthMillis())) {
+            return "its recovery window is too long; raise locks.longest-window at the receiving site, or shorten the window";
+        }
+        new RecoveryWindows(parts.metadata(), parts.buckets()).change(new WindowCommand.SetWindow(bucket.id(), millis));
+        return "";
     }
 
     private static String json(@Nullable Object setting) {
@@ -171,8 +205,12 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
             }
         }
         writeLinks(bucket, change);
+        String windowRefusal = change.touches(WINDOW) ? setWindow(bucket, wanted.number(WINDOW)) : "";
         if (change.touches(LOCK) || change.touches(RETENTION) || change.touches(EVENT_HOLD)) {
             tighten(bucket, wanted);
+        }
+        if (!windowRefusal.isEmpty()) {
+            throw new PairException(windowRefusal);
         }
         ItemFields before = change.before();
         if (before != null && (change.touches("region") || change.touches("any-case"))) {
@@ -234,6 +272,9 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
         } catch (RequestException e) {
             if (e.error() == RequestError.BUCKET_ALREADY_EXISTS) {
                 throw new PairException("a bucket of another account has its name");
+            }
+            if (e.error() == RequestError.BUCKET_ALREADY_OWNED_BY_YOU) {
+                throw new PairException("a view or another bucket of its account has its name");
             }
             throw e;
         }

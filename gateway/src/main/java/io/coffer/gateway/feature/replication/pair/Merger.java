@@ -34,6 +34,7 @@ final class Merger {
             "lock",
             "retention",
             "event-hold",
+            "window",
             "encryption");
 
     private final Items items;

@@ -192,7 +192,9 @@ final class PairSender {
                 Bucket bucket = kind instanceof BucketItems buckets && outcome.exists() ? buckets.find(id) : null;
                 if (bucket != null && bucket.state() == Bucket.State.ACTIVE) {
                     items.buckets.keepVersions(bucket, false);
-                    parts.objects().start(bucket, pairing.id() + '-' + epoch);
+                    // The other site may have a new bucket by the time that this one is brought back.
+                    long undeleted = bucket.window().undeletedMillis();
+                    parts.objects().start(bucket, pairing.id() + '-' + epoch + (undeleted == 0 ? "" : "-" + undeleted));
                 }
                 return id;
             });

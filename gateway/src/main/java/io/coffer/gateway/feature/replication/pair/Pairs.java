@@ -92,6 +92,7 @@ public final class Pairs implements Measured {
             SecretSealer sealer,
             SwitchSource switches,
             ObjectFlow objects,
+            Duration longestWindow,
             InstantSource clock,
             SecureRandom secrets) {}
 

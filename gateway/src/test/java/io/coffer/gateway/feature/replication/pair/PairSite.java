@@ -113,6 +113,7 @@ final class PairSite implements AutoCloseable, ObjectFlow {
                 new Profiles(
                         metadata, new BucketDocuments(metadata, new BucketCache(metadata, clock)), Layer.EMPTY, clock),
                 this,
+                Duration.ofDays(90),
                 clock,
                 new SecureRandom()));
     }
