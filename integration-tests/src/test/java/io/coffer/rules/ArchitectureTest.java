@@ -256,6 +256,7 @@ final class ArchitectureTest {
                         "Allowance",
                         "Author",
                         "StoredInventories",
+                        "Incidents",
                         "EventRules",
                         "SetAsideEvent",
                         "Remotes",

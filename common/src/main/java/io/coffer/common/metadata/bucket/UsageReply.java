@@ -10,4 +10,9 @@ import io.coffer.common.metadata.Reply;
  */
 public record UsageReply(
         long objects, long versions, long deleteMarkers, long uploads, long bytes, long keptVersions, long keptBytes)
-        implements Reply {}
+        implements Reply {
+    /** The bytes that quotas count. */
+    public long bytesWithKept() {
+        return bytes + keptBytes;
+    }
+}

@@ -6,24 +6,31 @@ import io.coffer.proto.metadata.QuotaMessages;
  * Bytes, objects and metadata entries, as quotas count them. Each operation treats the three separately.
  *
  * @param entries versions, delete markers, uploads and surplus parts; 0 in records of usage, and before cluster version 7
+ * @param keptBytes the part of the bytes in use that recovery windows keep. It is only shown, so sums and differences carry it, but no limit, need or grant
  */
-public record Quantity(long bytes, long objects, long entries) {
+public record Quantity(long bytes, long objects, long entries, long keptBytes) {
     public static final Quantity ZERO = new Quantity(0, 0);
 
     public Quantity(long bytes, long objects) {
         this(bytes, objects, 0);
     }
 
+    public Quantity(long bytes, long objects, long entries) {
+        this(bytes, objects, entries, 0);
+    }
+
     public Quantity withEntries(long count) {
-        return new Quantity(bytes, objects, count);
+        return new Quantity(bytes, objects, count, keptBytes);
     }
 
     public Quantity plus(Quantity other) {
-        return new Quantity(bytes + other.bytes, objects + other.objects, entries + other.entries);
+        return new Quantity(
+                bytes + other.bytes, objects + other.objects, entries + other.entries, keptBytes + other.keptBytes);
     }
 
     public Quantity minus(Quantity other) {
-        return new Quantity(bytes - other.bytes, objects - other.objects, entries - other.entries);
+        return new Quantity(
+                bytes - other.bytes, objects - other.objects, entries - other.entries, keptBytes - other.keptBytes);
     }
 
     public Quantity atLeast(Quantity other) {
@@ -48,10 +55,11 @@ public record Quantity(long bytes, long objects, long entries) {
                 .setBytes(bytes)
                 .setObjects(objects)
                 .setEntries(entries)
+                .setKeptBytes(keptBytes)
                 .build();
     }
 
     public static Quantity fromMessage(QuotaMessages.Quantity m) {
-        return new Quantity(m.getBytes(), m.getObjects(), m.getEntries());
+        return new Quantity(m.getBytes(), m.getObjects(), m.getEntries(), m.getKeptBytes());
     }
 }

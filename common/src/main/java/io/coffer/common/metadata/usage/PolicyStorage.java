@@ -9,23 +9,29 @@ import java.math.BigInteger;
  * The sum of all changes of size under one protection policy. Changes can be added in any order, and a constant size needs no update.
  *
  * @param offset the sum of each change's bytes multiplied by its hour
+ * @param keptOffset the same for its kept bytes
  */
-public record PolicyStorage(String policy, Quantity size, BigInteger offset) {
+public record PolicyStorage(String policy, Quantity size, BigInteger offset, BigInteger keptOffset) {
     static PolicyStorage ofChange(String policy, Quantity change, int hour) {
-        return new PolicyStorage(policy, change, times(change, hour));
+        return new PolicyStorage(policy, change, times(change.bytes(), hour), times(change.keptBytes(), hour));
     }
 
     PolicyStorage plus(PolicyStorage other) {
-        return new PolicyStorage(policy, size.plus(other.size), offset.add(other.offset));
+        return new PolicyStorage(
+                policy, size.plus(other.size), offset.add(other.offset), keptOffset.add(other.keptOffset));
     }
 
     /** The byte-hours before an hour that is later than all changes. */
     public BigInteger byteHoursBefore(int hour) {
-        return times(size, hour).subtract(offset);
+        return times(size.bytes(), hour).subtract(offset);
     }
 
-    private static BigInteger times(Quantity size, int hour) {
-        return BigInteger.valueOf(size.bytes()).multiply(BigInteger.valueOf(hour));
+    BigInteger keptByteHoursBefore(int hour) {
+        return times(size.keptBytes(), hour).subtract(keptOffset);
+    }
+
+    private static BigInteger times(long bytes, int hour) {
+        return BigInteger.valueOf(bytes).multiply(BigInteger.valueOf(hour));
     }
 
     UsageMessages.PolicyStorage toMessage() {
@@ -33,6 +39,8 @@ public record PolicyStorage(String policy, Quantity size, BigInteger offset) {
                 .setPolicy(policy)
                 .setSize(size.toMessage())
                 .setOffset(ByteString.copyFrom(offset.toByteArray()))
+                .setKeptOffset(
+                        keptOffset.signum() == 0 ? ByteString.EMPTY : ByteString.copyFrom(keptOffset.toByteArray()))
                 .build();
     }
 
@@ -40,6 +48,9 @@ public record PolicyStorage(String policy, Quantity size, BigInteger offset) {
         return new PolicyStorage(
                 m.getPolicy(),
                 Quantity.fromMessage(m.getSize()),
-                new BigInteger(m.getOffset().toByteArray()));
+                new BigInteger(m.getOffset().toByteArray()),
+                m.getKeptOffset().isEmpty()
+                        ? BigInteger.ZERO
+                        : new BigInteger(m.getKeptOffset().toByteArray()));
     }
 }

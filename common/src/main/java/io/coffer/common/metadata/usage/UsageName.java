@@ -20,8 +20,9 @@ public record UsageName(String name, long id) {
         return new UsageName(account.name(), IdCodec.encode(account.id()));
     }
 
+    /** A view counts as its bucket, and a deleted bucket keeps its former name. */
     public static UsageName of(Bucket bucket) {
-        return new UsageName(bucket.name(), bucket.id().value());
+        return new UsageName(bucket.resourceName(), bucket.id().value());
     }
 
     UsageMessages.UsageName toMessage() {

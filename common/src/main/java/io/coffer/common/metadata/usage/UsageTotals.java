@@ -3,6 +3,7 @@ package io.coffer.common.metadata.usage;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.proto.metadata.UsageMessages;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,6 +32,11 @@ public record UsageTotals(Traffic traffic, List<PolicyStorage> storage) {
         storage.forEach(part -> sums.put(part.policy(), part));
         other.storage.forEach(part -> sums.merge(part.policy(), part, PolicyStorage::plus));
         return new UsageTotals(traffic.plus(other.traffic), List.copyOf(sums.values()));
+    }
+
+    /** The byte-hours of kept data under all policies, before an hour that is later than all changes. */
+    public BigInteger keptByteHoursBefore(int hour) {
+        return storage.stream().map(part -> part.keptByteHoursBefore(hour)).reduce(BigInteger.ZERO, BigInteger::add);
     }
 
     /** The size under all policies. */

@@ -95,6 +95,9 @@ final class HealthText {
                 "used space",
                 "%s of data, %s of other files and reserves%s"
                         .formatted(text(capacity, "dataBytes"), text(capacity, "otherBytes"), unknown));
+        if (capacity.path("keptBytes").asLong(0) > 0) {
+            lines.put("kept data", text(capacity, "keptBytes") + " of objects in recovery windows");
+        }
         lines.put(
                 "free space",
                 "%s of %s, for %s of objects"

@@ -26,6 +26,7 @@ final class QuotaCommand extends LimitsNoun {
                         "name",
                         "state",
                         "usedBytes",
+                        "keptBytes?",
                         "bytes?",
                         "usedObjects",
                         "objects?",

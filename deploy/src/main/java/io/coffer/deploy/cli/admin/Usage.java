@@ -12,14 +12,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Sorts the buckets' figures for {@code coffer admin usage}, groups them by account, and adds a total. */
 final class Usage {
-    static final List<String> BUCKET_COLUMNS =
-            List.of("bucket", "owner", "objects", "versions", "deleteMarkers", "uploads", "bytes", "protection");
-    static final List<String> ACCOUNT_COLUMNS =
-            List.of("owner", "ownerId", "buckets", "objects", "versions", "deleteMarkers", "uploads", "bytes");
+    static final List<String> BUCKET_COLUMNS = List.of(
+            "bucket", "owner", "objects", "versions", "deleteMarkers", "uploads", "bytes", "keptBytes?", "protection");
+    static final List<String> ACCOUNT_COLUMNS = List.of(
+            "owner", "ownerId", "buckets", "objects", "versions", "deleteMarkers", "uploads", "bytes", "keptBytes?");
 
     private static final String BUCKETS = "buckets";
     private static final List<String> SUMS =
-            List.of(BUCKETS, "objects", "versions", "deleteMarkers", "uploads", "bytes");
+            List.of(BUCKETS, "objects", "versions", "deleteMarkers", "uploads", "bytes", "keptVersions", "keptBytes");
 
     private Usage() {}
 

@@ -19,8 +19,8 @@ import tools.jackson.databind.node.ArrayNode;
         name = "usage",
         description = "Show the present usage of each bucket, and the total. Its commands report on periods.")
 final class UsageCommand extends Noun {
-    private static final List<String> FIGURES =
-            List.of("storedBytes", "objects", "reads", "writes", "lists", "deletes", "bytesIn", "bytesOut");
+    private static final List<String> FIGURES = List.of(
+            "storedBytes", "keptBytes?", "objects", "reads", "writes", "lists", "deletes", "bytesIn", "bytesOut");
 
     @Option(names = "--accounts", description = "Sum the usage by account.")
     private boolean accounts;
@@ -145,7 +145,8 @@ final class UsageCommand extends Noun {
 
     private static String text(JsonNode statement) {
         String customer = statement.path("tenant").asString("").isEmpty() ? "account" : "tenant";
-        return "%s of %s for the %s %s\n%sTotal: %s %s"
+        String kept = statement.path("keptPercent").asString("0");
+        return "%s of %s for the %s %s\n%sTotal: %s %s%s"
                 .formatted(
                         statement.path("provisional").asBoolean() ? "Provisional statement" : "Statement",
                         statement.path("month").asString(),
@@ -155,7 +156,8 @@ final class UsageCommand extends Noun {
                                 statement.path("lines"),
                                 List.of("item", "policy", "quantity", "unit", "price", "amount")),
                         statement.path("total").asString(),
-                        statement.path("currency").asString());
+                        statement.path("currency").asString(),
+                        kept.equals("0") ? "" : "\nRecovery windows account for " + kept + " % of the storage.");
     }
 
     private int show(Map<String, String> query, String firstColumns, String route) throws AdminFailure {

@@ -57,7 +57,7 @@ record Space(long used, long files, long free) {
             }
         }
         return new Space(
-                usage.stream().mapToLong(UsageReply::bytes).sum(),
+                usage.stream().mapToLong(UsageReply::bytesWithKept).sum(),
                 usage.stream().mapToLong(UsageReply::objects).sum(),
                 free);
     }

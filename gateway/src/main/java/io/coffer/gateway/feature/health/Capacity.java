@@ -17,6 +17,7 @@ import java.util.OptionalLong;
  * @param dataBytes the chunks of objects, including their redundancy
  * @param unknownBytes the used space of the disks whose nodes do not answer
  * @param usableBytes the size of the large objects that still fit under the configured protection
+ * @param keptBytes the size of the versions that recovery windows keep, without their redundancy
  * @param growthPerDay the daily growth of the used bytes; empty while the history is too short
  * @param fullMillis when the disks will be full at that rate; 0 if not within ten years
  */
@@ -26,13 +27,19 @@ public record Capacity(
         long dataBytes,
         long unknownBytes,
         long usableBytes,
+        long keptBytes,
         Optional<Disk> fullest,
         OptionalLong growthPerDay,
         long fullMillis) {
     private static final double HORIZON_DAYS = 3650;
 
     static Capacity of(
-            List<Disk> all, List<DiskStatus> reports, long usableBytes, OptionalLong growthPerDay, long nowMillis) {
+            List<Disk> all,
+            List<DiskStatus> reports,
+            long usableBytes,
+            long keptBytes,
+            OptionalLong growthPerDay,
+            long nowMillis) {
         List<Disk> disks =
                 all.stream().filter(disk -> disk.state() != Disk.State.FAILED).toList();
         long free = disks.stream().mapToLong(Disk::freeBytes).sum();
@@ -53,6 +60,7 @@ public record Capacity(
                 data,
                 unknown,
                 usableBytes,
+                keptBytes,
                 disks.stream().max(Comparator.comparingDouble(Capacity::fill)),
                 growthPerDay,
                 days < HORIZON_DAYS

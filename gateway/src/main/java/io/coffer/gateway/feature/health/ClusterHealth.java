@@ -21,6 +21,8 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.usage.UsageFilter;
+import io.coffer.common.metadata.usage.UsageQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -37,6 +39,7 @@ import io.coffer.gateway.store.residency.Residency;
 import io.coffer.gateway.store.tier.TierLocks;
 import io.coffer.gateway.store.tier.Tiers;
 import io.coffer.gateway.store.tier.WaitingLock;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -246,6 +249,7 @@ public final class ClusterHealth implements Measured {
                         disks,
                         dataservers.disks(),
                         UsableSpace.of(map, parts.policy()).free(),
+                        keptBytes(),
                         parts.history().growthPerDay(),
                         now),
                 parts.quotasAtSoftLevel().get(),
@@ -261,6 +265,20 @@ public final class ClusterHealth implements Measured {
         onsets.note(verdict.all());
         latest = new Surveyed(verdict, findings.capacity());
         return new Checked(verdict, Optional.of(findings));
+    }
+
+    /** The latest total of the usage records. */
+    private long keptBytes() throws RefusedException, RequestException {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)) {
+            return 0;
+        }
+        return metadata
+                .query(new UsageQuery.ReadUsage(
+                        UsageFilter.ALL, 0, List.of(Integer.MAX_VALUE), ByteBuffer.allocate(0), 1))
+                .subjects()
+                .stream()
+                .mapToLong(cluster -> cluster.totals().getFirst().size().keptBytes())
+                .sum();
     }
 
     private Duration lostAfter(ClusterMap map) throws RequestException {

@@ -57,6 +57,10 @@ final class HealthMetrics {
                         "coffer.capacity.bytes",
                         "Space of the cluster's disks: data, other (files, metadata and reserves), unknown (used on silent nodes) or free",
                         () -> capacity == null ? Double.NaN : (double) bytes.applyAsLong(capacity)));
+        metrics.gauge(
+                "coffer.capacity.kept.bytes",
+                "The size of the versions that recovery windows keep, without their redundancy",
+                () -> capacity == null ? Double.NaN : (double) capacity.keptBytes());
     }
 
     private static void add(MetricSet metrics, String name, String description, Map<List<String>, Double> series) {

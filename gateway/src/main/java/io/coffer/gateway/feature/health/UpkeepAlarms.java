@@ -157,7 +157,8 @@ final class UpkeepAlarms {
             List<String> reached = use.reached(percent);
             alarms.add(AlarmKind.QUOTA_NEARLY_FULL.of(
                     quota.holder().kind() + " " + quota.name(),
-                    "The use has reached " + percent + " % of its quota of " + String.join(" and of ", reached) + ".",
+                    "The use has reached " + percent + " % of its quota of " + String.join(" and of ", reached) + "."
+                            + use.keptNote(),
                     reached.contains(QuotaUse.ENTRIES)
                             ? "Raise the quota, or ask its users to delete versions and delete markers by their ids."
                             : "Raise the quota, or ask its users to delete data."));

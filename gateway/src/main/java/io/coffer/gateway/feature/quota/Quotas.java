@@ -126,7 +126,7 @@ public final class Quotas {
         while (page.truncated()) {
             String after =
                     page.buckets().isEmpty() ? "" : page.buckets().getLast().qualifiedName();
-            page = buckets.list(owner, "", after, "", BUCKETS_PER_PAGE);
+            page = buckets.listWithDeleted(owner, "", after, BUCKETS_PER_PAGE);
             charge(page.buckets());
         }
     }

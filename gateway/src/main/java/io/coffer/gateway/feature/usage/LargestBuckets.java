@@ -40,6 +40,10 @@ final class LargestBuckets implements Measured {
                     "coffer.bucket.objects",
                     "The objects of that bucket, as quotas count them",
                     bucket.size()::objects);
+            series.gauge(
+                    "coffer.bucket.kept.bytes",
+                    "The part of that bucket's size that its recovery window keeps",
+                    bucket.size()::keptBytes);
         }));
     }
 
@@ -52,15 +56,18 @@ final class LargestBuckets implements Measured {
         }
         Map<BucketId, Sized> next = new HashMap<>();
         for (Map.Entry<BucketId, Quantity> entry : top) {
-            nameOf(entry.getKey()).ifPresent(name -> next.put(entry.getKey(), new Sized(name, entry.getValue())));
+            nameOf(entry.getKey(), entry.getValue())
+                    .ifPresent(name -> next.put(entry.getKey(), new Sized(name, entry.getValue())));
         }
         largest = next;
     }
 
-    /** Empty if the bucket was deleted meanwhile. */
-    private Optional<String> nameOf(BucketId id) throws RequestException {
+    /** Empty if the bucket is gone. One without objects may be deleted or brought back, which changes its name. */
+    private Optional<String> nameOf(BucketId id, Quantity size) throws RequestException {
         Sized known = largest.get(id);
-        return known != null ? Optional.of(known.name()) : buckets.find(id).map(Bucket::qualifiedName);
+        return known != null && known.size().objects() > 0 && size.objects() > 0
+                ? Optional.of(known.name())
+                : buckets.findEvenDeleted(id).map(Bucket::qualifiedName);
     }
 
     @Override

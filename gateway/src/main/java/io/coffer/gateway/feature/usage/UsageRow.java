@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param tenant also empty for accounts without a tenant
  * @param storedBytes at the end, like {@code objects}
  * @param byteHours by protection policy: the sum of the stored bytes at the end of each hour
+ * @param keptBytes the part of {@code storedBytes} that recovery windows keep, as {@code keptByteHours} is of {@code byteHours}
  */
 public record UsageRow(
         String start,
@@ -34,7 +35,9 @@ public record UsageRow(
         long lists,
         long deletes,
         long bytesIn,
-        long bytesOut) {
+        long bytesOut,
+        long keptBytes,
+        BigInteger keptByteHours) {
 
     /** Wrong clocks can date a deletion before its upload. The negative size in between is reported as zero. */
     static UsageRow between(UsageSubject subject, int from, UsageTotals before, int to, UsageTotals after) {
@@ -64,7 +67,11 @@ public record UsageRow(
                 traffic.lists(),
                 traffic.deletes(),
                 traffic.bytesIn(),
-                traffic.bytesOut());
+                traffic.bytesOut(),
+                Math.max(0, after.size().keptBytes()),
+                after.keptByteHoursBefore(to)
+                        .subtract(before.keptByteHoursBefore(from))
+                        .max(BigInteger.ZERO));
     }
 
     private static String id(UsageName name) {

@@ -65,7 +65,8 @@ public record QuotaUse(Quota quota, Quantity used, long buckets) {
                     Refusal.QUOTA_EXCEEDED,
                     quota.exceeded("bytes", limits.bytes(), used.bytes(), growth.bytes())
                                     .detail()
-                            + rounded);
+                            + rounded
+                            + keptNote());
         }
         if (!left().covers(growth.withEntries(0))) {
             throw quota.exceeded("objects", limits.objects(), used.objects(), growth.objects());
@@ -75,7 +76,16 @@ public record QuotaUse(Quota quota, Quantity used, long buckets) {
                     Refusal.QUOTA_EXCEEDED,
                     quota.exceeded(ENTRIES, limits.entries(), used.entries(), growth.entries())
                                     .detail()
-                            + " Delete versions or delete markers by their ids, or abort unfinished uploads.");
+                            + " Delete versions or delete markers by their ids, or abort unfinished uploads."
+                            + keptNote());
         }
+    }
+
+    /** A sentence with a leading space if recovery windows keep a part of the use, or else the empty text. */
+    public String keptNote() {
+        return used.keptBytes() == 0
+                ? ""
+                : " Recovery windows keep %s of deleted and overwritten data. Under a window, a deletion frees no room until the window has passed."
+                        .formatted(DataSize.ofBytes(used.keptBytes()).rounded());
     }
 }

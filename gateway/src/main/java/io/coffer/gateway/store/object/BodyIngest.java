@@ -128,7 +128,11 @@ final class BodyIngest {
         }
         try {
             ObjectVersion replaced = lookup.find(object.bucket(), object.key(), VersionSelector.NULL);
-            return replaced == null ? Quantity.ZERO : new Quantity(replaced.size(), 1, 1);
+            if (replaced == null) {
+                return Quantity.ZERO;
+            }
+            // A recovery window keeps the bytes and the entry.
+            return object.bucket().window().isOn() ? new Quantity(0, 1) : new Quantity(replaced.size(), 1, 1);
         } catch (RequestException e) {
             if (e.error() == RequestError.NO_SUCH_VERSION) {
                 return Quantity.ZERO;

@@ -203,4 +203,19 @@ final class WindowAlarmsTest extends WindowFixture {
                 .isEqualTo(
                         "[{'bucket':1,'raisedMillis':T,'acknowledgedMicros':0,'losses':{'beforeMicros':T,'lastMicros':T,'objects':10,'bytes':100,'actors':['the access key ROOT (account root)']},'shortening':null}]");
     }
+
+    @Test
+    void onlyNewLossesAreExamined() throws Exception {
+        group.forgetCalls();
+        watch.offer(List.of());
+        watch.run();
+        assertThat(group.calls()).isEmpty();
+
+        write("KEY", 1);
+        write("KEY", 1);
+        runJobs();
+        put("KEY", "new", 1);
+        runJobs();
+        assertThat(group.calls(HistoryQuery.ReadActivity.class)).hasSize(1);
+    }
 }

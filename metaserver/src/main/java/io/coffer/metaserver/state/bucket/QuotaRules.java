@@ -9,6 +9,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketReply;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.quota.Quota;
@@ -110,6 +111,23 @@ public final class QuotaRules {
             case QuotaHolder.OfBucket(BucketId bucket) ->
                 BucketRules.requireEvenDeleted(tx, bucket).bucket().qualifiedName();
         };
+    }
+
+    /** Follows the deletion or the return of a bucket with a recovery window, so that no two quotas have one name. */
+    static void rename(Transaction tx, Bucket bucket) {
+        Quota old = Ledgers.find(tx, new QuotaHolder.OfBucket(bucket.id()));
+        if (old != null) {
+            Ledgers.put(
+                    tx,
+                    new Quota(
+                            old.id(),
+                            old.holder(),
+                            bucket.qualifiedName(),
+                            old.limits(),
+                            old.epoch(),
+                            old.charged(),
+                            old.ledger()));
+        }
     }
 
     /** Gives the ledger an entry for each group that may hold buckets of the holder. */

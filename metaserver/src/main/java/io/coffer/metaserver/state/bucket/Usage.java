@@ -163,7 +163,7 @@ public record Usage(
 
     /** Its bytes and objects. An upload counts as an object from its start, so that no quota refuses its completion. */
     public Quantity quantity() {
-        return new Quantity(versionBytes + uploadBytes + keptBytes, versions + uploads);
+        return new Quantity(versionBytes + uploadBytes + keptBytes, versions + uploads, 0, keptBytes);
     }
 
     /** The use that quotas count in a group. */

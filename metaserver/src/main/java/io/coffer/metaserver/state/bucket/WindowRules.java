@@ -186,6 +186,7 @@ public final class WindowRules {
         BucketRules.freeName(tx, stored);
         stored = StoredBucket.of(renamed);
         BucketRules.takeName(tx, stored);
+        QuotaRules.rename(tx, renamed);
     }
 
     private void startRollback(RollbackOrder order) throws RefusedException {

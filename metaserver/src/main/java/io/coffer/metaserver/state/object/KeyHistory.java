@@ -8,7 +8,6 @@ import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import io.coffer.proto.metadata.RecoveryMessages;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -16,7 +15,7 @@ import java.util.regex.Pattern;
 final class KeyHistory {
     private static final Pattern LOCK_NAME = Pattern.compile("(?<![a-z])locks?(?![a-z])");
     private static final long MAX_LOCK_BYTES = 4096;
-    private static final long MAX_LOCK_MICROS = TimeUnit.MINUTES.toMicros(30);
+    private static final long MAX_LOCK_MICROS = 30 * 60_000_000L;
 
     private final PartitionScope scope;
     private final Transaction tx;

@@ -28,6 +28,10 @@ public record CapacityReport(
         @Meaning("The size of the large objects that still fit under the configured protection.")
         long usableBytes,
 
+        @Meaning(
+                "The size of the versions that recovery windows keep, without their redundancy. Their chunks are among the data.")
+        long keptBytes,
+
         @Meaning("Its path and host; empty without disks.") String fullestDisk,
 
         String fullestDiskId,
@@ -48,6 +52,7 @@ public record CapacityReport(
                 capacity.otherBytes(),
                 capacity.unknownBytes(),
                 capacity.usableBytes(),
+                capacity.keptBytes(),
                 fullest.map(disk -> Wording.of(found.map(), disk)).orElse(""),
                 fullest.map(disk -> disk.id().toString()).orElse(""),
                 Math.round(100 * fullest.map(Capacity::fill).orElse(0.0)),

@@ -13,8 +13,11 @@ record ListedQuota(
         @Meaning("The limit on bytes; null for none.") @Nullable
         Long bytes,
 
-        @Meaning("The bytes of all versions and uploaded parts.")
+        @Meaning("The bytes of all versions and uploaded parts, including the kept ones.")
         long usedBytes,
+
+        @Meaning("The part of those bytes that recovery windows keep.")
+        long keptBytes,
 
         @Meaning("The limit on objects; null for none.") @Nullable
         Long objects,
@@ -54,6 +57,7 @@ record ListedQuota(
                 use.quota().name(),
                 limit(limits.stored().bytes()),
                 use.used().bytes(),
+                use.used().keptBytes(),
                 limit(limits.stored().objects()),
                 use.used().objects(),
                 limit(limits.inForce().entries()),

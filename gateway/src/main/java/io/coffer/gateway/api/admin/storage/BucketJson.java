@@ -106,7 +106,16 @@ final class BucketJson {
             long versions,
             long deleteMarkers,
             long uploads,
-            long bytes) {
+            long bytes,
+
+            @Meaning(
+                    "The versions and delete markers that its recovery window keeps. The other figures do not include them.")
+            long keptVersions,
+
+            long keptBytes,
+
+            @Meaning("Whether only its window keeps the bucket, which is then named NAME~ID.")
+            boolean deleted) {
         static BucketUsage of(
                 Bucket bucket, Map<AccountId, String> names, String protection, List<UsageReply> partitions) {
             return new BucketUsage(
@@ -118,7 +127,10 @@ final class BucketJson {
                     partitions.stream().mapToLong(UsageReply::versions).sum(),
                     partitions.stream().mapToLong(UsageReply::deleteMarkers).sum(),
                     partitions.stream().mapToLong(UsageReply::uploads).sum(),
-                    partitions.stream().mapToLong(UsageReply::bytes).sum());
+                    partitions.stream().mapToLong(UsageReply::bytes).sum(),
+                    partitions.stream().mapToLong(UsageReply::keptVersions).sum(),
+                    partitions.stream().mapToLong(UsageReply::keptBytes).sum(),
+                    !bucket.isLive());
         }
     }
 }

@@ -5,6 +5,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.Purge;
+import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.recovery.HistoryReply;
 import io.coffer.gateway.access.settings.Holder;
 import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -21,6 +23,7 @@ import io.coffer.gateway.core.header.BucketNames;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.RecoveryWindows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,7 @@ final class BucketOperations {
     private final NamedBuckets named;
     private final Suspensions suspensions;
     private final BucketService buckets;
+    private final RecoveryWindows windows;
     private final Protections protections;
     private final ProfileChanges profiles;
 
@@ -45,10 +49,11 @@ final class BucketOperations {
         this.profiles = parts.profiles();
         this.protections = parts.protections();
         this.buckets = parts.buckets();
+        this.windows = new RecoveryWindows(parts.metadata(), buckets);
     }
 
     Page<BucketJson.ListedBucket> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Page<Bucket> page = buckets(request);
+        Page<Bucket> page = buckets(request, false);
         Map<AccountId, String> names =
                 reach.names(request, page.items().stream().map(Bucket::owner));
         boolean onlyMisnamed = request.switchedOn("misnamed");
@@ -109,19 +114,27 @@ final class BucketOperations {
     }
 
     Page<BucketJson.BucketUsage> usage(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Page<Bucket> page = buckets(request);
+        Page<Bucket> page = buckets(request, true);
         Map<AccountId, String> names =
                 reach.names(request, page.items().stream().map(Bucket::owner));
         List<BucketJson.BucketUsage> items = new ArrayList<>();
         for (Bucket bucket : page.items()) {
             if (bucket.state() == Bucket.State.ACTIVE) {
                 items.add(BucketJson.BucketUsage.of(bucket, names, protections.nameOf(bucket), buckets.usage(bucket)));
+            } else if (bucket.state() == Bucket.State.DELETED) {
+                HistoryReply kept = windows.history(bucket);
+                items.add(BucketJson.BucketUsage.of(
+                        bucket,
+                        names,
+                        protections.nameOf(bucket),
+                        List.of(new UsageReply(0, 0, 0, 0, 0, kept.keptVersions(), kept.keptBytes()))));
             }
         }
         return new Page<>(items, page.next());
     }
 
-    private Page<Bucket> buckets(AdminRequest request) throws AdminException, RefusedException, RequestException {
+    private Page<Bucket> buckets(AdminRequest request, boolean withDeleted)
+            throws AdminException, RefusedException, RequestException {
         String prefix = request.parameter("prefix");
         String owner = request.parameter("account");
         String tenant = request.parameter("tenant");
@@ -133,18 +146,21 @@ final class BucketOperations {
                     request,
                     tenant,
                     request.parameter("after"),
-                    (account, after, limit) -> buckets(account.id(), prefix, after, limit));
+                    (account, after, limit) -> buckets(account.id(), prefix, after, limit, withDeleted));
         }
         return buckets(
                 owner.isEmpty() ? null : reach.account(request, owner).id(),
                 prefix,
                 request.parameter("after"),
-                request.limit());
+                request.limit(),
+                withDeleted);
     }
 
-    private Page<Bucket> buckets(@Nullable AccountId owner, String prefix, String after, int limit)
+    private Page<Bucket> buckets(@Nullable AccountId owner, String prefix, String after, int limit, boolean withDeleted)
             throws RefusedException, RequestException {
-        BucketsReply page = buckets.list(owner, prefix, after, "", limit);
+        BucketsReply page = withDeleted
+                ? buckets.listWithDeleted(owner, prefix, after, limit)
+                : buckets.list(owner, prefix, after, "", limit);
         return Page.of(
                 page.buckets(), page.truncated() ? page.buckets().getLast().qualifiedName() : "");
     }

@@ -49,7 +49,10 @@ final class OwnBuckets {
 
             @Meaning("The size of all versions. If there are noncurrent ones, it also requires s3:ListBucketVersions.")
             @Nullable
-            Long bytes) {}
+            Long bytes,
+
+            @Meaning("The further bytes that its recovery window keeps; null if bytes is.") @Nullable
+            Long keptBytes) {}
 
     /** Reads on until the page is full, because the cursor must not name a hidden bucket. */
     Page<OwnBucket> list(AdminRequest request) throws AdminException, RequestException {
@@ -89,12 +92,14 @@ final class OwnBuckets {
         boolean deleting = bucket.state() == Bucket.State.DELETING;
         Long objects = null;
         Long bytes = null;
+        Long keptBytes = null;
         if (withUsage && !deleting && access.listsAllKeys(sender, bucket)) {
             List<UsageReply> usage = buckets.usage(bucket);
             objects = usage.stream().mapToLong(UsageReply::objects).sum();
             boolean onlyCurrent = usage.stream().allMatch(part -> part.versions() == part.objects());
             if (onlyCurrent || access.listsAllVersions(sender, bucket)) {
                 bytes = usage.stream().mapToLong(UsageReply::bytes).sum();
+                keptBytes = usage.stream().mapToLong(UsageReply::keptBytes).sum();
             }
         }
         return new OwnBucket(
@@ -105,6 +110,7 @@ final class OwnBuckets {
                 deleting,
                 prefixes,
                 objects,
-                bytes);
+                bytes,
+                keptBytes);
     }
 }

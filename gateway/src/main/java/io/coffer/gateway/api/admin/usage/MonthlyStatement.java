@@ -9,6 +9,8 @@ import io.coffer.gateway.feature.price.Item;
 import io.coffer.gateway.feature.price.PriceList;
 import io.coffer.gateway.feature.usage.UsageRow;
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -33,7 +35,10 @@ record MonthlyStatement(
         String currency,
         String sizeUnit,
         List<StatementLine> lines,
-        @Meaning("The sum of the amounts of all lines.") String total) {
+        @Meaning("The sum of the amounts of all lines.") String total,
+
+        @Meaning("The share of the storage that recovery windows have kept, in percent.")
+        String keptPercent) {
     static final List<String> CSV_HEADINGS = List.of(
             "month",
             "tenant",
@@ -86,7 +91,19 @@ record MonthlyStatement(
                 prices.currency().getCurrencyCode(),
                 prices.unit().toString(),
                 charges.stream().map(StatementLine::of).toList(),
-                prices.total(charges).toPlainString());
+                prices.total(charges).toPlainString(),
+                keptPercent(usage));
+    }
+
+    private static String keptPercent(UsageRow usage) {
+        BigInteger all = usage.byteHours().values().stream()
+                .reduce(BigInteger.ZERO, BigInteger::add)
+                .max(BigInteger.ONE);
+        return new BigDecimal(usage.keptByteHours())
+                .movePointRight(2)
+                .divide(new BigDecimal(all), 1, RoundingMode.HALF_UP)
+                .stripTrailingZeros()
+                .toPlainString();
     }
 
     /** The total gets no row, because a sum of the column would then count everything twice. */

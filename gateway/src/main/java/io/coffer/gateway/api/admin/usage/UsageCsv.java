@@ -22,7 +22,9 @@ final class UsageCsv {
             "bytesIn",
             "bytesOut",
             "byteHours",
-            "byteHoursByPolicy");
+            "byteHoursByPolicy",
+            "keptBytes",
+            "keptByteHours");
 
     private UsageCsv() {}
 
@@ -68,7 +70,9 @@ final class UsageCsv {
                 row.byteHours().values().stream().reduce(BigInteger.ZERO, BigInteger::add),
                 row.byteHours().entrySet().stream()
                         .map(part -> part.getKey() + '=' + part.getValue())
-                        .collect(Collectors.joining(" ")));
+                        .collect(Collectors.joining(" ")),
+                row.keptBytes(),
+                row.keptByteHours());
     }
 
     private static <T> List<T> joined(List<T> first, List<T> second) {

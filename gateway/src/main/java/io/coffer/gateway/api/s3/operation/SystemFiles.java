@@ -142,7 +142,9 @@ public final class SystemFiles {
         for (QuotaUse use : metadata.allowances().uses(bucket)) {
             available = Math.clamp(use.left().bytes(), 0, available);
         }
-        long used = service.usage(bucket).stream().mapToLong(UsageReply::bytes).sum();
+        long used = service.usage(bucket).stream()
+                .mapToLong(UsageReply::bytesWithKept)
+                .sum();
         return new CapacityInfo(used + available, available, used).toXml();
     }
 
