@@ -1,10 +1,12 @@
 package io.coffer.deploy.declared;
 
+import io.coffer.common.unit.Durations;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.client.XmlDocuments;
 import io.coffer.gateway.core.json.JsonReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import java.util.function.Function;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** The items of one bucket. */
 final class BucketItems {
@@ -35,6 +38,7 @@ final class BucketItems {
     void add() {
         items.add(bucket);
         declared.protection().ifPresent(this::addProtection);
+        declared.recoveryWindow().ifPresent(this::addWindow);
         boolean locked = declared.objectLock().orElse(false);
         declared.versioning().or(() -> Optional.of(true).filter(_ -> locked)).ifPresent(this::addVersioning);
         if (locked) {
@@ -96,6 +100,22 @@ final class BucketItems {
                             present,
                             policy + ", which converts all objects",
                             () -> store.send("POST", path(store) + "/convert", Map.of("policy", policy)));
+        }));
+    }
+
+    /** A shortening that waits counts as made. */
+    private void addWindow(Duration length) {
+        String wanted = Durations.print(length);
+        items.add(bucket.part("recovery window", wanted, store -> {
+            JsonNode window = store.exists(bucket) ? store.find(path(store) + "/window") : MissingNode.getInstance();
+            long next = window.path("nextLengthSeconds").asLong(-1);
+            boolean waits = length.toSeconds() < window.path("lengthSeconds").asLong(0);
+            return next == length.toSeconds()
+                    ? Finding.SAME
+                    : Finding.set(
+                            next <= 0 ? "" : Durations.print(Duration.ofSeconds(next)),
+                            wanted + (waits ? ", after the present window has passed" : ""),
+                            () -> store.send("PUT", path(store) + "/window", Map.of("length", wanted)));
         }));
     }
 

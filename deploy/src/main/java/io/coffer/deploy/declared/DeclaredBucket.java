@@ -10,6 +10,7 @@ import io.coffer.gateway.core.xml.LifecycleConfiguration;
 import io.coffer.gateway.core.xml.ObjectLockConfiguration;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,8 @@ record DeclaredBucket(
         List<Tag> tags,
         Optional<String> policy,
         Optional<Limits.Quota> quota,
-        Optional<Limits.Rates> rateLimit) {
+        Optional<Limits.Rates> rateLimit,
+        Optional<Duration> recoveryWindow) {
     DeclaredBucket {
         if (Stream.of(BucketNaming.values())
                 .allMatch(rules -> BucketNames.brokenRule(name, rules).isPresent())) {
@@ -50,6 +52,9 @@ record DeclaredBucket(
                 "kms-key needs 'encryption: sse-kms'");
         Declaration.require(
                 quota.flatMap(Limits.Quota::buckets).isEmpty(), "the quota of a bucket cannot limit buckets");
+        Declaration.require(
+                recoveryWindow.stream().allMatch(length -> length.toNanosPart() == 0),
+                "the recovery-window must be whole seconds");
         policy.ifPresent(document -> Declaration.check("policy", () -> BucketPolicy.parse(bytes(document), name)));
         if (!lifecycle.isEmpty()) {
             Declaration.check(

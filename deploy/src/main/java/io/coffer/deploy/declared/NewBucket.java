@@ -25,6 +25,7 @@ public final class NewBucket {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -86,13 +86,9 @@ final class ApplyCommand implements Callable<Integer> {
 
     /** Unlike other commands, it proceeds in a script only with {@code --yes}. */
     private void confirm(String changes) throws AdminFailure {
-        if (yes) {
-            return;
+        if (!yes) {
+            Confirmation.insist(admin, "Make " + changes + "?");
         }
-        if (!admin.terminal().isPresent() || admin.printsJson()) {
-            throw new AdminFailure("nothing was changed: confirm with --yes, or give --dry-run");
-        }
-        Confirmation.requireYes(admin.terminal(), "Make " + changes + "?");
     }
 
     private void tell(String line) {

@@ -35,6 +35,14 @@ public final class Confirmation {
         }
     }
 
+    /** The question after a plan. A script cannot answer it, and fails. */
+    static void insist(AdminCommand admin, String question) throws AdminFailure {
+        if (!admin.terminal().isPresent() || admin.printsJson()) {
+            throw new AdminFailure("nothing was changed: confirm with --yes, or give --dry-run");
+        }
+        requireYes(admin.terminal(), question);
+    }
+
     static void requireYes(Terminal terminal, String question) throws AdminFailure {
         // Tenants choose the names in a question.
         String answer = terminal.ask(question.replaceAll("[\\p{Cc}&&[^\\n]]", "?") + " [y/N] ");

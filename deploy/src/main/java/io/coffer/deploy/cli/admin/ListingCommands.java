@@ -37,7 +37,10 @@ final class ListingCommands {
         }
     }
 
-    @Command(name = "bucket", description = "Buckets of all accounts.")
+    @Command(
+            name = "bucket",
+            description = "Buckets of all accounts.",
+            subcommands = {WindowCommand.class, ViewCommand.class, RollbackCommand.class})
     static final class Buckets extends Listing {
         private static final Duration POLL = Duration.ofMillis(500);
 
@@ -124,6 +127,44 @@ final class ListingCommands {
                 }
                 return wait && purge != null ? 1 : 0;
             }
+        }
+
+        @Command(name = "deleted", description = "List the deleted buckets that recovery windows keep.")
+        int deleted() throws AdminFailure {
+            return list("deleted-buckets", List.of("bucket", "owner", "created", "deleted", "keptUntil"));
+        }
+
+        @Command(
+                name = "undelete",
+                description =
+                        "Bring a deleted bucket back with its settings, and with the objects that it had just before the deletion.")
+        int undelete(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure, InterruptedException {
+            try (AdminClient client = admin.client()) {
+                return new RollbackWatch(admin, client)
+                        .report(client.post(Map.of(), "buckets", bucket, "undelete"), true);
+            }
+        }
+
+        @Command(
+                name = "rollback-status",
+                description =
+                        "Show the last rollback of a bucket. The exit code is 1 if it has ended without making all its changes.")
+        int rollbackStatus(
+                @Parameters(paramLabel = "NAME") String bucket,
+                @Option(names = "--wait", description = "Wait until it has ended.") boolean wait)
+                throws AdminFailure, InterruptedException {
+            try (AdminClient client = admin.client()) {
+                return new RollbackWatch(admin, client).report(client.get("buckets", bucket, "rollback"), wait);
+            }
+        }
+
+        @Command(name = "cancel-rollback", description = "Stop the running rollback of a bucket. Its changes stay.")
+        int cancelRollback(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure {
+            try (AdminClient client = admin.client()) {
+                client.tell("DELETE", "buckets", bucket, "rollback");
+                new RollbackWatch(admin, client).print(client.get("buckets", bucket, "rollback"));
+            }
+            return 0;
         }
 
         @Command(

@@ -5,6 +5,7 @@ import io.coffer.common.unit.Months;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,9 +96,8 @@ abstract class Noun implements Callable<Integer> {
     /** The error points to the help of the command that is running. */
     final ParameterException misuse(String message) {
         ParseResult parsed = spec.commandLine().getParseResult();
-        CommandSpec running =
-                parsed != null && parsed.hasSubcommand() ? parsed.subcommand().commandSpec() : spec;
-        return new ParameterException(running.commandLine(), message);
+        return new ParameterException(
+                parsed == null ? spec.commandLine() : parsed.asCommandLineList().getLast(), message);
     }
 
     /** The typed value of the option {@code --wait}. */
@@ -106,6 +106,15 @@ abstract class Noun implements Callable<Integer> {
             return Durations.parse(typed);
         } catch (IllegalArgumentException e) {
             throw misuse("--wait: " + e.getMessage());
+        }
+    }
+
+    /** A typed moment in the form of the admin API. */
+    final String moment(String typed) {
+        try {
+            return Moments.parse(typed, ZoneId.systemDefault());
+        } catch (IllegalArgumentException e) {
+            throw misuse(String.valueOf(e.getMessage()));
         }
     }
 

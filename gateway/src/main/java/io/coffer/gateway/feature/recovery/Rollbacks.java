@@ -100,7 +100,7 @@ public final class Rollbacks {
             return copy(bucket, order, progress);
         }
         if (bucket.state() == Bucket.State.DELETING) {
-            return new Outcome(State.RUNNING, progress, "It waits until the deletion of the bucket has ended.");
+            return new Outcome(State.RUNNING, progress, "The deletion of the bucket has not ended yet.");
         }
         if (progress.undoMicros() == 0) {
             return Outcome.of(prepare(bucket, order), false);

@@ -185,6 +185,18 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FTAL      PUT accounts/lab/users/ann/rate-limit {'reads':1}
             FTAL      PATCH accounts/lab/users/ann/rate-limit {'reads':1}
             FTAL      DELETE accounts/lab/users/ann/rate-limit
+            FORTAL    GET buckets/lab-data/window
+            FTAL      PUT buckets/lab-data/window {'length':'1d'}
+            FTAL      POST buckets/lab-data/views {'name':'then','at':'2020-01-01T00:00:00Z'}
+            FORTAL    GET buckets/lab-data/views
+            *         GET views
+            *         DELETE views/none
+            *         GET deleted-buckets
+            FTAL      POST buckets/lab-data/rollback/plan {'to':'2020-01-01T00:00:00Z'}
+            FTAL      POST buckets/lab-data/rollback {'to':'2020-01-01T00:00:00Z'}
+            FORTAL    GET buckets/lab-data/rollback
+            FTAL      DELETE buckets/lab-data/rollback
+            FTAL      POST buckets/lab-data/undelete
             FORTAL    GET buckets/lab-data/rate-limit
             FTAL      PUT buckets/lab-data/rate-limit {'reads':1}
             FTAL      PATCH buckets/lab-data/rate-limit {'reads':1}

@@ -202,5 +202,14 @@ final class AccountOperations {
             String names = owned.buckets().stream().map(Bucket::qualifiedName).collect(Collectors.joining(", "));
             throw AdminException.ownsBuckets(owned.truncated() ? names + " and more" : names);
         }
+        List<Bucket> kept = buckets.listWithDeleted(account.id(), "", "", 1).buckets();
+        if (!kept.isEmpty()) {
+            throw new AdminException(
+                    409,
+                    "AccountNotEmpty",
+                    "a recovery window or a view still keeps the account's deleted bucket "
+                            + kept.getFirst().qualifiedName()
+                            + ": disable the account until that ends. 'coffer admin bucket deleted' and 'coffer admin bucket view list' show the dates");
+        }
     }
 }

@@ -1,0 +1,120 @@
+package io.coffer.deploy.cli.admin;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/** Follows a rollback to its end, and reports it. */
+final class RollbackWatch {
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    /** An election or the restart of a gateway must not end the wait. */
+    private static final int MAX_FAILED_POLLS = 60;
+
+    private static final Set<String> PASSING_FAILURES = Set.of("", "ServiceUnavailable", "SlowDown");
+
+    private final AdminCommand admin;
+    private final AdminClient client;
+
+    RollbackWatch(AdminCommand admin, AdminClient client) {
+        this.admin = admin;
+        this.client = client;
+    }
+
+    /** Returns the exit code, which is 1 if the rollback has ended without making all its changes. */
+    int report(JsonNode first, boolean waits) throws AdminFailure, InterruptedException {
+        JsonNode status = waits ? await(first) : first;
+        print(status);
+        return isRunning(status) || (text(status, "state").equals("done") && !hasLeftKeys(status)) ? 0 : 1;
+    }
+
+    private JsonNode await(JsonNode first) throws AdminFailure, InterruptedException {
+        JsonNode status = first;
+        String told = "";
+        while (isRunning(status)) {
+            String problem = text(status, "problem");
+            if (!problem.isEmpty() && !problem.equals(told)) {
+                admin.warn("the rollback waits. " + problem);
+                told = problem;
+            }
+            admin.progress("Made " + text(status, "changes") + " changes, " + text(status, "restoredBytes"));
+            status = poll(text(first, "exactName"));
+            if (!status.path("started").equals(first.path("started"))) {
+                throw new AdminFailure("the result of the rollback is unknown, because another one has started since");
+            }
+        }
+        return status;
+    }
+
+    private JsonNode poll(String bucket) throws AdminFailure, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            Thread.sleep(POLL);
+            try {
+                return client.get("buckets", bucket, "rollback");
+            } catch (AdminFailure e) {
+                if (attempt == MAX_FAILED_POLLS || !PASSING_FAILURES.contains(e.code())) {
+                    throw new AdminFailure(
+                            e.getMessage()
+                                    + ". The rollback was not cancelled: see 'coffer admin bucket rollback-status "
+                                    + bucket + "'",
+                            e.code());
+                }
+            }
+        }
+    }
+
+    void print(JsonNode status) {
+        if (admin.printsJson()) {
+            admin.print(status);
+            return;
+        }
+        String state = switch (text(status, "state")) {
+            case "running" -> "is running";
+            case "done" -> hasLeftKeys(status) ? "has ended, but has left some keys" : "is done";
+            case "cancelled" -> "was cancelled";
+            default -> "has failed";
+        };
+        String into = text(status, "into").isEmpty() ? "" : " into " + text(status, "into");
+        admin.print("The rollback of %s to %s%s %s. %s"
+                .formatted(text(status, "bucket"), text(status, "to"), into, state, text(status, "problem"))
+                .strip());
+        admin.print("  Changes made: " + text(status, "changes") + ", with " + text(status, "restoredBytes"));
+        printLeft(status, "overtaken", "Overtaken by the writes of clients");
+        printLeft(status, "failed", "Failed");
+        if (!isRunning(status) && !text(status, "undoTo").isEmpty()) {
+            admin.print("To undo its changes to objects, and all later ones:\n  coffer admin bucket rollback "
+                    + text(status, "exactName") + " --to " + text(status, "undoTo") + option(status, "prefix")
+                    + option(status, "key"));
+        }
+    }
+
+    private void printLeft(JsonNode status, String member, String label) {
+        if (status.path(member).asLong(0) > 0) {
+            admin.print("  " + label + ": " + text(status, member)
+                    + (status.path(member + "Keys").isEmpty() ? "" : ", such as " + text(status, member + "Keys")));
+        }
+    }
+
+    /** Quotes the value for a shell. Control characters are escaped, so that they do not reach the terminal. */
+    private static String option(JsonNode status, String name) {
+        String value = status.path(name).asString("");
+        String quoted = value.replace("'", "'\\''")
+                .codePoints()
+                .mapToObj(c -> Character.isISOControl(c) ? "'$'\\u%04x''".formatted(c) : Character.toString(c))
+                .collect(Collectors.joining());
+        return value.isEmpty() ? "" : " --" + name + "='" + quoted + "'";
+    }
+
+    private static boolean isRunning(JsonNode status) {
+        return text(status, "state").equals("running");
+    }
+
+    private static boolean hasLeftKeys(JsonNode status) {
+        return status.path("overtaken").asLong(0) + status.path("failed").asLong(0) > 0;
+    }
+
+    private static String text(JsonNode status, String member) {
+        return Table.text(member, status.path(member));
+    }
+}

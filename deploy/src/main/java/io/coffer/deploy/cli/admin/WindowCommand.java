@@ -1,0 +1,80 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.common.unit.Durations;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code coffer admin bucket window}. */
+@Command(
+        name = "window",
+        description = "Show or set the recovery window, which keeps all that is deleted or overwritten in a bucket.")
+final class WindowCommand implements Callable<Integer> {
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
+    private Noun buckets;
+
+    @Parameters(index = "0", paramLabel = "BUCKET")
+    private String bucket = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "LENGTH",
+            description =
+                    "A duration such as 14d; off for none. A shorter window applies only after the present length has passed.")
+    private @Nullable String length;
+
+    @Override
+    public Integer call() throws AdminFailure {
+        AdminCommand admin = buckets.admin;
+        try (AdminClient client = admin.client()) {
+            if (length != null) {
+                client.put(Map.of("length", length), "buckets", bucket, "window");
+            }
+            JsonNode window = client.get("buckets", bucket, "window");
+            if (admin.printsJson()) {
+                admin.print(window);
+            } else {
+                describe(admin, window);
+            }
+        }
+        return 0;
+    }
+
+    private static void describe(AdminCommand admin, JsonNode window) {
+        ObjectNode shown = JsonNodeFactory.instance
+                .objectNode()
+                .put("bucket", window.path("bucket").asString(""))
+                .put("window", span(window.path("lengthSeconds")));
+        Stream.of("earliest", "keptVersions", "keptBytes", "deleted")
+                .filter(name -> !window.path(name).asString("").isEmpty())
+                .forEach(name -> shown.set(name, window.path(name)));
+        admin.print(shown);
+        String from = window.path("nextLengthFrom").asString("");
+        if (!from.isEmpty()) {
+            admin.print(
+                    shown.has("deleted")
+                            ? "\nThe bucket is kept until about " + from + "."
+                            : "\nThe change to %s waits until about %s, because no key can give up kept data early.\nUntil then the window stays at %s. Setting that length again withdraws the change."
+                                    .formatted(
+                                            span(window.path("nextLengthSeconds")),
+                                            from,
+                                            span(window.path("lengthSeconds"))));
+        }
+    }
+
+    private static String span(JsonNode seconds) {
+        return seconds.asLong(0) == 0
+                ? "off"
+                : Durations.print(Duration.ofSeconds(seconds.asLong(0))).replace(" ", "");
+    }
+}
