@@ -105,6 +105,7 @@ public final class OwnProfiles {
      */
     public Profile define(String text, Layer wanted) throws RequestException {
         changes.requireOffered();
+        changes.requireStorable(wanted);
         String name = ownName(text);
         Layer values = Layer.over(
                         wanted.profile().isEmpty()

@@ -97,6 +97,20 @@ public final class ProfileChanges {
         };
     }
 
+    /** Gives a new bucket the switches of another, including the guards that only an operator can loosen. */
+    public void copy(Bucket from, Bucket to) throws RequestException {
+        String guards = stored.texts()
+                .read(OperatorGuards.nameOf(new Holder.OfBucket(from)))
+                .value();
+        if (!guards.isEmpty()) {
+            stored.texts().change(OperatorGuards.nameOf(new Holder.OfBucket(to)), _ -> guards);
+        }
+        Layer layer = profiles.layerOf(from);
+        if (layer != null) {
+            buckets.put(to, DocumentKind.SWITCHES, StandardCharsets.UTF_8.encode(layer.toLines()));
+        }
+    }
+
     /** Changes the switches of a bucket, and returns those that hold then. */
     public Switches changeBucket(Bucket bucket, UnaryOperator<Layer> change) throws RequestException {
         return change(new Holder.OfBucket(bucket), change).switches();
@@ -189,6 +203,7 @@ public final class ProfileChanges {
             Layer after = change.apply(before);
             Layer changed = after.changedFrom(before);
             above.checkBelow(holder.level(), changed);
+            requireStorable(changed);
             if (!changed.profile().isEmpty()) {
                 own().requireOffered(ProfileName.parse(changed.profile()));
             }
@@ -240,6 +255,13 @@ public final class ProfileChanges {
     private static IllegalArgumentException configured(String name, String value) {
         return new IllegalArgumentException(
                 name + " is " + value + " in this server's configuration, which has the last word for the cluster");
+    }
+
+    /** A gateway of an earlier release fails every request that needs a layer with an unknown setting. */
+    void requireStorable(Layer layer) throws RequestException {
+        if (layer.find(Switch.WINDOW_DAYS) != null) {
+            metadata.requireVersion(KnownVersions.RELEASE_0_4, "Recovery windows");
+        }
     }
 
     void requireOffered() throws RequestException {

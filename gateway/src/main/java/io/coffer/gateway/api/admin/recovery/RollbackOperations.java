@@ -2,11 +2,9 @@ package io.coffer.gateway.api.admin.recovery;
 
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
-import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.recovery.DifferencesPage;
 import io.coffer.common.metadata.recovery.KeyDifference;
 import io.coffer.common.metadata.recovery.KeyDifference.Kind;
@@ -15,6 +13,7 @@ import io.coffer.common.metadata.recovery.RollbackOrder;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.recovery.WindowsReply;
+import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.PublicBlocks;
@@ -37,21 +36,19 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Plans, starts, shows and cancels rollbacks. Thread-safe. */
 final class RollbackOperations {
     private static final int PAGES_PER_PLAN = 20;
     private static final int EXAMPLES_PER_KIND = 3;
     private static final int MAX_KEY_BYTES = 1024;
-    private static final Pattern CURSOR = Pattern.compile("([0-9]{1,18}):(.*)", Pattern.DOTALL);
 
     private final AdminParts parts;
     private final AdminScopeCheck reach;
     private final Rollbacks rollbacks;
     private final AccessCheck access;
     private final NewBuckets defaults;
+    private final PlanTokens tokens;
     private final RecoverableBuckets buckets;
     private final RecoveryWindows windows;
 
@@ -59,7 +56,13 @@ final class RollbackOperations {
     private record Checked(BucketPast past, RollbackOrder order, List<String> disabledRules) {}
 
     RollbackOperations(
-            AdminParts parts, AdminScopeCheck reach, Rollbacks rollbacks, AccessCheck access, NewBuckets defaults) {
+            AdminParts parts,
+            AdminScopeCheck reach,
+            Rollbacks rollbacks,
+            AccessCheck access,
+            NewBuckets defaults,
+            Sealer sealer) {
+        this.tokens = new PlanTokens(sealer);
         this.parts = parts;
         this.reach = reach;
         this.rollbacks = rollbacks;
@@ -73,10 +76,7 @@ final class RollbackOperations {
         Checked checked = read(request);
         Bucket bucket = checked.past().bucket();
         RollbackOrder order = checked.order();
-        Matcher cursor = CURSOR.matcher(request.optional("after").isEmpty() ? "0:" : request.optional("after"));
-        if (!cursor.matches()) {
-            throw AdminException.invalid("'after' must be the field next of the previous answer");
-        }
+
         boolean withKeys = rights(request, bucket).seesKeys(order.prefix());
         if (request.scope() != Scope.CLUSTER) {
             request.charge(bucket, RequestClass.LIST);
@@ -84,7 +84,7 @@ final class RollbackOperations {
         Map<Kind, Long> counts = new EnumMap<>(Kind.class);
         List<PlannedChange> examples = new ArrayList<>();
         long bytes = 0;
-        DifferencesPage page = new DifferencesPage(List.of(), cursor.group(2), Long.parseLong(cursor.group(1)));
+        DifferencesPage page = tokens.open(request.optional("after"));
         int pages = 0;
         do {
             page = rollbacks.changes(bucket, order, page.nextKey(), page.below());
@@ -108,7 +108,7 @@ final class RollbackOperations {
                 examples,
                 checked.past().state().changedSince(order.momentMicros()),
                 checked.disabledRules(),
-                page.nextKey().isEmpty() ? null : page.below() + ":" + page.nextKey());
+                tokens.after(page));
     }
 
     RollbackStatus start(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -225,12 +225,12 @@ final class RollbackOperations {
     }
 
     /** The new bucket has the protection and the profile settings of the old one, so that the objects stay in their sites and under their access mode. */
-    private Bucket createBeside(Bucket bucket, String name) throws RefusedException, RequestException {
+    private Bucket createBeside(Bucket bucket, String name) throws RequestException {
         BucketSettings settings = BucketSettings.UNSET
                 .with(new BucketSetting.PublicAccess(PublicBlocks.EVERYTHING))
                 .with(new BucketSetting.Encrypted(bucket.settings().encryption()))
                 .withWindow(defaults.window(bucket.owner()));
-        BucketDocumentReply switches = parts.buckets().stored(bucket, DocumentKind.SWITCHES);
+
         Bucket created = parts.buckets()
                 .create(
                         new BucketName(bucket.tenant(), name),
@@ -239,9 +239,7 @@ final class RollbackOperations {
                         bucket.region(),
                         bucket.policy(),
                         settings);
-        if (switches != null) {
-            parts.buckets().put(created, DocumentKind.SWITCHES, switches.content());
-        }
+        parts.profiles().copy(bucket, created);
         return created;
     }
 

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.recovery.Rollback;
 import io.coffer.common.metadata.recovery.RollbackOrder;
 import io.coffer.common.metadata.recovery.RollbackProgress;
+import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.api.admin.route.Access;
@@ -126,8 +127,13 @@ public final class RollbackRoutes {
     private RollbackRoutes() {}
 
     public static List<Route> of(
-            AdminParts parts, AdminScopeCheck reach, Rollbacks rollbacks, AccessCheck access, NewBuckets defaults) {
-        RollbackOperations operations = new RollbackOperations(parts, reach, rollbacks, access, defaults);
+            AdminParts parts,
+            AdminScopeCheck reach,
+            Rollbacks rollbacks,
+            AccessCheck access,
+            NewBuckets defaults,
+            Sealer sealer) {
+        RollbackOperations operations = new RollbackOperations(parts, reach, rollbacks, access, defaults, sealer);
         Field[] order = {
             Field.name("to", "The moment, in RFC 3339.").needed(),
             Field.name("prefix", "Only the keys that begin with this prefix."),

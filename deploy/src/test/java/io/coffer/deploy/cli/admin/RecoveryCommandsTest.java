@@ -1,0 +1,53 @@
+package io.coffer.deploy.cli.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.ZoneId;
+import org.junit.jupiter.api.Test;
+
+final class RecoveryCommandsTest extends AdminCommandFixture {
+    private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+    private static final String THEN = "2027-01-10T07:00:00.000001Z";
+
+    @Test
+    void aTimeMeansExactlyOneMoment() {
+        assertThat(Moments.parse("2027-01-10 08:00", BERLIN)).isEqualTo("2027-01-10T07:00:00Z");
+        assertThat(Moments.parse(THEN, BERLIN)).isEqualTo(THEN);
+        assertThat(Moments.parse("2027-10-31 02:30 +01:00", BERLIN)).isEqualTo("2027-10-31T01:30:00Z");
+        assertThatThrownBy(() -> Moments.parse("2027-10-31 02:30", BERLIN))
+                .hasMessageEndingWith("2027-10-31T02:30+02:00 or 2027-10-31T02:30+01:00");
+        assertThatThrownBy(() -> Moments.parse("2027-03-28 02:30", BERLIN)).hasMessageContaining("does not exist");
+        assertThat(run("bucket", "view", "create", "b", "--as", "v", "--at", "2027-02-30 08:00"))
+                .isEqualTo(2);
+        assertThat(run("bucket", "view")).isEqualTo(2);
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void aRollbackAddsUpItsPlanAndStartsOnlyAfterYes() {
+        answers.put("POST /v1/buckets/b/rollback/plan", "{\"exactName\":\"b~1\",\"missing\":2,\"next\":\"k\"}");
+        answers.put("POST /v1/buckets/b~1/rollback/plan", "{\"missing\":3,\"next\":null}");
+        answers.put("POST /v1/buckets/b~1/rollback", "{\"state\":\"done\"}");
+        assertThat(run("bucket", "rollback", "b", "--to", THEN)).isOne();
+        assertThat(out.toString()).contains("Missing objects to bring back: 5");
+        type("n");
+        assertThat(run("bucket", "rollback", "b", "--to", THEN)).isOne();
+        assertThat(run("bucket", "rollback", "b", "--to", THEN, "--dry-run", "--yes"))
+                .isZero();
+        assertThat(requests).allMatch(request -> request.contains("/plan "));
+        type("y");
+        assertThat(run("bucket", "rollback", "b", "--to", THEN)).isZero();
+        assertThat(requests.getLast()).startsWith("POST /v1/buckets/b~1/rollback {");
+    }
+
+    @Test
+    void leftKeysFailTheCommandAndTheUndoIsQuoted() {
+        answers.put(
+                "GET /v1/buckets/b/rollback",
+                "{\"exactName\":\"b~1\",\"state\":\"done\",\"failed\":1,\"failedKeys\":[\"k\"],\"undoTo\":\"T\",\"prefix\":\"it's $x\\n\"}");
+        assertThat(run("bucket", "rollback-status", "b")).isOne();
+        assertThat(out.toString())
+                .contains("Failed: 1, such as k", "rollback b~1 --to T --prefix='it'\\''s $x'$'\\u000a'''\n");
+    }
+}
