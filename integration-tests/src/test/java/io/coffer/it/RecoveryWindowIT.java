@@ -1,6 +1,7 @@
 package io.coffer.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -64,7 +65,13 @@ class RecoveryWindowIT {
         assumeTrue(
                 Stream.of("restic", "rclone").allMatch(name -> Files.isExecutable(Path.of("/usr/bin", name))),
                 "needs restic and rclone");
-        cluster = JoinedCluster.start(directory, new LoopbackHosts(), 3, 3, 1);
+        cluster = JoinedCluster.start(
+                directory,
+                new LoopbackHosts(),
+                Map.of("gateway-1", Map.of("COFFER_ENCRYPTION_CUSTOMER_KEYS", "always")),
+                3,
+                3,
+                1);
         root = new Store(
                 cluster.gateways().getFirst(),
                 cluster.adminInterfaces().getFirst(),
@@ -235,6 +242,29 @@ class RecoveryWindowIT {
             states.add(expected);
         }
         assertThat(states).hasSameSizeAs(moments);
+    }
+
+    /** New buckets take turns among the three groups, so one copy shares the bytes and two move them. */
+    @Test
+    void aMultipartObjectUnderTheKeyOfACustomerReachesNewBuckets() throws Exception {
+        s3.createBucket(create -> create.bucket("sealed"));
+        shell("""
+     export RCLONE_S3_SSE_CUSTOMER_ALGORITHM=AES256 RCLONE_S3_SSE_CUSTOMER_KEY=01234567890123456789012345678901
+     coffer admin bucket window sealed 1d
+     head -c 11000000 /dev/urandom > large
+     rclone -q copy --s3-upload-cutoff 5M large :s3:sealed
+     moment=$(date -u +%FT%T.%6NZ)
+     coffer admin bucket delete sealed --force --wait
+     for copy in sealed-1 sealed-2 sealed-3; do
+       coffer admin bucket rollback sealed --yes --to $moment --into $copy
+       rclone -q cat :s3:$copy/large | cmp - large
+     done
+     coffer admin bucket undelete sealed
+     rclone -q cat :s3:sealed/large | cmp - large
+     """);
+        assertThatThrownBy(
+                        () -> s3.getObjectAsBytes(get -> get.bucket("sealed-1").key("large")))
+                .hasMessageContaining("Server Side Encryption");
     }
 
     private void put(String bucket, String key, String content) {

@@ -13,7 +13,11 @@ import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.metadata.recovery.KeyDifference;
 import io.coffer.common.metadata.recovery.RollBackKeys;
+import io.coffer.common.metadata.recovery.Rollback;
+import io.coffer.common.metadata.recovery.RollbackOrder;
+import io.coffer.common.metadata.recovery.RollbackProgress;
 import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.metaserver.machine.TestGroup;
 import java.nio.file.Path;
@@ -120,5 +124,29 @@ final class RecoveryWindowFormatTest {
                     a232020807
                     aa322e0a0d080710031801d00209da02014b100118022094b4e4f4cb03280132100a016b10011903000000000000002004
                     """);
+    }
+
+    @Test
+    void aRollbackAndAChangedSettingKeepTheirFormat() {
+        RollbackProgress progress = RollbackProgress.readyAt(7)
+                .at("k", 6)
+                .plusChange(9)
+                .plusOvertaken("o")
+                .plusFailed("f");
+        WindowState state = WindowState.NONE
+                .withChange(new WindowState.SettingChange("cors", 10))
+                .withRollback(new Rollback(
+                        1,
+                        new RollbackOrder(2, "p", true, 3, "n", "a", true),
+                        Rollback.State.FAILED,
+                        4,
+                        5,
+                        progress,
+                        "x"));
+        assertThat(HexFormat.of().formatHex(state.toMessage().toByteArray())).isEqualToIgnoringWhitespace("""
+        2239 0801 1211 0802 120170 1801 2003 2a016e 320161 3801 1803 2004 2805
+        3219 0a016b 1006 1807 2001 2809 3205080112016f 3a050801120166 3a0178 2a08 0a04636f7273 100a
+        """);
+        assertThat(WindowState.fromMessage(state.toMessage())).isEqualTo(state);
     }
 }
