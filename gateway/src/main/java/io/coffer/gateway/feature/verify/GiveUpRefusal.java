@@ -61,7 +61,7 @@ public final class GiveUpRefusal extends Exception {
                                 LIST,
                                 listing.lost() == 0
                                         ? "wait for repair, because none is lost"
-                                        : "lose them too with --discard-readable, which versions that a recovery window keeps also need"));
+                                        : "lose them too with --discard-readable. Versions that a recovery window keeps count until it has passed"));
     }
 
     /** The error code in the admin API. */

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.verify;
 
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -84,6 +85,13 @@ public final class Verifier {
 
     /** Where a verification begins. NoSuchBucket if the scope names none. */
     public Cursor begin(VerifyScope scope) throws RequestException {
+        if (!scope.everything()
+                && Bucket.idInDeletedName(scope.bucket()).isEmpty()
+                && metadata.bucketOrView(scope.bucket(), "").isView()) {
+            throw new RequestException(
+                    RequestError.INVALID_ARGUMENT,
+                    "This is a view. Verify its bucket, which covers all that the view shows.");
+        }
         // The empty name stands for the place before the first bucket.
         String bucket = scope.everything() ? "" : lookups.bucket(scope.bucket()).qualifiedName();
         return new Cursor(random.nextLong(), scope, InBucket.start(bucket), null);

@@ -28,6 +28,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -120,6 +121,23 @@ class KeptVerifyTest extends ShelvedObjects {
         windows.change(new WindowCommand.UndeleteBucket(bucket.id()));
 
         assertThat(verify(begun)).containsExactly("bucket/k kept");
+    }
+
+    @Test
+    void eachPartitionOfACutBucketShowsItsOwnKeptVersions() throws Exception {
+        Stream.of("a", "z").forEach(key -> keep(key, damaged()));
+        group.splits().cut("bucket", "m");
+
+        assertThat(verify(verifier.begin(EVERYTHING))).containsExactly("bucket/a kept", "bucket/z kept");
+    }
+
+    @Test
+    void aViewIsVerifiedThroughItsBucket() throws Exception {
+        windows.change(new WindowCommand.CreateView(
+                bucket.id(), "past", windows.history(bucket).clockMicros(), 60_000));
+
+        assertThatThrownBy(() -> verifier.begin(new VerifyScope("past", "", false, null)))
+                .hasMessageContaining("Verify its bucket");
     }
 
     @Test
