@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.recovery.BucketActivity;
+import io.coffer.common.metadata.recovery.HistoryQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;

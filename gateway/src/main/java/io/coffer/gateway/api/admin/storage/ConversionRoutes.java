@@ -26,6 +26,7 @@ import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.RecoveryWindows;
 import io.coffer.gateway.store.tier.Tiers;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,7 +133,16 @@ final class ConversionRoutes {
         return Page.all(items);
     }
 
-    private ListedConversion listed(Conversion conversion) throws RequestException {
+    /** The closed partitions of a deleted bucket report only their history. */
+    private long totalBytes(Bucket bucket) throws RefusedException, RequestException {
+        return bucket.isLive()
+                ? buckets.usage(bucket).stream()
+                        .mapToLong(usage -> usage.bytes() + usage.keptBytes())
+                        .sum()
+                : new RecoveryWindows(metadata, buckets).history(bucket).keptBytes();
+    }
+
+    private ListedConversion listed(Conversion conversion) throws RefusedException, RequestException {
         Bucket bucket = conversion.bucket();
         ConversionProgress progress = conversion.progress();
         String unfinished = progress.problem().isEmpty() ? "RUNNING" : "BLOCKED";
@@ -142,9 +152,7 @@ final class ConversionRoutes {
                 bucket.policy(),
                 progress.stage() == ConversionProgress.Stage.CONVERTED ? finished : unfinished,
                 progress.scannedBytes(),
-                buckets.usage(bucket).stream()
-                        .mapToLong(usage -> usage.bytes() + usage.keptBytes())
-                        .sum(),
+                totalBytes(bucket),
                 progress.rewrittenBytes(),
                 progress.lockedBytes(),
                 Times.text(bucket.policyChange().millis()),
