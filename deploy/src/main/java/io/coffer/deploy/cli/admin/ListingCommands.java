@@ -40,7 +40,7 @@ final class ListingCommands {
     @Command(
             name = "bucket",
             description = "Buckets of all accounts.",
-            subcommands = {WindowCommand.class, ViewCommand.class, RollbackCommand.class})
+            subcommands = {WindowCommand.class, TimelineCommand.class, ViewCommand.class, RollbackCommand.class})
     static final class Buckets extends Listing {
         private static final Duration POLL = Duration.ofMillis(500);
 
