@@ -33,8 +33,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.LifecycleRule;
 import software.amazon.awssdk.services.s3.model.S3Object;
 import tools.jackson.databind.JsonNode;
@@ -248,20 +250,43 @@ class RecoveryWindowIT {
     @Test
     void aMultipartObjectUnderTheKeyOfACustomerReachesNewBuckets() throws Exception {
         s3.createBucket(create -> create.bucket("sealed"));
+        shell("coffer admin bucket window sealed 1d");
+        String header = "x-amz-server-side-encryption-customer-";
+        AwsRequestOverrideConfiguration secret = AwsRequestOverrideConfiguration.builder()
+                .putHeader(header + "algorithm", "AES256")
+                .putHeader(header + "key", "A".repeat(43) + "=")
+                .putHeader(header + "key-MD5", "cLyPS3KoaSFGi/joRB3OUQ==")
+                .build();
+        byte[] content = new byte[1 << 20];
+        new Random(1).nextBytes(content);
+        String upload = s3.createMultipartUpload(
+                        create -> create.bucket("sealed").key("large").overrideConfiguration(secret))
+                .uploadId();
+        String etag = s3.uploadPart(
+                        part -> part.bucket("sealed")
+                                .key("large")
+                                .uploadId(upload)
+                                .partNumber(1)
+                                .overrideConfiguration(secret),
+                        RequestBody.fromBytes(content))
+                .eTag();
+        CompletedPart only = CompletedPart.builder().partNumber(1).eTag(etag).build();
+        s3.completeMultipartUpload(
+                end -> end.bucket("sealed").key("large").uploadId(upload).multipartUpload(all -> all.parts(only)));
         shell("""
-     export RCLONE_S3_SSE_CUSTOMER_ALGORITHM=AES256 RCLONE_S3_SSE_CUSTOMER_KEY=01234567890123456789012345678901
-     coffer admin bucket window sealed 1d
-     head -c 11000000 /dev/urandom > large
-     rclone -q copy --s3-upload-cutoff 5M large :s3:sealed
-     moment=$(date -u +%FT%T.%6NZ)
-     coffer admin bucket delete sealed --force --wait
-     for copy in sealed-1 sealed-2 sealed-3; do
-       coffer admin bucket rollback sealed --yes --to $moment --into $copy
-       rclone -q cat :s3:$copy/large | cmp - large
-     done
-     coffer admin bucket undelete sealed
-     rclone -q cat :s3:sealed/large | cmp - large
-     """);
+                moment=$(date -u +%FT%T.%6NZ)
+                coffer admin bucket delete sealed --force --wait
+                for copy in sealed-1 sealed-2 sealed-3; do
+                  coffer admin bucket rollback sealed --yes --to $moment --into $copy
+                done
+                coffer admin bucket undelete sealed
+                """);
+        for (String bucket : List.of("sealed", "sealed-1", "sealed-2", "sealed-3")) {
+            assertThat(s3.getObjectAsBytes(
+                                    get -> get.bucket(bucket).key("large").overrideConfiguration(secret))
+                            .asByteArray())
+                    .isEqualTo(content);
+        }
         assertThatThrownBy(
                         () -> s3.getObjectAsBytes(get -> get.bucket("sealed-1").key("large")))
                 .hasMessageContaining("Server Side Encryption");
@@ -318,7 +343,6 @@ class RecoveryWindowIT {
         try {
             boolean succeeded = process.waitFor(PATIENCE) && process.exitValue() == 0;
             String text = Files.readString(output);
-            System.out.println(script + "\n" + text);
             assertThat(succeeded).as("%s%n%s", script, text).isTrue();
             return text;
         } finally {

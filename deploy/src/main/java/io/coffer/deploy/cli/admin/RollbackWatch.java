@@ -114,7 +114,9 @@ final class RollbackWatch {
         return status.path("overtaken").asLong(0) + status.path("failed").asLong(0) > 0;
     }
 
+    /** Unlike in a table, an empty value stays empty. */
     private static String text(JsonNode status, String member) {
-        return Table.text(member, status.path(member));
+        JsonNode value = status.path(member);
+        return !value.isArray() && value.asString("").isEmpty() ? "" : Table.text(member, value);
     }
 }

@@ -50,4 +50,14 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         assertThat(out.toString())
                 .contains("Failed: 1, such as k", "rollback b~1 --to T --prefix='it'\\''s $x'$'\\u000a'''\n");
     }
+
+    @Test
+    void aCopyHasNothingToUndo() {
+        answers.put(
+                "GET /v1/buckets/b/rollback",
+                "{'bucket':'b','to':'T','into':'c','state':'done','changes':1,'restoredBytes':2,'undoTo':'','problem':''}"
+                        .replace('\'', '"'));
+        assertThat(run("bucket", "rollback-status", "b")).isZero();
+        assertThat(out.toString()).isEqualTo("The rollback of b to T into c is done.\n  Changes made: 1, with 2 B\n");
+    }
 }
