@@ -1,7 +1,8 @@
-import { Button, Group, NativeSelect, SimpleGrid, TextInput } from "@mantine/core";
+import { Button, Group, NativeSelect, SimpleGrid } from "@mantine/core";
 import { ListFilter, Search } from "lucide-react";
 import { useState } from "react";
 import { useSearchParams } from "react-router";
+import { MomentInput } from "../ui/MomentInput";
 import { common } from "../ui/texts";
 import { useParameter } from "../ui/useParameter";
 import { FilterInput } from "./FilterInput";
@@ -70,8 +71,8 @@ export function Filters({ withStrangers }: { withStrangers: boolean }) {
           {Object.entries(FIELDS).map(([name, label]) => (
             <FilterInput key={name} name={name} label={label} />
           ))}
-          <Moment name="since" label={t.since} />
-          <Moment name="until" label={t.until} />
+          <MomentInput name="since" label={t.since} />
+          <MomentInput name="until" label={t.until} />
         </SimpleGrid>
       )}
     </>
@@ -97,28 +98,6 @@ function Choice({ name, label, any, options, other }: ChoiceProps) {
       data={[...labels].map(([value, text]) => ({ value, label: text }))}
       value={chosen}
       onChange={(event) => choose(event.target.value)}
-    />
-  );
-}
-
-/** A time that is entered in the browser's zone and kept in UTC, so that an address means the same everywhere. */
-function Moment({ name, label }: { name: string; label: string }) {
-  const [time, setTime] = useParameter(name);
-  const at = new Date(time.includes("-") ? time : Number.NaN);
-  const local = new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toJSON()?.slice(0, 16) ?? "";
-  const [typed, setTyped] = useState({ over: time, text: local });
-  if (typed.over !== time) setTyped({ over: time, text: local });
-  return (
-    <TextInput
-      type="datetime-local"
-      label={label}
-      max="9999-12-31T23:59"
-      value={typed.text}
-      onChange={({ target }) => {
-        const utc = new Date(target.value).toJSON() ?? "";
-        setTyped({ over: time, text: target.value });
-        setTime(utc);
-      }}
     />
   );
 }

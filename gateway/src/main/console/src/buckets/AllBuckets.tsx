@@ -16,8 +16,10 @@ import { common } from "../ui/texts";
 import { address } from "../ui/useParameter";
 import { Name } from "../ui/values";
 import DeleteBucket from "./DeleteBucket";
+import { withKept } from "./keptColumn";
 import { t } from "./texts";
-import { bucketAddress, PAGE_WITH_USAGE } from "./useBuckets";
+import { formerName, withoutTenant } from "./useBucket";
+import { bucketAddress, PAGE_WITH_USAGE, recoveryAddress } from "./useBuckets";
 
 type Usage = Schema["BucketUsage"];
 
@@ -28,9 +30,15 @@ export default function AllBuckets({ prefix }: { prefix: string }) {
   const rows = usePages(["usage", prefix], (after, signal) =>
     answer(admin.GET("/v1/usage", { params: { query: { prefix, after, limit: PAGE_WITH_USAGE } }, signal })),
   );
-  const name = ({ bucket, ownerId }: Usage) =>
-    ownerId === sender.accountId ? (
-      <Anchor component={Link} to={bucketAddress(bucket.slice(bucket.indexOf(":") + 1))} fw={500}>
+  const recoveryOf = (bucket: string, ownerId: string) =>
+    recoveryAddress(ownerId === sender.accountId ? withoutTenant(bucket) : bucket);
+  const name = ({ bucket, ownerId, deleted }: Usage) =>
+    deleted ? (
+      <Anchor component={Link} to={recoveryOf(bucket, ownerId)} fw={500}>
+        <Name>{formerName(bucket)}</Name>
+      </Anchor>
+    ) : ownerId === sender.accountId ? (
+      <Anchor component={Link} to={bucketAddress(withoutTenant(bucket))} fw={500}>
         <Name>{bucket}</Name>
       </Anchor>
     ) : (
@@ -42,7 +50,7 @@ export default function AllBuckets({ prefix }: { prefix: string }) {
       to={address("/usage", { account: row.owner, bucket: row.bucket })}
       title={common.usageReport}
     >
-      {bytes(row.bytes)}
+      {row.deleted ? t.deleted : bytes(row.bytes)}
     </Anchor>
   );
   const columns: Column<Usage>[] = [
@@ -55,28 +63,36 @@ export default function AllBuckets({ prefix }: { prefix: string }) {
   ];
   const menu = menuColumn<Usage>(
     (row) => row.bucket,
-    ({ bucket, versions, deleteMarkers }) => (
+    ({ bucket, ownerId, deleted, versions, deleteMarkers }) => (
       <>
-        {[QUOTA, RATE_LIMIT].map((family) => (
+        <Menu.Item component={Link} to={recoveryOf(bucket, ownerId)}>
+          {t.recovery}
+        </Menu.Item>
+        {!deleted &&
+          [QUOTA, RATE_LIMIT].map((family) => (
+            <Menu.Item
+              key={family.command}
+              onClick={() =>
+                open((close) => (
+                  <LoadAndEditLimits family={family} holder={{ kind: "bucket", name: bucket }} onClose={close} />
+                ))
+              }
+            >
+              {family.texts.edit}
+            </Menu.Item>
+          ))}
+        {!deleted && (
           <Menu.Item
-            key={family.command}
+            color="red"
             onClick={() =>
               open((close) => (
-                <LoadAndEditLimits family={family} holder={{ kind: "bucket", name: bucket }} onClose={close} />
+                <DeleteBucket name={bucket} filled={versions + deleteMarkers > 0} byRole onClose={close} />
               ))
             }
           >
-            {family.texts.edit}
+            {common.delete}
           </Menu.Item>
-        ))}
-        <Menu.Item
-          color="red"
-          onClick={() =>
-            open((close) => <DeleteBucket name={bucket} filled={versions + deleteMarkers > 0} byRole onClose={close} />)
-          }
-        >
-          {common.delete}
-        </Menu.Item>
+        )}
       </>
     ),
   );
@@ -86,7 +102,7 @@ export default function AllBuckets({ prefix }: { prefix: string }) {
         label={t.all}
         rows={rows}
         rowKey={(row) => row.bucket}
-        columns={may("DeleteBucket") ? [...columns, menu] : columns}
+        columns={withKept(may("DeleteBucket") ? [...columns, menu] : columns, rows.items)}
         empty={<Empty icon={Database} title={prefix ? t.noMatch : t.none} />}
       />
       {dialog}

@@ -3,6 +3,7 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { Database, Plus, Search } from "lucide-react";
 import { lazy, Suspense, useState } from "react";
 import { Link, useNavigate } from "react-router";
+import { rowsOf } from "../api/queries";
 import { bytes, count } from "../language/format";
 import { useSession } from "../session/useSession";
 import { type Column, DataTable } from "../ui/DataTable";
@@ -13,12 +14,14 @@ import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
 import { useParameter } from "../ui/useParameter";
 import { Name, State, Time } from "../ui/values";
+import { withKept } from "./keptColumn";
 import { t } from "./texts";
-import { type Bucket, bucketAddress, useBuckets } from "./useBuckets";
+import { type Bucket, bucketAddress, useBuckets, useDeletedBuckets } from "./useBuckets";
 
 const AllBuckets = lazy(() => import("./AllBuckets"));
 const CreateBucket = lazy(() => import("./CreateBucket"));
 const DeleteBucket = lazy(() => import("./DeleteBucket"));
+const DeletedBuckets = lazy(() => import("../recovery/DeletedBuckets"));
 const Greeting = lazy(() => import("./Greeting"));
 const MisnamedBuckets = lazy(() => import("./MisnamedBuckets"));
 const OpenBucket = lazy(() => import("./OpenBucket"));
@@ -119,6 +122,12 @@ function BucketName({ bucket: { name, prefixes, deleting } }: { bucket: Bucket }
 
 function OwnBuckets({ contains }: { contains: string }) {
   const rows = useBuckets({ contains, usage: true });
+  const { sender, may } = useSession();
+  const deleted = rowsOf(useDeletedBuckets(may("ListDeletedBuckets")), (items) =>
+    items.filter(
+      ({ owner, name }) => owner === sender.accountId && name.toLowerCase().includes(contains.toLowerCase()),
+    ),
+  );
   const [dialog, open] = useDialog();
   // The greeting outlasts its first step, which fills the list.
   const [greeting, setGreeting] = useState(false);
@@ -147,10 +156,11 @@ function OwnBuckets({ contains }: { contains: string }) {
           label={t.buckets}
           rows={rows}
           rowKey={(bucket) => bucket.name}
-          columns={[...columns, menu]}
+          columns={withKept([...columns, menu], rows.items)}
           empty={<Empty icon={Database} title={t.noMatch} />}
         />
       )}
+      <Suspense>{deleted.items?.length || deleted.error ? <DeletedBuckets rows={deleted} /> : null}</Suspense>
       <Suspense fallback={<Skeleton height={168} />}>{greeting && <Greeting bucket={rows.items?.[0]} />}</Suspense>
       <Suspense>{dialog}</Suspense>
     </>

@@ -4,6 +4,7 @@ import { useState } from "react";
 import { admin, useAdmin } from "../api/admin";
 import { isRefusal } from "../api/http";
 import { s3 } from "../api/s3";
+import { Finality } from "../recovery/Finality";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
@@ -69,6 +70,7 @@ export default function DeleteBucket({ name, filled, byRole = false, onClose }: 
           onChange={(event) => setForce(event.target.checked)}
         />
       )}
+      <Finality bucket={name} />
     </FormDialog>
   );
 }

@@ -1,5 +1,6 @@
+import { useQuery } from "@tanstack/react-query";
 import { admin, answer, type Schema } from "../api/admin";
-import { usePages } from "../api/queries";
+import { allItems, usePages } from "../api/queries";
 import { address } from "../ui/useParameter";
 
 export type Bucket = Schema["OwnBucket"];
@@ -18,4 +19,19 @@ export function useBuckets({ contains = "", usage = false } = {}) {
 /** The address of a bucket's files. */
 export function bucketAddress(name: string, prefix?: string): string {
   return address(`/buckets/${encodeURIComponent(name)}`, { prefix });
+}
+
+/** The address of a bucket's timeline, with a chosen moment. */
+export function recoveryAddress(name: string, at?: string): string {
+  return address(`${bucketAddress(name)}/recovery`, { at });
+}
+
+/** The deleted buckets that recovery windows keep, of all accounts that the person oversees. */
+export function useDeletedBuckets(enabled = true) {
+  return useQuery({
+    queryKey: ["deleted-buckets"],
+    queryFn: ({ signal }) =>
+      allItems((after) => answer(admin.GET("/v1/deleted-buckets", { params: { query: { after } }, signal }))),
+    enabled,
+  });
 }

@@ -2,8 +2,10 @@ import { ActionIcon, Anchor, Button, Group, TextInput, Tooltip } from "@mantine/
 import { TextCursorInput } from "lucide-react";
 import { type FormEvent, useState } from "react";
 import { Link, useNavigate } from "react-router";
+import { formerName, useBucket } from "../buckets/useBucket";
 import { Name } from "../ui/values";
-import { asFolder, explorerAt, nameOf, parentOf, visible } from "./names";
+import { asFolder, nameOf, parentOf, visible } from "./names";
+import { useExplorerAt } from "./past";
 import { head } from "./store/objects";
 import { t } from "./texts";
 
@@ -15,6 +17,7 @@ interface Props {
 /** The breadcrumbs of a folder, which give way to a field for a typed path. */
 export function PathBar({ bucket, prefix, folderAt }: Props & { folderAt: (prefix: string) => string }) {
   const [typing, setTyping] = useState(false);
+  const top = formerName(useBucket());
   if (typing) return <PathForm bucket={bucket} prefix={prefix} onClose={() => setTyping(false)} />;
   const folders = [prefix];
   for (let folder = prefix; folder; folders.unshift(folder)) folder = parentOf(folder);
@@ -22,7 +25,7 @@ export function PathBar({ bucket, prefix, folderAt }: Props & { folderAt: (prefi
     <nav className="explorer-path" aria-label={t.path}>
       {folders.map((folder) => (
         <Anchor key={folder} component={Link} to={folderAt(folder)} aria-current={folder === prefix && "location"}>
-          <Name>{folder ? visible(nameOf(folder)).replace(/(.)\/$/, "$1") : bucket}</Name>
+          <Name>{folder ? visible(nameOf(folder)).replace(/(.)\/$/, "$1") : top}</Name>
         </Anchor>
       ))}
       <Tooltip label={t.typePath}>
@@ -38,12 +41,13 @@ export function PathBar({ bucket, prefix, folderAt }: Props & { folderAt: (prefi
 export function PathForm({ bucket, prefix, onClose }: Props & { onClose?: () => void }) {
   const [typed, setTyped] = useState(prefix);
   const navigate = useNavigate();
+  const explorerAt = useExplorerAt();
+  const url = `s3://${formerName(useBucket())}/`;
   const go = async (event: FormEvent) => {
     event.preventDefault();
-    const url = `s3://${bucket}/`;
     const key = typed.startsWith(url) ? typed.slice(url.length) : typed;
     const isFile = key !== asFolder(key) && (await head({ bucket, key }).catch(() => false));
-    await navigate(explorerAt(bucket, isFile ? { prefix: parentOf(key), key } : { prefix: asFolder(key) }));
+    await navigate(explorerAt(isFile ? { prefix: parentOf(key), key } : { prefix: asFolder(key) }));
     onClose?.();
   };
   return (

@@ -12,6 +12,7 @@ import {
 import { useParameter } from "../ui/useParameter";
 import { UploadButton } from "../uploads/UploadControls";
 import { NewFolderDialog } from "./NewFolderDialog";
+import { type Past, usePast } from "./past";
 import { folderEntry } from "./store/listing";
 import { useMayHaveVersions } from "./store/objects";
 import { t } from "./texts";
@@ -58,9 +59,26 @@ export function FolderButtons({ bucket, prefix, actions }: { bucket: string; pre
   );
 }
 
+/** The same in the past. */
+export function PastButtons({ past, prefix, actions }: { past: Past; prefix: string; actions: Actions }) {
+  return (
+    <Group gap="xs">
+      <Button variant="default" leftSection={<Download />} onClick={actions.downloadFolder}>
+        {t.downloadZip}
+      </Button>
+      {past.restoreDialog && (
+        <Button leftSection={<ArchiveRestore />} onClick={() => actions.rollBack(folderEntry(prefix))}>
+          {prefix ? t.restoreFolder : t.restoreAll}
+        </Button>
+      )}
+    </Group>
+  );
+}
+
 export function Filters({ bucket, frozen, refresh }: { bucket: string; frozen: boolean; refresh: () => void }) {
   const [search, setSearch] = useParameter("search");
   const [deleted, setDeleted] = useParameter("deleted");
+  const past = usePast();
   const versioned = useMayHaveVersions(bucket);
   return (
     <Group gap="sm">
@@ -74,7 +92,7 @@ export function Filters({ bucket, frozen, refresh }: { bucket: string; frozen: b
         value={search}
         onChange={(event) => setSearch(event.target.value)}
       />
-      {(versioned || deleted) && (
+      {(versioned || deleted) && !past && (
         <Switch label={t.showDeleted} checked={!!deleted} onChange={() => setDeleted(deleted ? "" : "true")} />
       )}
       <Text size="xs" c="dimmed" ml="auto">

@@ -1,4 +1,5 @@
 import { Text } from "@mantine/core";
+import { Finality } from "../recovery/Finality";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
@@ -45,6 +46,7 @@ export function DeleteDialog({ bucket, entries, versioning, start, onClose }: Pr
     >
       {hasFolder(entries) && <Text>{t.foldersGoWhole}</Text>}
       <Text>{versioning === undefined ? t.deleteUnknown : versioning ? t.deleteSuspended : t.deleteUnversioned}</Text>
+      <Finality bucket={bucket} otherwise={versioning === undefined ? t.finalUnlessVersioned : undefined} />
     </FormDialog>
   );
 }
@@ -62,6 +64,7 @@ export function PurgeDialog({ bucket, entries, start, onClose }: Props) {
     >
       {hasFolder(entries) && <Text>{t.foldersGoWhole}</Text>}
       <Text>{t.purgeText}</Text>
+      <Finality bucket={bucket} />
     </FormDialog>
   );
 }

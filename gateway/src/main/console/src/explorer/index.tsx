@@ -12,10 +12,11 @@ import { DropArea, UploadButton } from "../uploads/UploadControls";
 import { Coverage } from "./Coverage";
 import { columnsOf } from "./columns";
 import { Details } from "./details/Details";
-import { asFolder, explorerAt } from "./names";
+import { asFolder } from "./names";
 import { PathBar, PathForm } from "./PathBar";
+import { useExplorerAt, usePast } from "./past";
 import type { Entry } from "./store/listing";
-import { Filters, FolderButtons, SelectionBar } from "./Toolbars";
+import { Filters, FolderButtons, PastButtons, SelectionBar } from "./Toolbars";
 import { t } from "./texts";
 import { useActions } from "./useActions";
 import { isOrder, useListing } from "./useListing";
@@ -26,17 +27,20 @@ const TYPING_MILLIS = 250;
 
 export default function Explorer() {
   const prefix = asFolder(useParameter("prefix")[0]);
-  return <Folder key={prefix} bucket={useBucket()} prefix={prefix} />;
+  const bucket = useBucket();
+  return <Folder key={prefix} bucket={usePast()?.view ?? bucket} prefix={prefix} />;
 }
 
 function Folder({ bucket, prefix }: { bucket: string; prefix: string }) {
+  const past = usePast();
+  const explorerAt = useExplorerAt();
   const [parameters] = useSearchParams();
   const [openKey, setOpenKey] = useParameter("key");
   const [sort, setOrder] = useParameter("sort");
   const [deleted] = useParameter("deleted");
   const [search] = useDebouncedValue(useParameter("search")[0], TYPING_MILLIS);
   const order = isOrder(sort) ? sort : undefined;
-  const withDeleted = deleted !== "";
+  const withDeleted = deleted !== "" && !past;
   const listing = useListing(bucket, prefix + search, withDeleted, order);
   const selection = useSelection(listing.rows.items);
   const onRemoved = useLatest((entries: Entry[], removed: boolean) => {
@@ -46,22 +50,28 @@ function Folder({ bucket, prefix }: { bucket: string; prefix: string }) {
     if (!withDeleted && entries.some((entry) => entry.key === openKey)) setOpenKey("");
   });
   const actions = useActions({ bucket, prefix, withDeleted, onRemoved });
-  const folderAt = (folder: string) => explorerAt(bucket, { prefix: folder, deleted, sort });
+  const folderAt = (folder: string) => explorerAt({ prefix: folder, deleted, sort });
   const addressOf = ({ key, folder }: Entry) =>
-    folder ? folderAt(key) : explorerAt(bucket, { ...Object.fromEntries(parameters), key });
+    folder ? folderAt(key) : explorerAt({ ...Object.fromEntries(parameters), key });
   const empty = search ? (
     <Empty icon={SearchX} title={t.noMatch} text={t.noMatchText} />
+  ) : past ? (
+    <Empty icon={FolderOpen} title={t.emptyThen} />
   ) : (
     <Empty icon={FolderOpen} title={prefix ? t.emptyFolder : t.emptyBucket} text={t.emptyText}>
       <UploadButton bucket={bucket} prefix={prefix} />
     </Empty>
   );
-  return (
-    <DropArea bucket={bucket} prefix={prefix}>
+  const content = (
+    <>
       <Stack gap="sm">
         <Group justify="space-between" gap="sm">
           <PathBar bucket={bucket} prefix={prefix} folderAt={folderAt} />
-          <FolderButtons bucket={bucket} prefix={prefix} actions={actions} />
+          {past ? (
+            <PastButtons past={past} prefix={prefix} actions={actions} />
+          ) : (
+            <FolderButtons bucket={bucket} prefix={prefix} actions={actions} />
+          )}
         </Group>
         {selection.entries.length > 0 ? (
           <SelectionBar selection={selection} actions={actions} />
@@ -93,6 +103,13 @@ function Folder({ bucket, prefix }: { bucket: string; prefix: string }) {
         </Group>
       </Stack>
       {actions.dialog}
+    </>
+  );
+  return past ? (
+    content
+  ) : (
+    <DropArea bucket={bucket} prefix={prefix}>
+      {content}
     </DropArea>
   );
 }

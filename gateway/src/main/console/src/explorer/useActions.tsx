@@ -6,6 +6,7 @@ import { showFailure } from "../ui/notices";
 import { common } from "../ui/texts";
 import { DeleteDialog, PurgeDialog, RestoreDialog } from "./deletions";
 import { runJob } from "./job";
+import { usePast } from "./past";
 import { deleteEntries, purgeEntries, removeMarkers, restoreEntries, type Target } from "./store/deleting";
 import { downloadArchive, downloadFile } from "./store/downloads";
 import type { Entry } from "./store/listing";
@@ -33,9 +34,11 @@ interface Options {
 /** Everything that can be done with files and folders. Row menus, the selection and the details offer the same list. */
 export function useActions({ bucket, prefix, withDeleted, onRemoved }: Options) {
   const [dialog, open] = useDialog();
+  const past = usePast();
 
   const download = async (entries: Entry[]) => {
     const [first] = entries;
+    if (entries.length !== 1 || first?.folder) past?.keep();
     if (!first || entries.length > 1) {
       const names = entries.map(({ key }) => key.slice(prefix.length));
       return downloadArchive(bucket, prefix, names);
@@ -82,6 +85,8 @@ export function useActions({ bucket, prefix, withDeleted, onRemoved }: Options) 
     } else void start();
   };
 
+  const rollBack = (entry: Entry) => open((close) => past?.restoreDialog?.(entry, close));
+
   const transfer = (entries: Entry[], move: boolean) =>
     open((close) => (
       <TransferDialog {...{ bucket, prefix, entries, move }} onMoved={() => onRemoved(entries, true)} onClose={close} />
@@ -95,8 +100,16 @@ export function useActions({ bucket, prefix, withDeleted, onRemoved }: Options) 
     const single = entries.length === 1 ? present[0] : undefined;
     const offer = (when: unknown, label: string, icon: LucideIcon, run: () => unknown, destructive?: boolean) =>
       when ? [{ label, icon, destructive, run: () => void Promise.resolve(run()).catch(showFailure) }] : [];
+    const saving = single && !single.folder ? t.download : t.downloadZip;
+    const reading = offer(present.length, saving, Download, () => download(present));
+    if (past) {
+      return [
+        ...reading,
+        ...offer(single && past.restoreDialog, t.restore, ArchiveRestore, () => single && rollBack(single)),
+      ];
+    }
     return [
-      offer(present.length, single && !single.folder ? t.download : t.downloadZip, Download, () => download(present)),
+      reading,
       offer(single, t.share, Link, () => single && share(single)),
       offer(present.length, single ? t.renameOrMove : t.move, FolderInput, () => transfer(present, true)),
       offer(present.length, common.copy, Copy, () => transfer(present, false)),
@@ -106,7 +119,15 @@ export function useActions({ bucket, prefix, withDeleted, onRemoved }: Options) 
     ].flat();
   };
 
-  return { dialog, open, for: actionsFor, share, restore, downloadFolder: () => download([]).catch(showFailure) };
+  return {
+    dialog,
+    open,
+    for: actionsFor,
+    share,
+    restore,
+    rollBack,
+    downloadFolder: () => download([]).catch(showFailure),
+  };
 }
 
 export function ActionItems({ actions }: { actions: Action[] }) {

@@ -1,6 +1,6 @@
 import { Button, Group, Progress, Text } from "@mantine/core";
 import { isRefusal } from "../api/http";
-import { percent } from "../language/format";
+import { bytes, percent } from "../language/format";
 import { useSession } from "../session/useSession";
 import { useDialog } from "../ui/Dialog";
 import { Withheld } from "../ui/Failure";
@@ -89,6 +89,11 @@ function Use({ family, limits }: { family: Family; limits: Limits }) {
               color={share === 100 ? "red" : warns ? "yellow" : undefined}
               aria-label={t.fields[name]}
             />
+            {name === "bytes" && !!limits.keptBytes && (
+              <Text size="sm" c="dimmed" mt={4}>
+                {common.kept}: {bytes(limits.keptBytes)}
+              </Text>
+            )}
           </div>
         );
       })}

@@ -3,6 +3,7 @@ import { ArrowRight, CircleCheck } from "lucide-react";
 import { useState } from "react";
 import { Link } from "react-router";
 import type { Schema } from "../api/admin";
+import { recoveryAddress } from "../buckets/useBuckets";
 import { address } from "../ui/useParameter";
 import { State, Time, type Tone } from "../ui/values";
 import { t } from "./texts";
@@ -40,8 +41,6 @@ const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
   SHARED_ADDRESS_CONFLICT: { ...HARDWARE, path: "/hardware/nodes" },
   SHARED_ADDRESS_UNHELD: { ...HARDWARE, path: "/hardware/nodes" },
   TIER_OBJECTS_UNREADABLE: { label: t.open.tiers, path: "/tiers" },
-  UNUSUAL_LOSSES: BUCKETS,
-  WINDOW_SHORTENING: BUCKETS,
   WORK_STOPPED: BUCKETS,
   UPGRADE_UNFINISHED: { label: t.open.upgrade, path: "/system/upgrade" },
 };
@@ -57,7 +56,12 @@ const STOPS: Record<string, typeof HARDWARE> = {
 /** The subjects of these kinds say nothing that their titles do not. */
 const WITHOUT_SUBJECT: Cause["kind"][] = ["REPAIR_BLOCKED", "REBUILDING", "NO_REDUNDANCY", "NO_BACKUP"];
 
-export function pageOf({ kind, subject, diskId, nodeId }: Cause) {
+export function pageOf({ kind, subject, remedy, diskId, nodeId }: Cause) {
+  if (kind === "UNUSUAL_LOSSES" || kind === "WINDOW_SHORTENING") {
+    // Only the command in the remedy has the exact moment, and tells a deleted bucket from its successor.
+    const [, bucket, at] = /'coffer admin bucket (?:rollback|window) (\S+) (?:--to ([^\s']+))?/.exec(remedy) ?? [];
+    return bucket ? { label: t.open.timeline, path: recoveryAddress(bucket, at) } : BUCKETS;
+  }
   if (kind === "HOST_DOWN" || kind === "HOST_IN_MAINTENANCE") {
     return { label: t.open.host, path: address("/hardware", { host: nodeId }) };
   }

@@ -3,6 +3,7 @@ import { Link } from "react-router";
 import type { Schema } from "../api/admin";
 import { bytes, date, percent } from "../language/format";
 import { Section } from "../ui/Page";
+import { common } from "../ui/texts";
 import { address } from "../ui/useParameter";
 import { Facts } from "../ui/values";
 import { t } from "./texts";
@@ -35,6 +36,7 @@ export function Capacity({ capacity }: { capacity: Schema["CapacityReport"] }) {
       </div>
       <Facts
         facts={[
+          capacity.keptBytes > 0 && [common.kept, bytes(capacity.keptBytes)],
           [t.otherFiles, bytes(otherBytes)],
           unknownBytes > 0 && [t.onSilentNodes, bytes(unknownBytes)],
           [t.free, bytes(freeBytes)],

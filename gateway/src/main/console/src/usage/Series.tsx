@@ -12,6 +12,7 @@ import { ACCENT, type Figure, GREY, significant } from "../ui/chart/figure";
 import { DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
+
 import { useParameter } from "../ui/useParameter";
 import { Export } from "./Export";
 import { REQUESTS, TRAFFIC } from "./items";
@@ -59,13 +60,14 @@ function Totals({ rows }: { rows: Row[] }) {
   const sum = (value: (row: Row) => number) => rows.reduce((total, row) => total + value(row), 0);
   const totals = [
     [t.stored, bytes(rows.at(-1)?.storedBytes ?? 0)],
+    ...(rows.some((row) => row.keptBytes) ? [[t.keptPart, bytes(rows.at(-1)?.keptBytes ?? 0)]] : []),
     [t.objects, count(rows.at(-1)?.objects ?? 0)],
     ...TRAFFIC.map((way) => [t.direction[way], bytes(sum((row) => row[way]))]),
     ...REQUESTS.map((kind) => [t.items[kind], count(sum((row) => row[kind]))]),
   ];
   return (
     <Paper component="section" aria-label={t.totals} withBorder p="md">
-      <SimpleGrid component="dl" cols={{ base: 2, xs: 4 }} m={0}>
+      <SimpleGrid component="dl" cols={{ base: 2, xs: totals.length % 4 ? 3 : 4 }} m={0}>
         {totals.map(([label, value]) => (
           <div key={label}>
             <Text component="dt" c="dimmed">

@@ -80,6 +80,7 @@ function Sheet({ statement, loaded }: { statement: Statement; loaded: number }) 
           !!accountId && [t.accountId, accountId],
           [t.month, `${monthName(month)} (UTC)`],
           [t.priceList, t.fromMonth(monthName(statement.pricesFrom))],
+          Number(statement.keptPercent) > 0 && [t.keptShare, `${quantity(statement.keptPercent)} %`],
           [t.asOf, exactTime(loaded)],
         ]}
       />

@@ -60,7 +60,7 @@ export const de: typeof en = {
   lifecycle: "Lebenszyklus",
   lifecycleText: "Löscht alte Dateien, Versionen und unvollendete Uploads automatisch.",
   lifecycleWarning:
-    "Regeln gelten auch für vorhandene Objekte und können sie gleich nach dem Speichern löschen. Ohne Versionierung ist das endgültig.",
+    "Regeln gelten auch für vorhandene Objekte und können sie gleich nach dem Speichern löschen. Ohne Versionierung oder Wiederherstellungsfenster ist das endgültig.",
   minioElement:
     "ExpiredObjectAllVersions ist eine Erweiterung von MinIO, die der Befehl aws ablehnt. Dieses Formular und mc können sie setzen.",
   allObjects: "Alle Objekte",

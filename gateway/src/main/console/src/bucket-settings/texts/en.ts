@@ -57,7 +57,7 @@ export const en = {
   lifecycle: "Lifecycle",
   lifecycleText: "Deletes old files, versions and unfinished uploads.",
   lifecycleWarning:
-    "Rules also apply to existing objects, and can delete them as soon as you save. Without versioning, that is permanent.",
+    "Rules also apply to existing objects, and can delete them as soon as you save. Without versioning or a recovery window, that is permanent.",
   minioElement:
     "ExpiredObjectAllVersions is a MinIO extension, which the aws command refuses. This form and mc can set it.",
   allObjects: "All objects",

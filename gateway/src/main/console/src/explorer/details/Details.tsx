@@ -10,6 +10,7 @@ import { Loaded } from "../../ui/Loaded";
 import { common } from "../../ui/texts";
 import { Facts } from "../../ui/values";
 import { nameOf, visible } from "../names";
+import { usePast } from "../past";
 import { type Head, head, type Place, useMayHaveVersions } from "../store/objects";
 import { t } from "../texts";
 import { type Action, ActionItems, type Actions } from "../useActions";
@@ -90,9 +91,11 @@ function Content({ place, actions }: Omit<Props, "onClose">) {
   });
   const versioned = useMayHaveVersions(bucket);
   const { open } = actions;
+  const past = usePast();
   const entry = { key, folder: false, size: query.data?.size ?? 0, modified: 0, deleted: false };
   return (
     <Stack gap="sm">
+      {past && <Remark>{t.asOf(past.moment)}</Remark>}
       {query.data !== null && <Buttons actions={actions.for([entry])} />}
       <Loaded query={query} height={240}>
         {(file) =>
@@ -100,17 +103,17 @@ function Content({ place, actions }: Omit<Props, "onClose">) {
             <>
               <Preview key={file.etag + file.type} place={place} file={file} />
               <FileFacts file={file} />
-              <Snippet text={`s3://${bucket}/${key}`} label={t.path} />
+              {!past && <Snippet text={`s3://${bucket}/${key}`} label={t.path} />}
               <Metadata place={place} file={file} open={open} />
-              <Tags place={place} file={file} open={open} />
-              <Lock place={place} file={file} open={open} />
+              {!past && <Tags place={place} file={file} open={open} />}
+              {!past && <Lock place={place} file={file} open={open} />}
             </>
           ) : (
-            <Remark>{t.noSuchFile}</Remark>
+            <Remark>{past ? t.noSuchFileThen : t.noSuchFile}</Remark>
           )
         }
       </Loaded>
-      {versioned && !query.isPending && <Versions place={place} open={open} />}
+      {versioned && !past && !query.isPending && <Versions place={place} open={open} />}
     </Stack>
   );
 }
@@ -125,16 +128,18 @@ function Buttons({ actions }: { actions: Action[] }) {
           {label}
         </Button>
       ))}
-      <Menu position="bottom-start">
-        <Menu.Target>
-          <ActionIcon variant="default" size={30} aria-label={t.moreActions}>
-            <Ellipsis />
-          </ActionIcon>
-        </Menu.Target>
-        <Menu.Dropdown>
-          <ActionItems actions={actions.slice(SHOWN_AS_BUTTONS)} />
-        </Menu.Dropdown>
-      </Menu>
+      {actions.length > SHOWN_AS_BUTTONS && (
+        <Menu position="bottom-start">
+          <Menu.Target>
+            <ActionIcon variant="default" size={30} aria-label={t.moreActions}>
+              <Ellipsis />
+            </ActionIcon>
+          </Menu.Target>
+          <Menu.Dropdown>
+            <ActionItems actions={actions.slice(SHOWN_AS_BUTTONS)} />
+          </Menu.Dropdown>
+        </Menu>
+      )}
     </Group>
   );
 }

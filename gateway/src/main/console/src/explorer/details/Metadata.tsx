@@ -4,6 +4,7 @@ import { shell } from "../../ui/Command";
 import { FormDialog } from "../../ui/Dialog";
 import { common } from "../../ui/texts";
 import { Facts } from "../../ui/values";
+import { usePast } from "../past";
 import { keptHeaders, replaceAttributes } from "../store/copying";
 import { type Head, METADATA, type Pair, type Place } from "../store/objects";
 import { t } from "../texts";
@@ -41,7 +42,7 @@ export function Metadata({ place, file, open }: PartProps) {
   const facts = [...headers.map(([name, value]): Pair => [name, fromBytes(value)]), ...metadataOf(file)];
   const edit = () => open((close) => <MetadataDialog place={place} file={file} onClose={close} />);
   return (
-    <Part title={t.metadata} edit={[t.editMetadata, edit]}>
+    <Part title={t.metadata} edit={usePast() ? undefined : [t.editMetadata, edit]}>
       {facts.length ? <Facts facts={facts} /> : <Remark>{t.none}</Remark>}
     </Part>
   );

@@ -5,6 +5,7 @@ import { useState } from "react";
 import { isRefusal } from "../../api/http";
 import { usePages } from "../../api/queries";
 import { bytes, exactTime } from "../../language/format";
+import { Finality } from "../../recovery/Finality";
 import { shell } from "../../ui/Command";
 import { FormDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
@@ -137,6 +138,7 @@ function DeleteVersionDialog({ at, version, onClose }: { at: Place; version: Ver
       onClose={onClose}
     >
       <Text>{t.deleteVersionText(exactTime(version.modified))}</Text>
+      <Finality bucket={at.bucket} />
       {retained && <Text fw={500}>{t.lockedUntil(exactTime(until))}</Text>}
       {headers?.get("x-amz-object-lock-event-hold") === "ON" && <Text fw={500}>{t.underEventHold}</Text>}
       {headers?.get("x-amz-object-lock-legal-hold") === "ON" && <Text fw={500}>{t.underHold}</Text>}

@@ -27,6 +27,9 @@ export const de: typeof en = {
   emptyBucket: "Dieser Bucket ist leer",
   emptyFolder: "Dieser Ordner ist leer",
   emptyText: "Ziehen Sie Dateien oder Ordner hierher, oder wählen Sie sie aus.",
+  emptyThen: "Zu diesem Zeitpunkt gab es hier keine Dateien",
+  asOf: (time) => `Stand vom ${time}`,
+  noSuchFileThen: "Diese Datei gab es zu diesem Zeitpunkt nicht.",
   mayNotList: "Sie dürfen diesen Ordner nicht auflisten",
   mayNotListText:
     "Wenn Sie auf einen bestimmten Ordner oder eine Datei in diesem Bucket zugreifen dürfen, geben Sie den Pfad ein.",
@@ -95,20 +98,22 @@ export const de: typeof en = {
   deleteTitle: (what) => `${what} löschen?`,
   confirmation: "löschen",
   foldersGoWhole: "Ordner werden mit allen Dateien und Unterordnern gelöscht.",
-  deleteUnversioned: "Dieser Bucket bewahrt keine Versionen auf. Das Löschen ist daher endgültig.",
+  deleteUnversioned: "Dieser Bucket bewahrt keine Versionen auf.",
   deleteSuspended:
-    "Die Versionierung ist ausgesetzt. Versionen aus der Zeit, in der sie aktiv war, bleiben; alle anderen gehen verloren.",
-  deleteUnknown:
-    "Sie dürfen nicht sehen, ob dieser Bucket Versionen aufbewahrt. Falls nicht, ist das Löschen endgültig.",
+    "Die Versionierung ist ausgesetzt. Versionen aus der Zeit, in der sie aktiv war, bleiben; alle anderen werden gelöscht.",
+  deleteUnknown: "Sie dürfen nicht sehen, ob dieser Bucket Versionen aufbewahrt.",
+  finalUnlessVersioned: "Falls nicht, ist das Löschen endgültig.",
   deletedFiles: (n) => `${files(n)} gelöscht.`,
   deletedKeepingVersions: (n) => `${files(n)} gelöscht. Alle Versionen bleiben.`,
   deletePermanently: "Endgültig löschen",
   purgeTitle: (what) => `${what} endgültig löschen?`,
   purgeText:
-    "Alle Versionen werden unwiederbringlich gelöscht. Versionen mit Aufbewahrungsfrist oder Legal Hold bleiben; ihre Dateien werden danach genannt.",
+    "Alle Versionen werden gelöscht. Versionen mit Aufbewahrungsfrist oder Legal Hold bleiben; ihre Dateien werden danach genannt.",
   deletedVersions: (n) => `${plural(n, "Version", "Versionen")} gelöscht.`,
   showDeleted: "Gelöschte Dateien zeigen",
   restore: "Wiederherstellen",
+  restoreFolder: "Diesen Ordner wiederherstellen",
+  restoreAll: "Alles wiederherstellen",
   restoring: "Wiederherstellen läuft",
   restoreDeleted: "Gelöschte Dateien wiederherstellen",
   restoreTitle: (what) => `${what} wiederherstellen?`,
@@ -180,6 +185,5 @@ export const de: typeof en = {
   restoreMayReplace:
     "Eine Kopie dieser Version wird die aktuelle. Ist die Versionierung nicht aktiv, ersetzt sie die Version mit der ID „null“.",
   deleteVersionTitle: "Diese Version endgültig löschen?",
-  deleteVersionText: (time) =>
-    `Die Version vom ${time} lässt sich danach nicht wiederherstellen. Alle anderen Versionen bleiben.`,
+  deleteVersionText: (time) => `Die Version vom ${time} wird gelöscht. Alle anderen Versionen bleiben.`,
 };

@@ -75,6 +75,7 @@ export const de: typeof en = {
   open: {
     host: "Host öffnen",
     buckets: "Zu den Buckets",
+    timeline: "Zeitleiste öffnen",
     inventories: "Zu den Inventaren",
     replication: "Zur Replikation",
     tiers: "Zum Tiering",

@@ -74,6 +74,7 @@ export const en = {
   open: {
     host: "Open the host",
     buckets: "Go to Buckets",
+    timeline: "Open the timeline",
     inventories: "Go to Inventories",
     replication: "Go to Replication",
     tiers: "Go to Tiering",

@@ -74,6 +74,7 @@ export const ko: typeof en = {
   open: {
     host: "호스트 열기",
     buckets: "버킷 보기",
+    timeline: "타임라인 열기",
     inventories: "인벤토리 보기",
     replication: "복제 보기",
     tiers: "계층화 보기",

@@ -3,6 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Link } from "react-router";
 import { admin, answer, type Schema } from "../../api/admin";
 import { allItems } from "../../api/queries";
+import { keptColumn } from "../../buckets/keptColumn";
 import { bytes, count } from "../../language/format";
 import { type Column, DataTable } from "../../ui/DataTable";
 import { Loaded } from "../../ui/Loaded";
@@ -22,13 +23,14 @@ async function allBuckets(of: Owner, signal: AbortSignal): Promise<Bucket[]> {
   const buckets = await allItems((after) =>
     answer(admin.GET("/v1/usage", { params: { query: { ...of, after } }, signal })),
   );
-  return buckets.sort((a, b) => b.bytes - a.bytes);
+  return buckets.sort((a, b) => b.bytes + b.keptBytes - a.bytes - a.keptBytes);
 }
 
 /** The totals of an account or a tenant, and its largest buckets. */
 export function Usage({ of }: { of: Owner }) {
   const query = useQuery({ queryKey: ["usage", of], queryFn: ({ signal }) => allBuckets(of, signal) });
-  const total = (figure: "bytes" | "objects") => query.data?.reduce((sum, bucket) => sum + bucket[figure], 0) ?? 0;
+  const total = (figure: "bytes" | "objects" | "keptBytes") =>
+    query.data?.reduce((sum, bucket) => sum + bucket[figure], 0) ?? 0;
   const ownerColumn: Column<Bucket> = { title: t.account, wideOnly: true, cell: (row) => <Name>{row.owner}</Name> };
   return (
     <Section
@@ -58,6 +60,7 @@ export function Usage({ of }: { of: Owner }) {
                 ...("tenant" in of ? [ownerColumn] : []),
                 { title: t.objects, width: 140, alignRight: true, wideOnly: true, cell: (row) => count(row.objects) },
                 { title: t.size, width: 110, alignRight: true, cell: (row) => bytes(row.bytes) },
+                ...(total("keptBytes") ? [keptColumn] : []),
               ]}
             />
           )

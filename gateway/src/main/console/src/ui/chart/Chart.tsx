@@ -6,7 +6,7 @@ import { useEffect, useRef } from "react";
 import UPlot from "uplot";
 import { common } from "../texts";
 import { type Figure, shown } from "./figure";
-import { PLOT_HEIGHT, plotOptions } from "./plot";
+import { PLOT_HEIGHT, picking, plotOptions } from "./plot";
 
 /** The start of each interval, and its point unless it is a gap. */
 export interface Timeline<Point> {
@@ -22,9 +22,13 @@ interface Props<Point> {
   /** The interval under the pointer, which all charts share. Without one, the legend shows the latest values. */
   pointedAt: number | undefined;
   onPoint: (index: number | undefined) => void;
+  /** Lets a click choose an interval. The page must offer the same choice to the keyboard. */
+  onPick?: (index: number | undefined) => void;
+  /** The chosen time, in seconds. */
+  marked?: number;
 }
 
-export function Chart<Point>({ figure, timeline, pointedAt, onPoint }: Props<Point>) {
+export function Chart<Point>({ figure, timeline, pointedAt, onPoint, onPick, marked }: Props<Point>) {
   const { ref, width } = useElementSize<HTMLDivElement>();
   const canvas = useRef<HTMLDivElement>(null);
   const scheme = useComputedColorScheme();
@@ -32,12 +36,15 @@ export function Chart<Point>({ figure, timeline, pointedAt, onPoint }: Props<Poi
     if (!canvas.current || width === 0) return;
     const values = figure.lines.map((line) => timeline.points.map((point) => (point ? line.value(point) : null)));
     const plot = new UPlot(
-      plotOptions(figure, width, scheme, onPoint, timeline.timeZone),
+      {
+        ...plotOptions(figure, width, scheme, onPoint, timeline.timeZone),
+        plugins: onPick ? [picking(marked, onPick)] : [],
+      },
       [timeline.seconds, ...values],
       canvas.current,
     );
     return () => plot.destroy();
-  }, [width, scheme, figure, timeline, onPoint]);
+  }, [width, scheme, figure, timeline, onPoint, onPick, marked]);
 
   const lines = figure.lines.map((line) => {
     const known = timeline.points.flatMap((point) => (point && line.value(point) !== null ? [point] : []));

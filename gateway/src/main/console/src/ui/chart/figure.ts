@@ -16,6 +16,8 @@ export interface Figure<Point> {
   /** The kind of numbers on its axis. */
   steps: "binary" | "whole" | "fractional";
   lines: Line<Point>[];
+  /** Draws each interval as a bar, for events that come in bursts. */
+  bars?: boolean;
 }
 
 export const ACCENT = "--mantine-color-anchor";

@@ -32,6 +32,13 @@ function loneValues(plot: UPlot, series: number): number[] {
   return [...values.keys()].filter((index) => !isGap(index) && isGap(index - 1) && isGap(index + 1));
 }
 
+/** A bar lies to the right of its time, so the nearest time may be that of the next bar. */
+function barAt(plot: UPlot): number | undefined {
+  const { idx, left = 0 } = plot.cursor;
+  if (typeof idx !== "number") return undefined;
+  return idx > 0 && plot.posToVal(left, "x") < Number(plot.data[0][idx]) ? idx - 1 : idx;
+}
+
 /** The look of a chart. A canvas knows no CSS variables, so their values are read when it is drawn. */
 export function plotOptions<Point>(
   figure: Figure<Point>,
@@ -51,8 +58,8 @@ export function plotOptions<Point>(
     padding: [12, 26, 0, 0],
     ...(timeZone && { tzDate: (seconds: number) => UPlot.tzDate(new Date(seconds * 1000), timeZone) }),
     legend: { show: false },
-    cursor: { y: false, drag: { x: false }, sync: { key: "history" }, points: { size: 6 } },
-    hooks: { setCursor: [(plot) => onPoint(plot.cursor.idx ?? undefined)] },
+    cursor: { y: false, drag: { x: false }, sync: { key: "history" }, points: { size: figure.bars ? 0 : 6 } },
+    hooks: { setCursor: [(plot) => onPoint(figure.bars ? barAt(plot) : (plot.cursor.idx ?? undefined))] },
     scales: { y: { range: (_, __, max) => [0, max ? max * 1.1 : 1] } },
     axes: [
       {
@@ -78,7 +85,24 @@ export function plotOptions<Point>(
         width: index === 0 ? 1.5 : 1,
         fill: index === 0 ? tint(line.color) : undefined,
         points: { show: false, size: 4, fill: color(line.color), filter: loneValues },
+        ...(figure.bars && {
+          width: 0,
+          fill: color(line.color),
+          paths: UPlot.paths.bars?.({ align: 1, size: [0.85, Number.POSITIVE_INFINITY, 2] }),
+          points: { show: false },
+        }),
       })),
     ],
   };
+}
+
+/** Marks a time in a plot, and reports clicks on its intervals. */
+export function picking(marked: number | undefined, onPick: (index: number | undefined) => void): UPlot.Plugin {
+  const ready = (plot: UPlot) => {
+    plot.over.classList.add("picks");
+    plot.over.addEventListener("click", () => onPick(barAt(plot)));
+    const left = marked === undefined ? -1 : plot.valToPos(marked, "x");
+    if (left >= 0 && left <= plot.over.clientWidth) plot.over.style.setProperty("--marked", `${left}px`);
+  };
+  return { hooks: { ready } };
 }

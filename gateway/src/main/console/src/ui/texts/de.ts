@@ -20,6 +20,7 @@ export const de: typeof en = {
   typeToConfirm: (name) => `Geben Sie zur Bestätigung „${name}“ ein`,
   moreOnScrolling: (shown) => `${count(shown)} angezeigt. Weitere werden beim Scrollen geladen.`,
   chartSummary: (name, latest, peak) => `${name}: zuletzt ${latest}, Höchstwert ${peak}.`,
+  kept: "Aufbewahrt",
   usageReport: "Nutzungsbericht",
   failed: "Die Anfrage ist fehlgeschlagen",
   refused: "Die Anfrage wurde abgelehnt",

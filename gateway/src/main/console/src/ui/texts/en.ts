@@ -19,6 +19,7 @@ export const en = {
   typeToConfirm: (name: string) => `Type “${name}” to confirm`,
   moreOnScrolling: (shown: number) => `${count(shown)} shown. More load as you scroll.`,
   chartSummary: (name: string, latest: string, peak: string) => `${name}: latest ${latest}, peak ${peak}.`,
+  kept: "Kept for recovery",
   usageReport: "Usage report",
   failed: "The request failed",
   refused: "The request was refused",

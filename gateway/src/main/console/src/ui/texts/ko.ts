@@ -20,6 +20,7 @@ export const ko: typeof en = {
   typeToConfirm: (name) => `확인하려면 “${name}”을(를) 입력하세요`,
   moreOnScrolling: (shown) => `${count(shown)}개 표시 중. 스크롤하면 더 불러옵니다.`,
   chartSummary: (name, latest, peak) => `${name}: 최근 ${latest}, 최고 ${peak}.`,
+  kept: "복구용 보관",
   usageReport: "사용량 보고서",
   failed: "요청에 실패했습니다",
   refused: "요청이 거부되었습니다",

@@ -25,6 +25,8 @@ export const de: typeof en = {
     bytesOut: "Daten ausgehend",
   },
   direction: { bytesIn: "Eingehend", bytesOut: "Ausgehend" },
+  keptPart: "Davon aufbewahrt",
+  keptShare: "Aufbewahrter Anteil am Speicher",
   stored: "Gespeichert",
   objects: "Objekte",
   requests: "Anfragen",

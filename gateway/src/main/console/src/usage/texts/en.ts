@@ -23,6 +23,8 @@ export const en = {
     bytesOut: "Traffic out",
   },
   direction: { bytesIn: "Incoming", bytesOut: "Outgoing" },
+  keptPart: "Of that, kept for recovery",
+  keptShare: "Storage kept for recovery",
   stored: "Stored",
   objects: "Objects",
   requests: "Requests",

@@ -25,6 +25,8 @@ export const ko: typeof en = {
     bytesOut: "송신 트래픽",
   },
   direction: { bytesIn: "수신", bytesOut: "송신" },
+  keptPart: "그중 복구용 보관",
+  keptShare: "복구용 보관 비율",
   stored: "저장 용량",
   objects: "객체",
   requests: "요청",

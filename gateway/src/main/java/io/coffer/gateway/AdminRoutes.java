@@ -114,14 +114,14 @@ final class AdminRoutes {
         routes.addAll(SupportRoutes.of(admin, routes, features.inspection, settings.version()));
         routes.addAll(ClusterRoutes.of(admin, own, features.verifier, features.backups, features.health, store.tiers));
         routes.addAll(SplitRoutes.of(admin, reach));
-        routes.addAll(WindowRoutes.of(admin, reach, settings.locks().longestWindow()));
-        routes.addAll(RollbackRoutes.of(
+        List<Route> rollbacks = RollbackRoutes.of(
                 admin,
                 reach,
                 features.rollbacks,
                 access.authorizer,
                 access.newBuckets,
-                parts.sealer().sealer()));
+                parts.sealer().sealer());
+        routes.addAll(WindowRoutes.of(admin, reach, settings.locks().longestWindow(), rollbacks));
         routes.addAll(MonitoringRoutes.of(admin, features.alarmDelivery, features.health, features.history));
         routes.addAll(TimelineRoutes.of(admin, reach, features.windowWatch.incidents()));
         routes.addAll(BrandingRoutes.of(reach, features.branding));

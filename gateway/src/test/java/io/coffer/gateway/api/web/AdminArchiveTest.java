@@ -3,13 +3,16 @@ package io.coffer.gateway.api.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.metaserver.memory.Interceptor;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,6 +157,53 @@ final class AdminArchiveTest extends DeliveryFixture {
         says(admin(lab, "GET buckets/media/archive?prefix=a"), 400, "end with a slash");
         says(admin(lab, "GET buckets/media/archive?prefix=b/&dryRun=true"), 404, "no objects");
         has(admin(lab, FOLDER + "&dryRun=true"), 200, "");
+    }
+
+    @Test
+    void aViewServesDownloadsUnderTheRightsOfItsBucketButNoLinksOrSearches() throws Exception {
+        makeView();
+        put("a/one.txt", "ruined");
+        put("a/later", "x");
+        Key reader = user("reader", "{'Effect':'Allow','Action':'s3:*','Resource':'arn:aws:s3:::media*'}");
+        Key byName = user("by-name", "{'Effect':'Allow','Action':'s3:*','Resource':'arn:aws:s3:::then*'}");
+
+        has(admin(reader, "GET buckets/then/object?key=a/one.txt"), 200, "0123456789");
+        assertThat(unpacked(admin(reader, "GET buckets/then/archive")))
+                .containsExactly(entry("a/one.txt", "0123456789"));
+        says(admin(byName, "GET buckets/then/object?key=a/one.txt"), 403, "s3:GetObject");
+        says(admin(byName, "GET buckets/then/archive"), 403, "s3:ListBucket");
+        says(admin(lab, "POST buckets/then/delivery/links {'key':'a/one.txt'}"), 403, "view");
+        says(admin(lab, "GET buckets/then/search"), 403, "view");
+        set("buckets/media", "s3.access-mode", "write-only");
+        says(admin(lab, "GET buckets/then/archive"), 403, "only a full operator");
+    }
+
+    @Test
+    void anArchiveEndsWithItsView() throws Exception {
+        put("a/two.txt", "2");
+        makeView();
+        AtomicBoolean deleted = new AtomicBoolean();
+        group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE, "never thrown"))
+                .when(call -> {
+                    if (call.toString().contains("a/one.txt") && !deleted.getAndSet(true)) {
+                        asRoot("DELETE views/then");
+                    }
+                    return false;
+                }));
+
+        FakeExchange answer = admin(lab, "GET buckets/then/archive");
+
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.finished()).isFalse();
+    }
+
+    private void makeView() throws Exception {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        aSecondPasses();
+        call("PUT buckets/media/window {'length':'1d'}");
+        aSecondPasses();
+        call("POST buckets/media/views {'name':'then','at':'%s'}".formatted(Instant.ofEpochMilli(now)));
+        aSecondPasses();
     }
 
     private static Map<String, String> unpacked(FakeExchange answer) throws IOException {

@@ -13,6 +13,7 @@ import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.Download;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.core.cache.Recent;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.HttpDate;
 import io.coffer.gateway.core.header.Keys;
@@ -69,7 +70,7 @@ final class Archives {
         }
         Keys.check(prefix);
         boolean dryRun = request.switchedOn("dryRun");
-        Callers.Call call = callers.ofLister(request, prefix);
+        Callers.Call call = callers.ofDownload(request).listing(prefix);
         Downloads.requireOffered(call, request.signed());
         request.charge(call.bucket(), RequestClass.LIST);
         Visit visit = Downloads.visit(request.signed(), Headers.EMPTY);
@@ -84,7 +85,7 @@ final class Archives {
             String folder = prefix.isEmpty() ? "" : prefix.substring(0, prefix.length() - 1);
             String name = folder.substring(folder.lastIndexOf('/') + 1);
             Headers headers = Downloads.attachment(
-                            (name.isEmpty() ? call.bucket().name() : name) + ".zip")
+                            (name.isEmpty() ? call.bucket().resourceName() : name) + ".zip")
                     .add("Content-Type", "application/zip")
                     .add("Cache-Control", "no-store")
                     .add("X-Accel-Buffering", "no")
@@ -192,7 +193,10 @@ final class Archives {
                     } catch (AdminException e) {
                         skipped.put(path, e.code());
                     } catch (RequestException e) {
-                        if (!SKIPPED_STATUSES.contains(e.error().status())) {
+                        // The objects of a view that has ended still exist, so an archive without them must not look
+                        // complete.
+                        boolean viewEnded = bucket.isView() && e.error() == RequestError.NO_SUCH_BUCKET;
+                        if (viewEnded || !SKIPPED_STATUSES.contains(e.error().status())) {
                             throw new IOException("an object of the archive cannot be read", e);
                         }
                         skipped.put(path, e.error().code());
@@ -225,8 +229,8 @@ final class Archives {
 
         private void write(ZipSink zip, ArchiveNames names, String path)
                 throws AdminException, RequestException, IOException {
-            Callers.Call call = callers.ofAny(request);
-            if (!call.bucket().id().equals(bucket.id())) {
+            Callers.Call call = callers.ofDownload(request);
+            if (!call.bucket().id().equals(bucket.id()) || call.bucket().momentMicros() != bucket.momentMicros()) {
                 throw NamedBuckets.missing(request);
             }
             Visit visit = Downloads.visit(request.signed(), Headers.EMPTY);

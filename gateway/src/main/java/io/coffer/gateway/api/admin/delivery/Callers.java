@@ -69,28 +69,17 @@ public final class Callers {
 
     /** The same for a caller who wants one object, which another tenant may have shared with it. */
     Call ofReader(AdminRequest request, String key, @Nullable String versionId) throws RequestException {
-        Call call = at(request, buckets.any(request));
-        if (NamedBuckets.isHidden(request, call.bucket()) && call.reads(key, versionId) == null) {
-            throw NamedBuckets.missing(request);
-        }
-        return call;
+        return at(request, buckets.any(request)).reading(key, versionId);
     }
 
     /** The same for a caller who must be allowed to list a folder. AccessDenied. */
     public Call ofLister(AdminRequest request, String prefix) throws AdminException, RequestException {
-        Call call = ofAny(request);
-        if (call.lists(prefix)) {
-            return call;
-        }
-        if (NamedBuckets.isHidden(request, call.bucket())) {
-            throw NamedBuckets.missing(request);
-        }
-        throw lacking(LIST + " on the folder");
+        return at(request, buckets.any(request)).listing(prefix);
     }
 
-    /** The same for a caller who is already known to see the bucket. */
-    Call ofAny(AdminRequest request) throws RequestException {
-        return at(request, buckets.any(request));
+    /** The caller of a download, which may name a view. The bucket may be hidden, so go on with {@link Call#reading} or {@link Call#listing}. */
+    Call ofDownload(AdminRequest request) throws RequestException {
+        return at(request, buckets.anyOrView(request));
     }
 
     private Call at(AdminRequest request, Bucket bucket) throws RequestException {
@@ -152,6 +141,25 @@ public final class Callers {
                 throw lacking(action + " on the bucket");
             }
             return this;
+        }
+
+        /** NoSuchBucket if the bucket is hidden from the caller, and does not share the object with it. */
+        Call reading(String key, @Nullable String versionId) throws RequestException {
+            if (NamedBuckets.isHidden(request, bucket) && reads(key, versionId) == null) {
+                throw NamedBuckets.missing(request);
+            }
+            return this;
+        }
+
+        /** AccessDenied, or NoSuchBucket for a hidden bucket, unless the caller {@link #lists} the folder. */
+        Call listing(String prefix) throws AdminException, RequestException {
+            if (lists(prefix)) {
+                return this;
+            }
+            if (NamedBuckets.isHidden(request, bucket)) {
+                throw NamedBuckets.missing(request);
+            }
+            throw lacking(LIST + " on the folder");
         }
 
         /** Which version of an object the caller may read; null if none. */

@@ -42,7 +42,7 @@ final class Downloads {
         Keys.check(key);
         String versionId = request.parameter("versionId").isEmpty() ? null : request.parameter("versionId");
         boolean pdf = request.switchedOn("pdf");
-        Callers.Call call = callers.ofReader(request, key, versionId);
+        Callers.Call call = callers.ofDownload(request).reading(key, versionId);
         Visit visit = visit(request.signed(), request.signed().headers());
         S3Response object = read(delivery, request, call, visit, key, versionId);
         return new Download(visit, guarded(object, key.substring(key.lastIndexOf('/') + 1), pdf));

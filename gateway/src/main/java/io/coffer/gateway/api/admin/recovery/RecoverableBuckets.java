@@ -13,6 +13,7 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
+import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
@@ -184,13 +185,36 @@ final class RecoverableBuckets {
                 && reach.owner(request, bucket.owner()).isEmpty()) {
             return "the bucket belongs to another account";
         }
-        String action = request.route().access().action();
-        Verdict verdict = ownVerdict(request.caller(), action, bucket, null);
-        if (request.scope() != Scope.ACCOUNT) {
+        return refusal(request.caller(), request.scope(), request.route(), bucket);
+    }
+
+    /** The names of the routes that a caller who already sees the bucket may call on it. */
+    List<String> openRoutes(Caller caller, Bucket bucket, List<Route> routes) throws RequestException {
+        List<String> open = new ArrayList<>();
+        for (Route route : routes) {
+            Scope scope;
+            try {
+                scope = Scope.of(route, caller);
+            } catch (AdminException | RequestException _) {
+                continue;
+            }
+            boolean reaches = scope != Scope.ACCOUNT
+                    || bucket.owner().equals(caller.account().id());
+            if (reaches && refusal(caller, scope, route, bucket).isEmpty()) {
+                open.add(route.name());
+            }
+        }
+        return open;
+    }
+
+    private String refusal(Caller caller, Scope scope, Route route, Bucket bucket) throws RequestException {
+        String action = route.access().action();
+        Verdict verdict = ownVerdict(caller, action, bucket, null);
+        if (scope != Scope.ACCOUNT) {
             return verdict.outcome() == Verdict.Outcome.EXPLICIT_DENY ? verdict.why() : "";
         }
         if (verdict.isAllowed()) {
-            verdict = request.caller().verdictOn(bucket, null, action, parts.resources());
+            verdict = caller.verdictOn(bucket, null, action, parts.resources());
         }
         return verdict.isAllowed() ? "" : verdict.why();
     }

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The routes for recovery windows, their views and the list of deleted buckets. Thread-safe. */
@@ -45,6 +46,7 @@ public final class WindowRoutes {
     private final RecoverableBuckets buckets;
     private final RecoveryWindows windows;
     private final Duration longest;
+    private final List<Route> all;
 
     record ShownWindow(
             String bucket,
@@ -65,7 +67,11 @@ public final class WindowRoutes {
             String nextLengthFrom,
 
             @Meaning("The time of the bucket's deletion; empty while it exists.")
-            String deleted) {}
+            String deleted,
+
+            @Meaning(
+                    "The names of the routes for windows, views and rollbacks that the caller may call on this bucket.")
+            List<String> routes) {}
 
     record ListedView(
             String name,
@@ -93,22 +99,27 @@ public final class WindowRoutes {
         List<T> of(WindowsReply clocks, Bucket bucket, WindowState state) throws RequestException;
     }
 
-    private WindowRoutes(AdminParts parts, AdminScopeCheck reach, Duration longest) {
+    private WindowRoutes(AdminParts parts, AdminScopeCheck reach, Duration longest, List<Route> rollbacks) {
         this.parts = parts;
         this.buckets = new RecoverableBuckets(parts, reach);
         this.windows = new RecoveryWindows(parts.metadata(), parts.buckets());
         this.longest = longest;
+        this.all = Stream.concat(declared(this).stream(), rollbacks.stream()).toList();
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Duration longest) {
-        WindowRoutes routes = new WindowRoutes(parts, reach, longest);
+    /** Returns its own routes, followed by those for rollbacks. */
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Duration longest, List<Route> rollbacks) {
+        return new WindowRoutes(parts, reach, longest, rollbacks).all;
+    }
+
+    private static List<Route> declared(WindowRoutes routes) {
         return List.of(
                 Route.route(
                                 "GetRecoveryWindow",
                                 "GET buckets/{bucket}/window",
                                 SHOWING,
                                 "Shows the recovery window of a bucket, which may be deleted.")
-                        .answers(ShownWindow.class, request -> routes.show(routes.buckets.named(request))),
+                        .answers(ShownWindow.class, request -> routes.show(request, routes.buckets.named(request))),
                 Route.route(
                                 "SetRecoveryWindow",
                                 "PUT buckets/{bucket}/window",
@@ -154,7 +165,7 @@ public final class WindowRoutes {
                         .lists(DeletedBucket.class, request -> routes.list(request, WindowRoutes::ifDeleted)));
     }
 
-    private ShownWindow show(Bucket bucket) throws RefusedException, RequestException {
+    private ShownWindow show(AdminRequest request, Bucket bucket) throws RefusedException, RequestException {
         BucketPast past = buckets.pastOf(bucket);
         long length = past.bucket().window().lengthMillis();
         WindowState.Shortening next = past.state().shortening();
@@ -168,7 +179,8 @@ public final class WindowRoutes {
                 past.history().keptBytes(),
                 TimeUnit.MILLISECONDS.toSeconds(next == null ? length : next.lengthMillis()),
                 dateOf(past.reply(), next),
-                Times.textOrNever(past.state().deletedMillis()));
+                Times.textOrNever(past.state().deletedMillis()),
+                buckets.openRoutes(request.caller(), bucket, all));
     }
 
     private static String dateOf(WindowsReply clocks, WindowState.@Nullable Shortening next) {
@@ -187,7 +199,7 @@ public final class WindowRoutes {
             throw new AdminException(
                     409, "BucketDeleted", "the bucket is deleted; 'coffer admin bucket undelete' brings it back");
         }
-        return show(windows.change(new WindowCommand.SetWindow(bucket.id(), length.toMillis())));
+        return show(request, windows.change(new WindowCommand.SetWindow(bucket.id(), length.toMillis())));
     }
 
     private void requireBounded(String name, Duration span) throws AdminException {

@@ -34,6 +34,12 @@ public final class NamedBuckets {
                 request.path("bucket"), request.caller().account().tenant());
     }
 
+    /** The same, or a view. A view has the id of its bucket, so the route must do nothing but read objects. */
+    public Bucket anyOrView(AdminRequest request) throws RequestException {
+        return metadata.bucketOrView(
+                request.path("bucket"), request.caller().account().tenant());
+    }
+
     /** Whether the bucket is named in another tenant, so that the caller must not learn that it exists. */
     public static boolean isHidden(AdminRequest request, Bucket bucket) {
         return !request.caller().operator().isOfCluster()

@@ -1,0 +1,107 @@
+import { Alert, Button, Group, NativeSelect, Text, TextInput } from "@mantine/core";
+import { TriangleAlert } from "lucide-react";
+import { useState } from "react";
+import { admin } from "../api/admin";
+import { bytes, exactTime } from "../language/format";
+import { shell } from "../ui/Command";
+import { FormDialog, useDialog } from "../ui/Dialog";
+import { act } from "../ui/notices";
+import { Section } from "../ui/Page";
+import { common } from "../ui/texts";
+import { Facts } from "../ui/values";
+import { about, type RecoveryWindow, useMay } from "./queries";
+import { t } from "./texts";
+import { exactLength, inWholeUnits, lengthArgument, UNITS, type Unit } from "./times";
+
+const SUGGESTED_SECONDS = 14 * UNITS.day;
+
+const setLength = (bucket: string, seconds: number) =>
+  admin.PUT("/v1/buckets/{bucket}/window", { ...about(bucket), body: { length: lengthArgument(seconds) } });
+
+export function WindowCard({ window }: { window: RecoveryWindow }) {
+  const { bucket, lengthSeconds, nextLengthSeconds, nextLengthFrom, earliest, deleted } = window;
+  const mayChange = useMay(bucket)("SetRecoveryWindow") && !deleted;
+  const [dialog, open] = useDialog();
+  const edit = (off: boolean) => () => open((close) => <WindowDialog window={window} off={off} onClose={close} />);
+  const actions = mayChange && (
+    <>
+      {nextLengthSeconds > 0 && (
+        <Button variant="default" size="xs" onClick={edit(true)}>
+          {t.switchOff}
+        </Button>
+      )}
+      <Button variant={lengthSeconds ? "default" : "filled"} size="xs" onClick={edit(false)}>
+        {lengthSeconds ? common.edit : t.switchOn}
+      </Button>
+    </>
+  );
+  return (
+    <Section title={t.window} description={t.windowText} actions={actions}>
+      <Facts
+        facts={[
+          [t.length, lengthSeconds ? exactLength(lengthSeconds) : t.off],
+          !!earliest && [t.earliest, exactTime(earliest)],
+          lengthSeconds + window.keptVersions > 0 && [
+            t.kept,
+            t.keptAmount(bytes(window.keptBytes), window.keptVersions),
+          ],
+        ]}
+      />
+      {nextLengthFrom && !deleted && (
+        <Alert color="yellow" icon={<TriangleAlert />}>
+          <Group justify="space-between" gap="xs">
+            {nextLengthSeconds
+              ? t.willShorten(exactLength(nextLengthSeconds), exactTime(nextLengthFrom))
+              : t.willEnd(exactTime(nextLengthFrom))}
+            {mayChange && (
+              <Button variant="default" size="xs" onClick={() => act(() => setLength(bucket, lengthSeconds))}>
+                {t.keepLength(exactLength(lengthSeconds))}
+              </Button>
+            )}
+          </Group>
+        </Alert>
+      )}
+      {dialog}
+    </Section>
+  );
+}
+
+function WindowDialog({ window, off, onClose }: { window: RecoveryWindow; off: boolean; onClose: () => void }) {
+  const { bucket, lengthSeconds, longestSeconds } = window;
+  const [firstAmount, firstUnit] = inWholeUnits(lengthSeconds || Math.min(SUGGESTED_SECONDS, longestSeconds));
+  const [amount, setAmount] = useState(String(firstAmount));
+  const [unit, setUnit] = useState(firstUnit);
+  const seconds = off ? 0 : Number(amount) * UNITS[unit];
+  const wrong = !off && !(/^[1-9]\d*$/.test(amount) && seconds <= longestSeconds);
+  return (
+    <FormDialog
+      title={t.window}
+      submit={off ? t.switchOff : common.save}
+      destructive={off}
+      disabled={wrong}
+      command={shell("coffer admin bucket window", bucket, !wrong && lengthArgument(seconds))}
+      onSubmit={() => setLength(bucket, seconds)}
+      onClose={onClose}
+    >
+      {!off && (
+        <Group grow align="flex-start">
+          <TextInput
+            label={t.length}
+            inputMode="numeric"
+            value={amount}
+            error={wrong && t.badLength(exactLength(longestSeconds))}
+            onChange={(event) => setAmount(event.target.value)}
+            data-autofocus
+          />
+          <NativeSelect
+            label={t.unit}
+            data={Object.entries(t.units).map(([value, label]) => ({ value, label }))}
+            value={unit}
+            onChange={(event) => setUnit(event.target.value as Unit)}
+          />
+        </Group>
+      )}
+      <Text>{!wrong && seconds < lengthSeconds ? t.shorteningWaits(exactLength(lengthSeconds)) : t.commitment}</Text>
+    </FormDialog>
+  );
+}
