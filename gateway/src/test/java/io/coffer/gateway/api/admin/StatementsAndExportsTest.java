@@ -154,9 +154,9 @@ final class StatementsAndExportsTest extends TenantsFixture {
 
         assertThat(csv("usage/series.csv"))
                 .containsExactly(
-                        "start,storedBytes,objects,reads,writes,lists,deletes,bytesIn,bytesOut,byteHours,byteHoursByPolicy,keptBytes,keptByteHours",
-                        "2024-02-01T00:00:00Z,100,1,1,2,3,4,5,6,2400,replica-3=2400,0,0",
-                        "2024-02-02T00:00:00Z,110,2,0,0,0,0,0,0,110,ec-4+2=10 replica-3=100,0,0");
+                        "start,storedBytes,objects,reads,writes,lists,deletes,bytesIn,bytesOut,byteHours,byteHoursByPolicy",
+                        "2024-02-01T00:00:00Z,100,1,1,2,3,4,5,6,2400,replica-3=2400",
+                        "2024-02-02T00:00:00Z,110,2,0,0,0,0,0,0,110,ec-4+2=10 replica-3=100");
     }
 
     @Test
@@ -169,7 +169,7 @@ final class StatementsAndExportsTest extends TenantsFixture {
         assertThat(csv("usage/report.csv?to=2024-03-01"))
                 .hasSize(1002)
                 .endsWith(
-                        "2024-02-01T00:00:00Z,2024-03-01T00:00:00Z,,,root,'000000000001,'1001,'1001,0,0,1,0,0,0,0,0,0,,0,0");
+                        "2024-02-01T00:00:00Z,2024-03-01T00:00:00Z,,,root,'000000000001,'1001,'1001,0,0,1,0,0,0,0,0,0,");
         assertThat(csv("usage/report.csv?top=2&order=requests")).hasSize(3);
     }
 }

@@ -22,9 +22,7 @@ final class UsageCsv {
             "bytesIn",
             "bytesOut",
             "byteHours",
-            "byteHoursByPolicy",
-            "keptBytes",
-            "keptByteHours");
+            "byteHoursByPolicy");
 
     private UsageCsv() {}
 
@@ -70,9 +68,7 @@ final class UsageCsv {
                 row.byteHours().values().stream().reduce(BigInteger.ZERO, BigInteger::add),
                 row.byteHours().entrySet().stream()
                         .map(part -> part.getKey() + '=' + part.getValue())
-                        .collect(Collectors.joining(" ")),
-                row.keptBytes(),
-                row.keptByteHours());
+                        .collect(Collectors.joining(" ")));
     }
 
     private static <T> List<T> joined(List<T> first, List<T> second) {
