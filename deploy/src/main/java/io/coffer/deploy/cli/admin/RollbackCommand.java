@@ -138,6 +138,9 @@ final class RollbackCommand implements Callable<Integer> {
             admin.print("\nCheck these settings, which were changed after the moment and are not rolled back: "
                     + text(plan, "changedSettings"));
         }
+        if (!plan.path("warning").asString("").isEmpty()) {
+            admin.warn(text(plan, "warning"));
+        }
         admin.print("");
     }
 

@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin bucket view}. */
 @Command(name = "view", description = "Read-only buckets that show a moment of a recovery window.")
@@ -32,6 +33,9 @@ final class ViewCommand {
         Map<String, Object> wanted = Noun.given("name", name, "at", buckets.moment(at), "lifetime", lifetime);
         try (AdminClient client = buckets.admin.client()) {
             JsonNode view = client.post(wanted, "buckets", bucket, "views");
+            if (!buckets.admin.printsJson() && view.path("warning").asString("").isEmpty()) {
+                ((ObjectNode) view).remove("warning");
+            }
             buckets.admin.print(view);
             if (view.path("isPublic").asBoolean(false)) {
                 buckets.admin.warn(

@@ -55,7 +55,7 @@ final class WindowCommand implements Callable<Integer> {
                 .objectNode()
                 .put("bucket", window.path("bucket").asString(""))
                 .put("window", span(window.path("lengthSeconds")));
-        Stream.of("earliest", "keptVersions", "keptBytes", "deleted")
+        Stream.of("earliest", "keptVersions", "keptBytes", "deleted", "warning")
                 .filter(name -> !window.path(name).asString("").isEmpty())
                 .forEach(name -> shown.set(name, window.path(name)));
         admin.print(shown);

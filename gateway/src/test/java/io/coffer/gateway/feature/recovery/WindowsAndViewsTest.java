@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.MemoryGateways.Client;
 import io.coffer.gateway.core.switches.Switch;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -110,5 +111,24 @@ final class WindowsAndViewsTest extends RecoveryFixture {
         thief.ok("DELETE", "/data", "");
         complete(lab, "POST buckets/" + first + "/undelete");
         assertThat(contents("data")).containsExactly("a=real");
+    }
+
+    @Test
+    void theTimelineFindsTheMomentsAfterAClockWasAhead() {
+        gateways.pass(Duration.ofDays(5));
+        put("first", "a");
+        gateways.pass(Duration.ofDays(-5));
+        for (String content : List.of("good", "bad")) {
+            gateways.pass(Duration.ofHours(1));
+            put(content, "a");
+        }
+
+        JsonNode steps = call(lab, "GET buckets/data/timeline?from=1d").path("steps");
+        assertThat(steps).hasSize(2);
+        assertThat(call(lab, view("then", steps.get(1).path("before").asString()))
+                        .path("warning")
+                        .asString())
+                .contains("clock was ahead");
+        assertThat(contents("then")).containsExactly("a=good");
     }
 }

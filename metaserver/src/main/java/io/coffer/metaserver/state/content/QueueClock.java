@@ -55,6 +55,13 @@ public final class QueueClock {
         tx.put(Tables.NUMBERS, ReclaimRows.STALLED_STAMP, stampMicros);
     }
 
+    /** The leader's time of day at a command, which is earlier than the group's time while that stands still. Both are in microseconds. */
+    public static long timeOfDay(Reader reader, long groupMicros) {
+        return groupMicros - number(reader, ReclaimRows.STALLED_CLOCK) < TICKS_MICROS
+                ? number(reader, ReclaimRows.STALLED_STAMP)
+                : groupMicros;
+    }
+
     private static long number(Reader reader, byte[] row) {
         Long number = reader.get(Tables.NUMBERS, row);
         return number == null ? 0 : number;

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.content.QueueClock;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
@@ -111,7 +112,7 @@ final class KeyHistory {
     }
 
     private void count(UnaryOperator<BucketActivity> change) {
-        long minute = BucketActivity.minuteOf(nowMicros);
+        long minute = BucketActivity.minuteOf(QueueClock.timeOfDay(tx, nowMicros));
         byte[] row = HistoryRows.activity(scope.bucket(), minute, actor);
         BucketActivity before = tx.get(HistoryRows.ACTIVITY, row);
         tx.put(HistoryRows.ACTIVITY, row, change.apply(before == null ? BucketActivity.none(minute, actor) : before));

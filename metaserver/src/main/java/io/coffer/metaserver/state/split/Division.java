@@ -14,6 +14,7 @@ import io.coffer.metaserver.state.bucket.StoredCut;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.state.change.BucketLog;
+import io.coffer.metaserver.state.content.QueueClock;
 import io.coffer.metaserver.state.content.Relatives;
 import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.metaserver.state.quota.AllowanceRules;
@@ -98,7 +99,7 @@ final class Division {
         RecoveryMessages.HistoryRow.Builder kept =
                 history.toBuilder().setPartition(successor.id().value());
         if (leavesActivity) {
-            kept.setFirstMinute(BucketActivity.minuteOf(stamp.nowMicros()));
+            kept.setFirstMinute(BucketActivity.minuteOf(QueueClock.timeOfDay(tx, stamp.nowMicros())));
             tx.keys(HistoryRows.ACTIVITY, HistoryRows.activity(bucket, kept.getFirstMinute(), ""))
                     .forEach(row -> tx.delete(HistoryRows.ACTIVITY, row));
         }

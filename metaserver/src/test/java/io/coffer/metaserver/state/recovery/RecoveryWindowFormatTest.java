@@ -10,6 +10,7 @@ import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.metadata.recovery.KeyDifference;
 import io.coffer.common.metadata.recovery.RollBackKeys;
@@ -20,6 +21,7 @@ import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.metaserver.machine.TestGroup;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -55,13 +57,13 @@ final class RecoveryWindowFormatTest {
                     INLINE 000640b5eece0009 = 61
                     RECLAIM 0200000199c82cc000090000000000000007000640b5eece0002 =
                     RECLAIM 0200000199c82cc000090000000000000007000640b5eece0008 =
-                    RECLAIM 400000000000000007 = 0803108280b8f6de969003208880b8f6de969003308880b8f6de969003
+                    RECLAIM 400000000000000007 = 0803108280b8f6de969003208880b8f6de969003308880b8f6de96900378d5aefe0d
                     RECLAIM 4100000000000000076b0001000640b5eece0005 = 000640b5eece0004
                     RECLAIM 4100000000000000076b0001000640b5eece0009 = 000640b5eece0006
                     RECLAIM 420000000000000007000640b5eece0007 = 0a016b110500ceeeb5400600188080b3c19c33210400ceeeb5400600
                     RECLAIM 420000000000000007000640b5eece000b = 0a016b110900ceeeb5400600188080b3c19c33210600ceeeb5400600
-                    RECLAIM 4300000000000000070000000001bf9755 = 08d5aefe0d1802200328013001388580b8f6de969003408580b8f6de96900348015001
-                    RECLAIM 4300000000000000070000000001bf975528726f6c6c6261636b29 = 08d5aefe0d120a28726f6c6c6261636b291801200128013002388980b8f6de969003408980b8f6de9690035001
+                    RECLAIM 4300000000000000070000000001bf9755 = 08d5aefe0d1802200328013001388580b8f6de969003408580b8f6de969003
+                    RECLAIM 4300000000000000070000000001bf975528726f6c6c6261636b29 = 08d5aefe0d120a28726f6c6c6261636b291801200128013002388980b8f6de969003408980b8f6de969003
                     """);
         }
     }
@@ -148,5 +150,47 @@ final class RecoveryWindowFormatTest {
         3219 0a016b 1006 1807 2001 2809 3205080112016f 3a050801120166 3a0178 2a08 0a04636f7273 100a
         """);
         assertThat(WindowState.fromMessage(state.toMessage())).isEqualTo(state);
+    }
+
+    @Test
+    void aRollbackKeepsItsBytes() throws RefusedException {
+        try (TestGroup group = TestGroup.system(directory)) {
+            group.tell(new AccountCommand.CreateAccount(TestGroup.OWNER, "id", "owner", "", false));
+            BucketId id = group.tell(TestValues.createBucket("b", "b", TestGroup.OWNER, "r", "", BucketSettings.UNSET))
+                    .bucket()
+                    .id();
+            group.tell(new BucketCommand.ActivateBucket(id));
+            group.tell(new WindowCommand.SetWindow(id, 1000));
+            group.tell(new BucketCommand.SetBucketDocument(id, DocumentKind.LIFECYCLE, ByteBuffer.allocate(0)));
+            WindowCommand start = new WindowCommand.StartRollback(
+                    id, new RollbackOrder(1000 * group.nowMillis(), "p", true, 0, "", "a", true));
+            long rollback = group.tell(start).bucket().window().rollback();
+            WindowCommand note = new WindowCommand.NoteRollback(
+                    id,
+                    rollback,
+                    0,
+                    Rollback.State.RUNNING,
+                    RollbackProgress.readyAt(5)
+                            .plusChange(6)
+                            .plusFailed("f")
+                            .plusOvertaken("o")
+                            .at("k", 7),
+                    "x");
+            group.tell(note);
+
+            Stream<String> commands = Stream.of(start, note, new WindowCommand.CancelRollback(id, rollback))
+                    .map(command -> HexFormat.of()
+                            .formatHex(MetadataCodec.encode(command).toByteArray()));
+            assertThat(Stream.concat(
+                                    commands,
+                                    group.rows("requests").stream().filter(row -> row.startsWith("BUCKETS 77")))
+                            .collect(Collectors.joining("\n")))
+                    .isEqualToIgnoringWhitespace("""
+                    d2321708011213088080b8f6de96900312017018013201613801
+                    da32290801108580b8f6de9690032a190a016b10071805200128063205080112016f3a050801120166320178
+                    e2320b0801108580b8f6de969003
+                    BUCKETS 770000000000000001 = 2245088580b8f6de9690031213088080b8f6de969003120170180132016138012001288088e5e19e3332190a016b10071805200128063205080112016f3a0508011201663a01782a140a096c6966656379636c65108480b8f6de969003
+                    """);
+        }
     }
 }

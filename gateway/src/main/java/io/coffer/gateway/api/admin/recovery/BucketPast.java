@@ -39,6 +39,15 @@ record BucketPast(WindowsReply reply, HistoryReply history, long nowMicros) {
         return Math.max(nowMicros, history.clockMicros());
     }
 
+    /** Empty unless a time of day may mean another state than the caller expects. */
+    String warning() {
+        return history.clockMicros() - nowMicros < TimeUnit.MINUTES.toMicros(1)
+                ? ""
+                : "the cluster's clock was ahead, so all changes since its correction are dated about "
+                        + Times.moment(history.clockMicros())
+                        + "; the bucket's timeline has their real times and their moments";
+    }
+
     /** Refuses a moment in the future or outside the window. */
     void require(long micros) throws AdminException {
         if (micros > latestMicros()) {

@@ -108,6 +108,7 @@ final class RollbackOperations {
                 examples,
                 checked.past().state().changedSince(order.momentMicros()),
                 checked.disabledRules(),
+                checked.past().warning(),
                 tokens.after(page));
     }
 

@@ -64,6 +64,9 @@ public final class RollbackRoutes {
             @Meaning("The lifecycle rules that are disabled first.")
             List<String> disabledRules,
 
+            @Meaning("Empty unless a wrong clock has misdated changes.")
+            String warning,
+
             @Meaning("The value of after for the counts of the following keys; null if there are none.") @Nullable
             String next) {}
 

@@ -69,6 +69,9 @@ public final class WindowRoutes {
             @Meaning("The time of the bucket's deletion; empty while it exists.")
             String deleted,
 
+            @Meaning("Empty unless a wrong clock has misdated changes.")
+            String warning,
+
             @Meaning(
                     "The names of the routes for windows, views and rollbacks that the caller may call on this bucket.")
             List<String> routes) {}
@@ -80,7 +83,10 @@ public final class WindowRoutes {
             String expires,
 
             @Meaning("Whether the bucket's policy or ACL opens it to everybody.")
-            boolean isPublic) {}
+            boolean isPublic,
+
+            @Meaning("Empty unless a wrong clock has misdated changes, and in the list of all views.")
+            String warning) {}
 
     record DeletedBucket(
             @Meaning("NAME~ID, which tells it from other buckets of its name.")
@@ -149,7 +155,10 @@ public final class WindowRoutes {
                                 SHOWING,
                                 "Lists the views of all buckets that the caller manages. A page ends with the last view of a bucket, and may be empty.")
                         .paged()
-                        .lists(ListedView.class, request -> routes.list(request, routes::views)),
+                        .lists(
+                                ListedView.class,
+                                request -> routes.list(
+                                        request, (clocks, bucket, state) -> routes.views(clocks, bucket, state, ""))),
                 Route.route(
                                 "DeleteBucketView",
                                 "DELETE views/{view}",
@@ -180,6 +189,7 @@ public final class WindowRoutes {
                 TimeUnit.MILLISECONDS.toSeconds(next == null ? length : next.lengthMillis()),
                 dateOf(past.reply(), next),
                 Times.textOrNever(past.state().deletedMillis()),
+                past.warning(),
                 buckets.openRoutes(request.caller(), bucket, all));
     }
 
@@ -297,10 +307,11 @@ public final class WindowRoutes {
     }
 
     private List<ListedView> views(BucketPast past) throws RequestException {
-        return views(past.reply(), past.bucket(), past.state());
+        return views(past.reply(), past.bucket(), past.state(), past.warning());
     }
 
-    private List<ListedView> views(WindowsReply clocks, Bucket bucket, WindowState state) throws RequestException {
+    private List<ListedView> views(WindowsReply clocks, Bucket bucket, WindowState state, String warning)
+            throws RequestException {
         boolean isPublic = !state.views().isEmpty() && isPublic(bucket);
         return state.views().stream()
                 .map(view -> new ListedView(
@@ -308,7 +319,8 @@ public final class WindowRoutes {
                         bucket.qualifiedName(),
                         Times.moment(view.momentMicros()),
                         Times.text(clocks.timeOfDay(view.dueMillis())),
-                        isPublic))
+                        isPublic,
+                        warning))
                 .toList();
     }
 

@@ -89,7 +89,9 @@ public final class AdminException extends Exception {
                     ENTITY_IN_USE,
                     TOO_MANY_KEYS,
                     QUOTA_EXCEEDED,
-                    QUOTA_PROTECTED, OUTSIDE_WINDOW, READ_ONLY_VIEW,
+                    QUOTA_PROTECTED,
+                    OUTSIDE_WINDOW,
+                    READ_ONLY_VIEW,
                     NO_ALLOWANCE -> {
                 RequestException why = Refusals.toS3(refused);
                 yield new AdminException(why.error().status(), why.error().code(), String.valueOf(why.getMessage()));
