@@ -10,6 +10,7 @@ import io.coffer.common.metadata.object.ObjectCommand.PutObject;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
@@ -49,17 +50,23 @@ public final class ObjectRules {
         int parts = content instanceof Content.Assembly && c.payload() instanceof Payload.Shared shared
                 ? ContentRules.source(scope, shared).parts()
                 : 0;
-        if (c.payload() instanceof Payload.Shared shared && isWholeSelfCopy(scope, c, shared)) {
+        if (c.payload() instanceof Payload.Shared shared && takesOverBytes(scope, c, shared)) {
             versions.handOn(shared.version().sequence());
         }
         return add(scope, c, versions, content, parts);
     }
 
-    private static boolean isWholeSelfCopy(PartitionScope scope, PutObject c, Payload.Shared shared)
+    /** A copy into another class gets bytes of its own later, and the id of a past version may be that of a replica by now. */
+    private static boolean takesOverBytes(PartitionScope scope, PutObject c, Payload.Shared shared)
             throws RefusedException {
-        return shared.partition().bucket().equals(scope.bucket())
-                && shared.key().equals(c.key())
-                && ContentRules.source(scope, shared).size() == c.size();
+        if (!scope.partition().settings().window().isOn()
+                || shared.partition().isPast()
+                || !shared.partition().bucket().equals(scope.bucket())
+                || !shared.key().equals(c.key())) {
+            return false;
+        }
+        StoredVersion source = ContentRules.source(scope, shared);
+        return source.size() == c.size() && ClassMark.of(source.attributes()).equals(ClassMark.of(c.attributes()));
     }
 
     /** Makes the checks that do not concern the bytes, and returns the versions of the key. */

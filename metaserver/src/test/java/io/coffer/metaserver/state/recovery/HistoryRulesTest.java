@@ -14,6 +14,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.PolicyChange;
 import io.coffer.common.metadata.bucket.RecoveryWindow;
@@ -33,6 +34,7 @@ import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.recovery.KeyDifference;
 import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.metadata.replica.ReplicaCommand;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.machine.TestGroup;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -222,5 +224,46 @@ final class HistoryRulesTest {
         assertThat(TestGroup.text(group.get("key", VersionSelector.NULL, new Window.Range(0, 4))
                         .runs()))
                 .isEqualTo("held");
+    }
+
+    @Test
+    void aCopyOntoItselfCountsTwiceOnlyIfItChangesTheClass() throws RefusedException {
+        VersionId second = copyOntoItself(PARTITION, first, ObjectAttributes.EMPTY);
+        assertThat(group.usage().keptBytes()).isZero();
+
+        copyOntoItself(
+                PARTITION, second, new ClassMark(0x4000_0000_0000_0001L, false).onto(ObjectAttributes.EMPTY, "COLD"));
+        assertThat(group.usage().keptBytes()).isEqualTo(4);
+    }
+
+    @Test
+    void aCopyFromAViewDoesNotTakeOverTheBytesOfAReplicaWithTheSameId() throws RefusedException {
+        ObjectVersion description = group.get("key").version();
+        group.tell(TestGroup.delete("key", null, Versioning.UNVERSIONED));
+        windowed.set(Versioning.ENABLED);
+        group.tell(new ReplicaCommand.PutReplica(
+                PARTITION, description, new Payload.Inline(StandardCharsets.UTF_8.encode("more")), false));
+        windowed.set(Versioning.SUSPENDED);
+
+        copyOntoItself(WindowedGroup.at(moment), first, ObjectAttributes.EMPTY);
+
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 4, 2, 8));
+    }
+
+    private VersionId copyOntoItself(PartitionRef from, VersionId version, ObjectAttributes attributes)
+            throws RefusedException {
+        Payload shared = new Payload.Shared(from, "key", version, 0, 4);
+        return group.tell(new ObjectCommand.PutObject(
+                        PARTITION,
+                        "key",
+                        OWNER,
+                        ETAG,
+                        4,
+                        null,
+                        attributes,
+                        shared,
+                        WriteCondition.NONE,
+                        Versioning.UNVERSIONED))
+                .version();
     }
 }
