@@ -160,7 +160,8 @@ class WindowRestoreTest extends RestoreFixture {
 
     private Rollback restoreRollbackThatIs(Rollback.State state, boolean isKnownToPartition) throws Exception {
         switchOn();
-        change(new WindowCommand.StartRollback(bucket.id(), new RollbackOrder(moment(), "", false, 0, "", "", false)));
+        change(new WindowCommand.StartRollback(
+                bucket.id(), new RollbackOrder(moment(), "", false, 0, "", "", false, false)));
         tellPartition();
         change(new WindowCommand.NoteRollback(
                 bucket.id(),

@@ -93,6 +93,10 @@ public record Bucket(
         return view != null;
     }
 
+    public boolean isViewOfDeleted() {
+        return view != null && view.ofDeleted();
+    }
+
     /** Whether it is neither a view nor deleted. */
     public boolean isLive() {
         return view == null && state != State.DELETED;
@@ -113,7 +117,7 @@ public record Bucket(
     }
 
     public Bucket viewedAs(String viewName, long momentMicros) {
-        return renamed(viewName, State.ACTIVE, new BucketView(resourceName(), momentMicros));
+        return renamed(viewName, State.ACTIVE, new BucketView(resourceName(), momentMicros, state == State.DELETED));
     }
 
     public Bucket asDeleted() {

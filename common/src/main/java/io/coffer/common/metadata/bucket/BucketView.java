@@ -7,16 +7,18 @@ import io.coffer.proto.metadata.ValueMessages;
  *
  * @param bucket the name of the other bucket, as policies know it
  * @param momentMicros the view shows all changes up to and including this time
+ * @param ofDeleted whether the other bucket is deleted
  */
-public record BucketView(String bucket, long momentMicros) {
+public record BucketView(String bucket, long momentMicros, boolean ofDeleted) {
     public ValueMessages.BucketView toMessage() {
         return ValueMessages.BucketView.newBuilder()
                 .setBucket(bucket)
                 .setMomentMicros(momentMicros)
+                .setOfDeleted(ofDeleted)
                 .build();
     }
 
     public static BucketView fromMessage(ValueMessages.BucketView m) {
-        return new BucketView(m.getBucket(), m.getMomentMicros());
+        return new BucketView(m.getBucket(), m.getMomentMicros(), m.getOfDeleted());
     }
 }

@@ -9,6 +9,7 @@ import io.coffer.common.metadata.Reply;
  * @param clockMicros the time of its group's last command
  * @param rollbackMicros a moment just before the first change of its last rollback; 0 for none
  * @param openUntilMicros the moment before the deletion of its bucket reached it; {@link Long#MAX_VALUE} while it is open
+ * @param lastClosedMicros the time of its last closing, even if it is open again; 0 for never
  */
 public record HistoryReply(
         long earliestMicros,
@@ -16,5 +17,6 @@ public record HistoryReply(
         long rollbackMicros,
         long keptVersions,
         long keptBytes,
-        long openUntilMicros)
+        long openUntilMicros,
+        long lastClosedMicros)
         implements Reply {}

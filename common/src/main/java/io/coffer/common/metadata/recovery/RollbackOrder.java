@@ -10,6 +10,7 @@ import io.coffer.proto.metadata.RecoveryMessages;
  * @param into the id of the new bucket that receives the objects; 0 for a rollback in place
  * @param author the identity whose permissions it needs, as in {@code docs/internals/formats/authors.md}; empty for a full operator
  * @param disablesLifecycle whether it first disables the lifecycle rules that would delete its keys
+ * @param undeletes whether each partition goes back only to its own closing, because it has accepted writes until then
  */
 public record RollbackOrder(
         long momentMicros,
@@ -18,7 +19,8 @@ public record RollbackOrder(
         long into,
         String intoName,
         String author,
-        boolean disablesLifecycle) {
+        boolean disablesLifecycle,
+        boolean undeletes) {
     public boolean isInPlace() {
         return intoName.isEmpty();
     }
@@ -29,7 +31,14 @@ public record RollbackOrder(
 
     public RollbackOrder into(Bucket target) {
         return new RollbackOrder(
-                momentMicros, prefix, oneKey, target.id().value(), target.qualifiedName(), author, disablesLifecycle);
+                momentMicros,
+                prefix,
+                oneKey,
+                target.id().value(),
+                target.qualifiedName(),
+                author,
+                disablesLifecycle,
+                undeletes);
     }
 
     public RecoveryMessages.RollbackOrder toMessage() {
@@ -41,6 +50,7 @@ public record RollbackOrder(
                 .setIntoName(intoName)
                 .setAuthor(author)
                 .setDisablesLifecycle(disablesLifecycle)
+                .setUndeletes(undeletes)
                 .build();
     }
 
@@ -52,6 +62,7 @@ public record RollbackOrder(
                 m.getInto(),
                 m.getIntoName(),
                 m.getAuthor(),
-                m.getDisablesLifecycle());
+                m.getDisablesLifecycle(),
+                m.getUndeletes());
     }
 }

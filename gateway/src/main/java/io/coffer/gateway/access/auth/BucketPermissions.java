@@ -49,6 +49,7 @@ final class BucketPermissions implements ResourceRules {
 
     private enum Hindrance {
         NONE,
+        DELETED,
         RESTRICTED,
         OBJECT_OF_ANOTHER,
         PUBLIC_GRANT_IGNORED
@@ -99,6 +100,11 @@ final class BucketPermissions implements ResourceRules {
     @Override
     public Grant grant(Question question) throws RequestException {
         hindrance = Hindrance.NONE;
+        if (!owner && bucket.isViewOfDeleted()) {
+            // Nobody can change the policy or the ACL of a deleted bucket, so the deletion revokes their grants.
+            hindrance = Hindrance.DELETED;
+            return Grant.NONE;
+        }
         if (!owner
                 && policy != null
                 && policy.isPublic()
@@ -125,6 +131,7 @@ final class BucketPermissions implements ResourceRules {
     public String whyNoGrant(Question question) {
         String action = question.action();
         return switch (hindrance) {
+            case DELETED -> "the bucket of this view is deleted, so only its own account can read the view";
             case RESTRICTED ->
                 "the bucket's policy is public, and a public-access block (RestrictPublicBuckets) of the bucket"
                         + " or of its owner's account, or s3.public-access, lets nobody in but the owner";

@@ -48,20 +48,31 @@ public final class RecoveryWindows {
     /** The history that all partitions have: the latest of their earliest moments and of their clocks, the first start of a rollback and of a deletion, and the sums. */
     public HistoryReply history(Bucket bucket) throws RefusedException, RequestException {
         return metadata.following(bucket, now -> {
-            HistoryReply all = new HistoryReply(0, 0, Long.MAX_VALUE, 0, 0, Long.MAX_VALUE);
+            HistoryReply all = new HistoryReply(0, 0, Long.MAX_VALUE, 0, 0, Long.MAX_VALUE, 0);
             for (Partition partition : now.partitions()) {
-                HistoryReply one = metadata.query(
-                        partition.group(), new HistoryQuery.GetHistory(MetadataService.ref(now, partition)));
+                HistoryReply one = history(now, partition);
                 all = new HistoryReply(
                         Math.max(all.earliestMicros(), one.earliestMicros()),
                         Math.max(all.clockMicros(), one.clockMicros()),
                         Math.min(all.rollbackMicros(), one.rollbackMicros()),
                         all.keptVersions() + one.keptVersions(),
                         all.keptBytes() + one.keptBytes(),
-                        Math.min(all.openUntilMicros(), one.openUntilMicros()));
+                        Math.min(all.openUntilMicros(), one.openUntilMicros()),
+                        Math.max(all.lastClosedMicros(), one.lastClosedMicros()));
             }
             return all;
         });
+    }
+
+    private HistoryReply history(Bucket bucket, Partition partition) throws RefusedException, RequestException {
+        return metadata.query(partition.group(), new HistoryQuery.GetHistory(MetadataService.ref(bucket, partition)));
+    }
+
+    private long momentIn(Bucket bucket, Partition partition, RollbackOrder order)
+            throws RefusedException, RequestException {
+        return order.undeletes()
+                ? Math.max(order.momentMicros(), history(bucket, partition).lastClosedMicros() - 1)
+                : order.momentMicros();
     }
 
     /** The activity of all partitions by step and actor, in the order of time. The steps are counted back from the exclusive end. */
@@ -106,7 +117,7 @@ public final class RecoveryWindows {
             DifferencesPage page = metadata.query(
                     partition.group(),
                     new HistoryQuery.FindDifferences(
-                            MetadataService.ref(now.at(order.momentMicros()), partition),
+                            MetadataService.ref(now.at(momentIn(now, partition, order)), partition),
                             order.prefix(),
                             order.oneKey(),
                             from,
@@ -124,11 +135,11 @@ public final class RecoveryWindows {
         AtomicReference<RollbackProgress> progress = new AtomicReference<>(rollback.progress());
         RollbackOrder order = rollback.order();
         metadata.inBatches(bucket, differences, KeyDifference::key, RollBackKeys.MAX_DIFFERENCES, (partition, some) -> {
+            long moment = momentIn(bucket, partition, order);
             RolledBackReply reply = metadata.submitIn(
                     bucket,
                     partition,
-                    ref -> new RollBackKeys(
-                            ref, rollback.id(), order.momentMicros(), bucket.owner(), order.isOfOperator(), some));
+                    ref -> new RollBackKeys(ref, rollback.id(), moment, bucket.owner(), order.isOfOperator(), some));
             progress.updateAndGet(before -> count(before, some, reply));
         });
         return Objects.requireNonNull(progress.get());

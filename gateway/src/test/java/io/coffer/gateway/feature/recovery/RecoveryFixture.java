@@ -141,14 +141,16 @@ abstract class RecoveryFixture {
     String purge() {
         Bucket bucket = gateways.metadata.bucket("data");
         gateways.metadata.tell(new BucketCommand.BeginPurge(bucket.id()));
-        for (Partition partition : bucket.partitions()) {
-            gateways.metadata.tell(
-                    partition.group(),
-                    new ObjectCommand.PurgePartition(bucket.id(), partition.id(), ByteBuffer.allocate(0), 100, 0));
-        }
+        bucket.partitions().forEach(partition -> purge(bucket, partition));
         gateways.metadata.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
         moment();
         return bucket.asDeleted().name();
+    }
+
+    void purge(Bucket bucket, Partition partition) {
+        gateways.metadata.tell(
+                partition.group(),
+                new ObjectCommand.PurgePartition(bucket.id(), partition.id(), ByteBuffer.allocate(0), 100, 0));
     }
 
     /** Lets days pass on the lock clock, and ends all that is due. */

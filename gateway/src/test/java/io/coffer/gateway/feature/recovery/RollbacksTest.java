@@ -3,6 +3,10 @@ package io.coffer.gateway.feature.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.gateway.MemoryGateways.Client;
@@ -230,5 +234,53 @@ final class RollbacksTest extends RecoveryFixture {
         complete(operator, request);
         refused(lab, "PATCH buckets/copy/profile {'switches':{'s3.access-mode':'normal'}}", "ValidationError");
         assertThat(lab.send("GET", "/copy/a", "").status()).isEqualTo(403);
+    }
+
+    @Test
+    void anUndeletionBringsBackTheWritesThatWereAcceptedDuringTheDeletion() throws Exception {
+        put("first", "a", "z");
+        gateways.metadata.splits().cut("data", "m");
+        call(operator, "DELETE buckets/data?force=true");
+        JsonNode started = call(lab, "POST buckets/data/undelete");
+        moment();
+        put("queued", "a");
+        Bucket bucket = gateways.metadata.bucket("data");
+        purge(bucket, bucket.partitions().getFirst());
+        moment();
+        put("late", "y", "z");
+        purge();
+
+        assertThat(values(work(started), "state")).containsExactly("done");
+        assertThat(contents("data")).containsExactly("a=queued", "y=late", "z=late");
+    }
+
+    @Test
+    void aRollbackThatCouldNotBeUndoneIsRefused() throws Exception {
+        put("old", "a");
+        String then = moment();
+        call(lab, view("then", then).replace("}", ",'lifetime':'30d'}"));
+        call(lab, "PUT buckets/data/window {'length':'off'}");
+        passDays(15);
+        put("new", "a");
+
+        refused(lab, rollback(then, ""), "NoRecoveryWindow");
+
+        complete(lab, rollback(then, "'into':'copy'"));
+        call(lab, "PUT buckets/data/window {'length':'1d'}");
+        complete(lab, rollback(then, ""));
+        assertThat(contents("data")).containsExactly("a=old").isEqualTo(contents("copy"));
+    }
+
+    @Test
+    void aNewBucketThatDidNotGetItsProfileIsRemoved() throws Exception {
+        call(operator, "PATCH buckets/data/profile {'switches':{'s3.access-mode':'write-only'}}");
+        String request = rollback(moment(), "'into':'copy'");
+        gateways.metadata.intercept(Interceptor.failing(new RefusedException(Refusal.STALE_EPOCH))
+                .times(1)
+                .when(call -> call.message() instanceof BucketCommand.SetBucketDocument));
+
+        refused(operator, request, "ServiceUnavailable");
+
+        complete(operator, request);
     }
 }

@@ -3,10 +3,12 @@ package io.coffer.gateway.feature.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.MemoryGateways.Client;
 import io.coffer.gateway.core.switches.Switch;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -130,5 +132,45 @@ final class WindowsAndViewsTest extends RecoveryFixture {
                         .asString())
                 .contains("clock was ahead");
         assertThat(contents("then")).containsExactly("a=good");
+    }
+
+    @Test
+    void theDeletionOfABucketClosesItsViewsToOtherAccounts() throws Exception {
+        put("leaked", "a");
+        setPolicy("{'Effect':'Allow','Principal':'*','Action':'s3:GetObject','Resource':'arn:aws:s3:::data/*'}");
+        call(lab, view("then", moment()));
+        Client other = gateways.newAccount("other");
+        other.ok("GET", "/then/a", "");
+
+        purge();
+
+        assertThat(other.send("GET", "/then/a", "").status()).isEqualTo(403);
+        assertThat(call(lab, "GET views").findValuesAsString("isPublic")).containsExactly("false");
+        assertThat(contents("then")).containsExactly("a=leaked");
+        complete(lab, "POST buckets/data/undelete");
+        other.ok("GET", "/then/a", "");
+    }
+
+    @Test
+    void creatingABucketWithTheNameOfAViewChangesNothing() {
+        call(lab, view("then", moment()));
+        Bucket before = gateways.metadata.bucket("data");
+
+        assertThat(lab.send("PUT", "/then", "").status()).isBetween(400, 499);
+        assertThat(gateways.metadata.bucket("data")).isEqualTo(before);
+    }
+
+    @Test
+    void aDeletedBucketCanBeBroughtBackUntilItsListedTime() throws Exception {
+        put("last", "a");
+        purge();
+        Instant end = Instant.parse(
+                call(lab, "GET deleted-buckets").findValuesAsString("keptUntil").getFirst());
+
+        gateways.pass(
+                Duration.between(Instant.ofEpochMilli(gateways.now()), end).minusMinutes(1));
+
+        complete(lab, "POST buckets/data/undelete");
+        assertThat(contents("data")).containsExactly("a=last");
     }
 }

@@ -46,7 +46,8 @@ public final class HistoryQueries {
                 history == null ? 0 : history.getRollbackMicros(),
                 usage.keptVersions(),
                 usage.keptBytes(),
-                partition.closed() ? partition.uploadsAfter() - 1 : Long.MAX_VALUE);
+                partition.closed() ? partition.uploadsAfter() - 1 : Long.MAX_VALUE,
+                partition.uploadsAfter());
     }
 
     private static Reply activity(Reader reader, HistoryQuery.ReadActivity q) throws RefusedException {

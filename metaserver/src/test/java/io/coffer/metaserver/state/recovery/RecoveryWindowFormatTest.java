@@ -139,7 +139,7 @@ final class RecoveryWindowFormatTest {
                 .withChange(new WindowState.SettingChange("cors", 10))
                 .withRollback(new Rollback(
                         1,
-                        new RollbackOrder(2, "p", true, 3, "n", "a", true),
+                        new RollbackOrder(2, "p", true, 3, "n", "a", true, false),
                         Rollback.State.FAILED,
                         4,
                         5,
@@ -163,7 +163,7 @@ final class RecoveryWindowFormatTest {
             group.tell(new WindowCommand.SetWindow(id, 1000));
             group.tell(new BucketCommand.SetBucketDocument(id, DocumentKind.LIFECYCLE, ByteBuffer.allocate(0)));
             WindowCommand start = new WindowCommand.StartRollback(
-                    id, new RollbackOrder(1000 * group.nowMillis(), "p", true, 0, "", "a", true));
+                    id, new RollbackOrder(1000 * group.nowMillis(), "p", true, 0, "", "a", true, false));
             long rollback = group.tell(start).bucket().window().rollback();
             WindowCommand note = new WindowCommand.NoteRollback(
                     id,

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.recovery.DifferencesPage;
 import io.coffer.common.metadata.recovery.KeyDifference;
 import io.coffer.common.metadata.recovery.KeyDifference.Kind;
@@ -128,7 +129,7 @@ final class RollbackOperations {
         }
         long moment = Math.min(past.history().openUntilMicros(), past.history().clockMicros());
         RollbackOrder order = new RollbackOrder(
-                moment, "", false, 0, "", rights(request, past.bucket()).author(), false);
+                moment, "", false, 0, "", rights(request, past.bucket()).author(), false, true);
         check(request, past, order);
         request.note("to", Times.moment(moment));
         return start(request, past, order);
@@ -171,7 +172,7 @@ final class RollbackOperations {
         List<String> rules =
                 distrustsRules ? new LifecycleThreats(parts.buckets()).find(past.bucket(), prefix, oneKey) : List.of();
         RollbackOrder order = new RollbackOrder(
-                moment, prefix, oneKey, 0, into, rights(request, past.bucket()).author(), !rules.isEmpty());
+                moment, prefix, oneKey, 0, into, rights(request, past.bucket()).author(), !rules.isEmpty(), false);
         check(request, past, order);
         return new Checked(past, order, rules);
     }
@@ -185,6 +186,12 @@ final class RollbackOperations {
         rights(request, bucket).require(order);
         if (!past.state().hasViewAt(order.momentMicros())) {
             past.require(order.momentMicros());
+        }
+        if (order.isInPlace() && bucket.isLive() && !past.hasWindow()) {
+            throw new AdminException(
+                    409,
+                    "NoRecoveryWindow",
+                    "the recovery window has ended, so this rollback could not be undone: set a window first, or roll back into a new bucket");
         }
         if (!order.isInPlace() && exists(bucket, order.intoName())) {
             throw RecoverableBuckets.taken(order.intoName());
@@ -240,7 +247,12 @@ final class RollbackOperations {
                         bucket.region(),
                         bucket.policy(),
                         settings);
-        parts.profiles().copy(bucket, created);
+        try {
+            parts.profiles().copy(bucket, created);
+        } catch (RequestException e) {
+            parts.buckets().delete(created);
+            throw e;
+        }
         return created;
     }
 

@@ -34,7 +34,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The routes for recovery windows, their views and the list of deleted buckets. Thread-safe. */
 public final class WindowRoutes {
@@ -187,14 +186,19 @@ public final class WindowRoutes {
                 past.history().keptVersions(),
                 past.history().keptBytes(),
                 TimeUnit.MILLISECONDS.toSeconds(next == null ? length : next.lengthMillis()),
-                dateOf(past.reply(), next),
+                dateOfChange(past.reply(), past.bucket(), past.state()),
                 Times.textOrNever(past.state().deletedMillis()),
                 past.warning(),
                 buckets.openRoutes(request.caller(), bucket, all));
     }
 
-    private static String dateOf(WindowsReply clocks, WindowState.@Nullable Shortening next) {
-        return next == null ? "" : Times.text(clocks.timeOfDay(next.dueMillis()));
+    /** The last moment of a deleted bucket leaves the window before the bucket is erased, and nothing can be brought back after that. */
+    private static String dateOfChange(WindowsReply clocks, Bucket bucket, WindowState state) {
+        WindowState.Shortening next = state.shortening();
+        long latest = bucket.isLive()
+                ? Long.MAX_VALUE
+                : state.deletedMillis() + bucket.window().lengthMillis();
+        return next == null ? "" : Times.text(Math.min(latest, clocks.timeOfDay(next.dueMillis())));
     }
 
     private ShownWindow set(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -312,7 +316,7 @@ public final class WindowRoutes {
 
     private List<ListedView> views(WindowsReply clocks, Bucket bucket, WindowState state, String warning)
             throws RequestException {
-        boolean isPublic = !state.views().isEmpty() && isPublic(bucket);
+        boolean isPublic = !state.views().isEmpty() && bucket.isLive() && isPublic(bucket);
         return state.views().stream()
                 .map(view -> new ListedView(
                         new BucketName(bucket.tenant(), view.name()).toString(),
@@ -342,6 +346,6 @@ public final class WindowRoutes {
                         bucket.owner().value(),
                         Times.text(bucket.createdMillis()),
                         Times.text(state.deletedMillis()),
-                        dateOf(clocks, state.shortening())));
+                        dateOfChange(clocks, bucket, state)));
     }
 }
