@@ -3,13 +3,22 @@ package io.coffer.gateway.feature.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.gateway.MemoryGateways.Client;
+import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.memory.Interceptor;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -282,5 +291,45 @@ final class RollbacksTest extends RecoveryFixture {
         refused(operator, request, "ServiceUnavailable");
 
         complete(operator, request);
+    }
+
+    @Test
+    void aBucketCannotBeDeletedAgainBeforeItsObjectsAreBack() throws Exception {
+        put("last", "a");
+        purge();
+        JsonNode started = call(operator, "POST buckets/data/undelete");
+
+        assertThat(lab.send("DELETE", "/data", "").text()).contains("OperationAborted");
+        refused(operator, "DELETE buckets/data?force=true", "OperationAborted");
+
+        work(started);
+        assertThat(contents("data")).containsExactly("a=last");
+        call(operator, "DELETE buckets/data?force=true");
+    }
+
+    @Test
+    void aRecentLifecycleRuleIsDisabledIfItHasDeletedSinceTheMoment() throws Exception {
+        put("old", "a");
+        lab.ok(
+                "PUT",
+                "/data?lifecycle",
+                "<LifecycleConfiguration><Rule><ID>all</ID><Filter/><Status>Enabled</Status><Expiration><Days>1</Days></Expiration></Rule></LifecycleConfiguration>");
+        passDays(2);
+        String then = moment();
+        Bucket bucket = gateways.metadata.bucket("data");
+        Partition partition = bucket.partitions().getFirst();
+        PartitionRef ref = MetadataService.ref(bucket, partition);
+        VersionId id = gateways.metadata
+                .ask(partition.group(), new ObjectQuery.GetObject(ref, "a", VersionSelector.LATEST, Window.NONE))
+                .version()
+                .version();
+        gateways.metadata.tell(
+                partition.group(),
+                new ObjectCommand.DeleteObject(ref, DeleteTarget.newest("a", id), bucket.versioning(), bucket.owner()));
+
+        assertThat(values(call(lab, plan(then, "")), "disabledRules")).containsExactly("all");
+        assertThat(values(call(lab, plan(moment(), "")), "disabledRules")).containsExactly("");
+        passDays(13);
+        assertThat(values(call(lab, plan(then, "")), "disabledRules")).containsExactly("");
     }
 }

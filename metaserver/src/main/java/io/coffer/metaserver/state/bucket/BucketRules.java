@@ -216,6 +216,11 @@ public final class BucketRules {
                 && stored.bucket().settings().isPending()) {
             throw new RefusedException(Refusal.STALE_EPOCH, "the settings of the bucket are on their way");
         }
+        // An undeletion goes back to the last closing of each partition.
+        if (stored.bucket().state() == Bucket.State.ACTIVE
+                && WindowRules.isUndeleting(tx, stored.bucket().id())) {
+            throw new RefusedException(Refusal.SOURCE_CHANGED, "the bucket is being brought back");
+        }
         put(tx, stored.withState(Bucket.State.DELETING));
     }
 

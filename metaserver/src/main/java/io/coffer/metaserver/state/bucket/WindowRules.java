@@ -78,6 +78,11 @@ public final class WindowRules {
         rules.store();
     }
 
+    static boolean isUndeleting(Reader reader, BucketId bucket) {
+        Rollback running = stateOf(reader, bucket).running();
+        return running != null && running.order().undeletes();
+    }
+
     /** Records the time at which a setting was changed, if the bucket has a window. */
     static void noteChange(Transaction tx, Stamp stamp, Bucket bucket, String setting) {
         if (bucket.window().isOn()) {

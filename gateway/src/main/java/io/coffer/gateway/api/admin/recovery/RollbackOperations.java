@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.recovery;
 
+import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
@@ -166,15 +167,26 @@ final class RollbackOperations {
             throw AdminException.invalid("a key or prefix has at most " + MAX_KEY_BYTES + " bytes of valid UTF-8");
         }
         BucketPast past = buckets.pastOf(buckets.at(request, moment));
-        boolean distrustsRules = !request.flag("keepLifecycle")
-                && into.isEmpty()
-                && past.state().changedSince(moment).contains(WindowState.SettingChange.LIFECYCLE);
+        boolean distrustsRules = !request.flag("keepLifecycle") && into.isEmpty() && hasSuspectRules(past, moment);
         List<String> rules =
                 distrustsRules ? new LifecycleThreats(parts.buckets()).find(past.bucket(), prefix, oneKey) : List.of();
         RollbackOrder order = new RollbackOrder(
                 moment, prefix, oneKey, 0, into, rights(request, past.bucket()).author(), !rules.isEmpty(), false);
         check(request, past, order);
         return new Checked(past, order, rules);
+    }
+
+    /** A rule deletes some time after it was added, so the moment before the losses is later than the change that has caused them. */
+    private boolean hasSuspectRules(BucketPast past, long moment) throws RefusedException, RequestException {
+        if (past.state().changedSince(moment).contains(WindowState.SettingChange.LIFECYCLE)) {
+            return true;
+        }
+        long from = BucketActivity.minuteOf(moment);
+        long to = BucketActivity.minuteOf(past.latestMicros()) + 1;
+        return from < to
+                && past.state().changedSince(past.earliestMicros()).contains(WindowState.SettingChange.LIFECYCLE)
+                && windows.activity(past.bucket(), from, to, to - from).stream()
+                        .anyMatch(one -> one.actor().equals(BucketActivity.LIFECYCLE) && one.lastLossMicros() > moment);
     }
 
     private void check(AdminRequest request, BucketPast past, RollbackOrder order)
