@@ -95,7 +95,7 @@ public final class Refusals {
     public static RequestException readOnlyView() {
         return new RequestException(
                 RequestError.ACCESS_DENIED,
-                "This bucket is a read-only view of another bucket at a past moment. It only lists and serves objects.");
+                "This bucket is a read-only view of another bucket at a past moment. It only lists and serves objects. It ends by itself, or with 'coffer admin bucket view delete'.");
     }
 
     /** Whether a split has replaced the partition that some work was planned for. That is no failure: the work is repeated with the new layout. */

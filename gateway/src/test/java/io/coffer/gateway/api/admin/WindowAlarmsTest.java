@@ -219,4 +219,14 @@ final class WindowAlarmsTest extends WindowFixture {
         runJobs();
         assertThat(group.calls(HistoryQuery.ReadActivity.class)).hasSize(1);
     }
+
+    @Test
+    void theNameStillAcknowledgesAfterAnotherBucketHasTakenIt() throws Exception {
+        write("KEY", 1);
+        deleteByForce();
+        group.given().bucket("backups", idOf("lab"));
+        assertThat(problems()).hasSize(1);
+        acknowledge();
+        assertThat(problems()).isEmpty();
+    }
 }

@@ -96,7 +96,7 @@ class BucketViewsTest extends SwiftFixture {
             String[] words = request.split(" ", -1);
             assertThat(s3.send(words[0], "/box-then" + words[1], "").text())
                     .as(request)
-                    .contains("AccessDenied", "read-only view");
+                    .contains("AccessDenied", "read-only view", "bucket view delete");
         }
         s3.send("PUT", "/box-then", "", "x-amz-acl", "public-read", "x-amz-object-ownership", "ObjectWriter");
         team.expect(403, "POST", "/box-then", "", "X-Container-Read", ".r:*");

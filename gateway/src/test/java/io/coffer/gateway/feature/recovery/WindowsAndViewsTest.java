@@ -42,7 +42,7 @@ final class WindowsAndViewsTest extends RecoveryFixture {
         }
         assertThat(refused(lab, view("then", "1970-01-01T00:00:00Z"), "OutsideWindow"))
                 .endsWith(earliest);
-        refused(lab, view("data~9", then), "InvalidBucketName");
+        assertThat(refused(lab, view("data~9", then), "InvalidBucketName")).contains("new name", "3 to 63");
         refused(lab, view("then", then).replace("}", ",'lifetime':'91d'}"), "InvalidArgument");
         refused(lab, view("then", then).replace("data", "plain"), "NoRecoveryWindow");
         refused(lab, rollback(then, "'into':'plain'"), "BucketAlreadyExists");

@@ -16,6 +16,7 @@ import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.BucketNames;
 import io.coffer.gateway.core.policy.Evaluator;
@@ -28,6 +29,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -104,7 +106,7 @@ final class RecoverableBuckets {
                 ChronoUnit.MICROS.between(Instant.EPOCH, parts.clock().instant()));
     }
 
-    private static Bucket only(List<Bucket> fitting, List<Bucket> all) throws AdminException {
+    static Bucket only(List<Bucket> fitting, List<Bucket> all) throws AdminException {
         List<Bucket> choice = fitting.isEmpty() ? all : fitting;
         if (choice.size() == 1) {
             return choice.getFirst();
@@ -119,7 +121,7 @@ final class RecoverableBuckets {
     }
 
     /** Returns at least one. The deleted buckets of others are treated as missing. */
-    private List<Bucket> candidates(AdminRequest request) throws AdminException, RequestException {
+    List<Bucket> candidates(AdminRequest request) throws AdminException, RequestException {
         List<Bucket> allowed = new ArrayList<>();
         String refusal = "";
         for (Bucket one : withName(request)) {
@@ -231,7 +233,11 @@ final class RecoverableBuckets {
 
     /** Checks the name of a view or a new bucket by the rules of the bucket's account. */
     void checkName(Bucket beside, String name) throws RequestException {
-        BucketNames.check(name, parts.switches().ofAccountNow(beside.owner()).get(Switch.BUCKET_NAMING));
+        Optional<String> broken = BucketNames.brokenRule(
+                name, parts.switches().ofAccountNow(beside.owner()).get(Switch.BUCKET_NAMING));
+        if (broken.isPresent()) {
+            throw new RequestException(RequestError.INVALID_BUCKET_NAME, "The new name is not valid. " + broken.get());
+        }
     }
 
     static AdminException taken(String name) {

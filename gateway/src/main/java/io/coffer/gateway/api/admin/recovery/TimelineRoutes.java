@@ -183,11 +183,18 @@ public final class TimelineRoutes {
 
     private AcknowledgedAlarms acknowledge(AdminRequest request)
             throws AdminException, RefusedException, RequestException {
-        Bucket bucket = buckets.named(request);
-        if (incidents.activeIn(bucket.id()).isEmpty()) {
+        List<Bucket> alarmed = new ArrayList<>();
+        for (Bucket one : buckets.candidates(request)) {
+            if (!incidents.activeIn(one.id()).isEmpty()) {
+                alarmed.add(one);
+            }
+        }
+        if (alarmed.isEmpty()) {
             throw new AdminException(
                     404, "NoSuchAlarm", "the bucket has no alarm about its losses or its recovery window");
         }
+        Bucket bucket =
+                RecoverableBuckets.only(alarmed.stream().filter(Bucket::isLive).toList(), alarmed);
         List<Incident> ended =
                 incidents.acknowledge(bucket.id(), windows.history(bucket).clockMicros());
         return new AcknowledgedAlarms(
