@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,8 +20,26 @@ record BucketSummary(JsonNode document) {
                 }
                 found = named(client.list(Map.of("contains", name, "usage", "true"), "own-buckets"), "name", name);
             }
-            return new BucketSummary(
-                    found.orElseThrow(() -> new AdminFailure("there is no bucket '" + name + "'", "NoSuchBucket")));
+            return new BucketSummary(found.orElseThrow(() -> missing(client, name)));
+        }
+    }
+
+    private static AdminFailure missing(AdminClient client, String name) {
+        return new AdminFailure(
+                "there is no bucket '" + name + "'"
+                        + (hasWindow(client, name)
+                                ? "; 'coffer admin bucket window " + name
+                                        + "' shows what a recovery window keeps under that name"
+                                : ""),
+                "NoSuchBucket");
+    }
+
+    /** Also true for a deleted bucket. It only serves hints, so it is false if the store does not tell. */
+    static boolean hasWindow(AdminClient client, String name) {
+        try {
+            return client.get("buckets", name, "window").path("lengthSeconds").asLong(0) > 0;
+        } catch (AdminFailure _) {
+            return false;
         }
     }
 
@@ -42,7 +61,7 @@ record BucketSummary(JsonNode document) {
             Map<String, ?> first = new TreeMap<>(
                     Map.of("prefix", listed, "account", bucket.path("ownerId").asString(""), "limit", "1"));
             named(client.getWith(first, "usage").path("items"), "bucket", listed)
-                    .ifPresent(usage -> bucket.setAll(((ObjectNode) usage).without("bucket")));
+                    .ifPresent(usage -> bucket.setAll(((ObjectNode) usage).without(List.of("bucket", "deleted"))));
         }
         return found;
     }

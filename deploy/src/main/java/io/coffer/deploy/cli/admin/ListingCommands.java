@@ -110,7 +110,12 @@ final class ListingCommands {
                 throws AdminFailure, InterruptedException {
             confirmation.ask(admin, () -> BucketSummary.read(admin, bucket).deletionQuestion(force));
             try (AdminClient client = admin.client()) {
+                boolean isKept = BucketSummary.hasWindow(client, bucket);
                 JsonNode purge = client.ask("DELETE", force ? Map.of("force", "true") : Map.of(), "buckets", bucket);
+                if (isKept) {
+                    admin.warn(
+                            "the recovery window keeps the bucket's data, which still take space; see 'coffer admin bucket deleted'");
+                }
                 while (wait && purge != null && purge.path("state").asString("").equals("RUNNING")) {
                     admin.progress("Deleted " + purge.path("versions").asLong(0) + " versions, "
                             + Table.text("bytes", purge.path("bytes")));

@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin;
 
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,8 @@ final class RollbackCommand implements Callable<Integer> {
     @Override
     public Integer call() throws AdminFailure, InterruptedException {
         AdminCommand admin = buckets.admin;
-        Map<String, Object> order = Noun.given("to", buckets.moment(to), "prefix", prefix);
+        String moment = buckets.moment(to);
+        Map<String, Object> order = Noun.given("to", moment, "prefix", prefix);
         if (key != null) {
             order.put("key", key);
         }
@@ -73,7 +75,11 @@ final class RollbackCommand implements Callable<Integer> {
         try (AdminClient client = admin.client()) {
             JsonNode plan = plan(client, order);
             if (!admin.printsJson()) {
-                describe(plan);
+                describe(plan, moment);
+                if (changesNothing(plan)) {
+                    admin.print("No object differs from that moment, so there is nothing to roll back.");
+                    return 0;
+                }
             } else if (dryRun) {
                 admin.print(plan);
             }
@@ -111,9 +117,17 @@ final class RollbackCommand implements Callable<Integer> {
         return sum;
     }
 
-    private void describe(JsonNode plan) {
+    private boolean changesNothing(JsonNode plan) {
+        return into == null
+                && !plan.path("undeletes").asBoolean(false)
+                && plan.path("disabledRules").isEmpty()
+                && COUNTS.stream().allMatch(count -> plan.path(count).asLong(0) == 0);
+    }
+
+    private void describe(JsonNode plan, String moment) {
         AdminCommand admin = buckets.admin;
-        admin.print("The plan for %s, as it was at %s:".formatted(text(plan, "bucket"), text(plan, "to")));
+        admin.print("The plan for %s, as it was at %s:"
+                .formatted(text(plan, "bucket"), Moments.describe(moment, ZoneId.systemDefault())));
         if (plan.path("undeletes").asBoolean(false)) {
             admin.print("  The deleted bucket returns with its settings.");
         }

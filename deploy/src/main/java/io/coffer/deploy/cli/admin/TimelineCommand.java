@@ -2,13 +2,13 @@ package io.coffer.deploy.cli.admin;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin bucket timeline}. */
 @Command(
@@ -43,12 +43,17 @@ final class TimelineCommand implements Callable<Integer> {
         Map<String, Object> range = Noun.given("from", time(from), "to", time(to), "step", step);
         try (AdminClient client = buckets.admin.client()) {
             JsonNode timeline = client.getWith(range, "buckets", bucket, "timeline");
-            buckets.admin.print(
+            AdminCommand admin = buckets.admin;
+            JsonNode unusual = admin.printsJson() ? null : ((ObjectNode) timeline).remove("unusualLosses");
+            admin.print(
                     timeline,
-                    new TreeMap<>(Map.of(
+                    Map.of(
                             "steps",
-                                    List.of("time", "writes", "writtenBytes", "losses", "lostBytes", "before", "actor"),
-                            "unusualLosses", List.of("before", "losses", "lostBytes", "actors"))));
+                            List.of("time", "writes", "writtenBytes", "losses", "lostBytes", "before", "actor")));
+            if (unusual != null && !unusual.isEmpty()) {
+                admin.print("\nUnusual losses:");
+                admin.print(unusual, List.of("before", "losses", "lostBytes", "actors"));
+            }
         }
         return 0;
     }

@@ -173,7 +173,9 @@ final class AdminCommandTest extends AdminCommandFixture {
         answers.put("DELETE /v1/buckets/b?force=true", "{\"bucket\":\"b\",\"state\":\"RUNNING\"}");
         assertThat(run("bucket", "delete", "b", "--force")).isZero();
         assertThat(out.toString()).contains("RUNNING");
-        assertThat(requests).containsExactly("DELETE /v1/buckets/b", "DELETE /v1/buckets/b?force=true");
+        assertThat(requests)
+                .filteredOn(request -> !request.startsWith("GET "))
+                .containsExactly("DELETE /v1/buckets/b", "DELETE /v1/buckets/b?force=true");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.ZoneId;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class RecoveryCommandsTest extends AdminCommandFixture {
@@ -59,5 +60,47 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
                         .replace('\'', '"'));
         assertThat(run("bucket", "rollback-status", "b")).isZero();
         assertThat(out.toString()).isEqualTo("The rollback of b to T into c is done.\n  Changes made: 1, with 2 B\n");
+    }
+
+    @Test
+    void timesCanBePastedFromAlarmsAndOtherTools() {
+        assertThat(List.of("2027-01-10 07:00 UTC", "2027-01-10 02:00:00 -0500", "2027-01-10T08:00:00,000+01:00"))
+                .map(typed -> Moments.parse(typed, BERLIN))
+                .containsOnly("2027-01-10T07:00:00Z");
+        assertThat(Moments.describe(THEN, BERLIN)).isEqualTo(THEN + " (2027-01-10 08:00 in Europe/Berlin)");
+    }
+
+    @Test
+    void aLocalTimeNeedsAZoneWithKnownRules() {
+        ZoneId guessed = ZoneId.of("GMT+01:00");
+        assertThatThrownBy(() -> Moments.parse("2027-07-01 10:00", guessed)).hasMessageContaining("add an offset");
+        assertThat(Moments.describe(Moments.parse(THEN, guessed), guessed)).isEqualTo(THEN);
+    }
+
+    @Test
+    void anEmptyPlanStartsNothing() {
+        answers.put("POST /v1/buckets/b/rollback/plan", "{\"missing\":0}");
+        answers.put("POST /v1/buckets/b/rollback", "{\"state\":\"done\"}");
+        assertThat(run("bucket", "rollback", "b", "--to", THEN, "--yes")).isZero();
+        assertThat(out.toString()).contains("nothing to roll back");
+        assertThat(requests).hasSize(1);
+        for (String plan : List.of("{\"undeletes\":true}", "{\"disabledRules\":[\"r\"]}")) {
+            answers.put("POST /v1/buckets/b/rollback/plan", plan);
+            assertThat(run("bucket", "rollback", "b", "--to", THEN, "--yes")).isZero();
+            assertThat(requests.getLast()).startsWith("POST /v1/buckets/b/rollback {");
+        }
+    }
+
+    @Test
+    void aDeletionTellsThatTheWindowKeepsTheData() {
+        assertThat(run("bucket", "delete", "b")).isZero();
+        assertThat(err.toString()).isEmpty();
+        answers.put("GET /v1/buckets/b/window", "{\"lengthSeconds\":60}");
+        assertThat(run("bucket", "delete", "b")).isZero();
+        assertThat(err.toString()).contains("still take space");
+        answers.put("GET /v1/buckets?prefix=b", "{\"items\":[]}");
+        answers.put("GET /v1/whoami", "{}");
+        assertThat(run("bucket", "show", "b")).isOne();
+        assertThat(err.toString()).contains("'coffer admin bucket window b' shows");
     }
 }

@@ -9,9 +9,9 @@ final class TimelineCommandTest extends AdminCommandFixture {
     void showsTheStepsOfARange() {
         answers.put(
                 "GET /v1/buckets/b/timeline?from=6h",
-                "{\"steps\":[{\"lostBytes\":2048,\"before\":\"2027-01-10T07:00:00.000001Z\",\"actor\":\"KEY\"}]}");
+                "{\"unusualLosses\":[{\"losses\":14}],\"steps\":[{\"lostBytes\":2048,\"before\":\"2027-01-10T07:00:00.000001Z\",\"actor\":\"KEY\"}]}");
         assertThat(run("bucket", "timeline", "b", "--from", "6h")).isZero();
-        assertThat(out.toString()).contains("2.00 KiB", "2027-01-10T07:00:00.000001Z  KEY");
+        assertThat(out.toString()).contains("Unusual losses:\nBEFORE", "2.00 KiB", "2027-01-10T07:00:00.000001Z  KEY");
         assertThat(run("bucket", "timeline", "b", "--to", "2027-02-30 08:00")).isEqualTo(2);
     }
 }
