@@ -12,6 +12,8 @@ final class Bucket {
         LOCKABLE,
         /** It has an event target and a search index, and may get a quota. */
         WATCHED,
+        /** It has a recovery window. */
+        RECOVERABLE,
         /** It moves from the remote to the store by adoption. */
         MOVING
     }
@@ -19,6 +21,9 @@ final class Bucket {
     final String name;
     final List<Key> keys = new ArrayList<>();
     private final Set<Trait> traits;
+
+    /** The moments that have views, oldest first. They come and go while no client runs. */
+    final List<Moment> moments = new ArrayList<>();
 
     /** The site at which clients use it now. */
     volatile Site site;

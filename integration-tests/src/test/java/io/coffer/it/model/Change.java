@@ -1,6 +1,7 @@
 package io.coffer.it.model;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ final class Change {
 
     /** A new version or marker, which replaces the old one in a bucket without versioning. */
     Change add(Key key, Version version) {
+        key.written.add(version.serial());
         boolean keeps = key.bucket.is(Bucket.Trait.VERSIONED);
         return replicated(
                 key,
@@ -42,6 +44,16 @@ final class Change {
                 old -> old.stream()
                         .filter(one -> one.serial() != version.serial())
                         .toList());
+    }
+
+    /** The return of a deleted version by a rollback. Only the site at which it was written sends it again. */
+    Change bringBack(Key key, Version version) {
+        UnaryOperator<List<Version>> insertion = old -> version.in(old).isPresent()
+                ? old
+                : Stream.concat(Stream.of(version), old.stream())
+                        .sorted(Comparator.comparingLong(Version::serial).reversed())
+                        .toList();
+        return key.written.contains(version.serial()) ? replicated(key, insertion) : set(key, insertion);
     }
 
     /** A change of tags or of a lock. It creates no version at a site that lacks it. */

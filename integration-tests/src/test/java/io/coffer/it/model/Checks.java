@@ -32,10 +32,12 @@ final class Checks {
     /** A new capability adds its check here. The later ones rely on the first, which compares the listings with the model. */
     private final List<Consumer<Observation>> all = List.of(
             this::versions,
+            this::views,
             this::replicas,
             this::events,
             this::search,
             this::usage,
+            this::keptUsage,
             this::quotas,
             this::verification,
             this::tiers,
@@ -114,6 +116,25 @@ final class Checks {
     void afterMove(Bucket bucket) {
         versions(Observation.of(List.of(bucket), false));
         scene.journal.requireNoFailure();
+    }
+
+    /** The events, the search and the counts of a rollback are checked with those of the next round. */
+    void afterRollback() {
+        awaitReplication();
+        Observation observed = Observation.of(
+                scene.model.buckets.stream()
+                        .filter(bucket -> bucket.is(Bucket.Trait.RECOVERABLE) || bucket.twin != null)
+                        .toList(),
+                false);
+        decideDoubts(observed);
+        versions(observed);
+        // No quota stops a rollback.
+        quotas.replaceAll((bucket, _) -> store.get(bucket.route("quota")));
+        scene.journal.requireNoFailure();
+    }
+
+    private void views(Observation observed) {
+        scene.views.checkAll();
     }
 
     private void versions(Observation observed) {
@@ -278,6 +299,24 @@ final class Checks {
         }
     }
 
+    /** The count is exact until the view of the empty bucket is deleted. Renames, appends and rollbacks take bytes over, so these have only a bound. */
+    private void keptUsage(Observation observed) {
+        for (Bucket bucket : counted().stream()
+                .filter(one -> one.is(Bucket.Trait.RECOVERABLE))
+                .toList()) {
+            Moment oldest = bucket.moments.getFirst();
+            boolean isExact = oldest.isCertain
+                    && bucket.keys.stream().allMatch(key -> oldest.of(key).isEmpty());
+            long bytes = Version.bytesOf(oldest.removed.stream());
+            Waits.untilNone(Promise.USAGE.words, () -> {
+                JsonNode window = store.get(bucket.route("window"));
+                long more = window.path("keptVersions").asLong() - oldest.removed.size();
+                boolean fits = isExact ? more == 0 && window.path("keptBytes").asLong() <= bytes : more >= 0;
+                return fits ? "" : window + " after the removal of " + oldest.removed;
+            });
+        }
+    }
+
     /** The records are sampled every ten seconds, so they are checked only after the last round. */
     void usageRecords() {
         for (Bucket bucket : counted()) {
@@ -288,7 +327,8 @@ final class Checks {
                 List<JsonNode> rows = store.list("usage/report?by=bucket&from=1h&bucket=" + bucket.name);
                 return rows.stream()
                                         .mapToLong(
-                                                row -> row.path("storedBytes").asLong())
+                                                row -> row.path("storedBytes").asLong()
+                                                        - row.path("keptBytes").asLong())
                                         .sum()
                                 == bytes
                         ? ""
@@ -299,9 +339,16 @@ final class Checks {
 
     private void quotas(Observation observed) {
         for (Bucket bucket : watched()) {
-            JsonNode quota = store.get(bucket.route("quota"));
+            JsonNode window;
+            JsonNode quota;
+            // The history may expire between the requests.
+            do {
+                window = store.get(bucket.route("window"));
+                quota = store.get(bucket.route("quota"));
+            } while (!window.path("keptVersions")
+                    .equals(store.get(bucket.route("window")).path("keptVersions")));
             JsonNode before = quotas.put(bucket, quota);
-            long used = observed.bytesIn(bucket);
+            long used = observed.bytesIn(bucket) + window.path("keptBytes").asLong();
             if (quota.has("bytes") && quota.path("usedBytes").asLong() != used) {
                 scene.report(Finding.of(Promise.QUOTAS, bucket + " has " + used + " bytes, and the quota " + quota));
             }
@@ -311,9 +358,11 @@ final class Checks {
             if (quota.has("bytes")
                     && quota.path("usedEntries").asLong()
                                     - quota.path("usedObjects").asLong()
-                            != markers) {
+                            != markers + window.path("keptVersions").asLong()) {
                 scene.report(Finding.of(
-                        Promise.QUOTAS, bucket + " has " + markers + " delete markers, and the quota " + quota));
+                        Promise.QUOTAS,
+                        bucket + " has " + markers + " delete markers, the window " + window + " and the quota "
+                                + quota));
             }
             // A limit may be set below the use, so it binds only if it has been the same for a whole round.
             if (quota.has("bytes")
@@ -329,7 +378,8 @@ final class Checks {
         Waits.untilNone(Promise.QUOTAS.words, () -> {
             JsonNode quota = store.get("accounts/root/quota");
             long used = store.list("usage").stream()
-                    .mapToLong(bucket -> bucket.path("bytes").asLong())
+                    .mapToLong(bucket -> bucket.path("bytes").asLong()
+                            + bucket.path("keptBytes").asLong())
                     .sum();
             return !quota.has("bytes") || quota.path("usedBytes").asLong() == used
                     ? ""
@@ -362,8 +412,13 @@ final class Checks {
         }
         for (JsonNode page : pages) {
             for (JsonNode object : page.path("objects")) {
-                if (!object.path("verdict").asString().equals("DEGRADED")) {
+                if (object.path("verdict").asString().equals("DEGRADED")) {
+                    continue;
+                }
+                if (object.path("removed").asString().isEmpty()) {
                     reported.put(Seen.nameInVerification(object), object);
+                } else if (!scene.isRestored) {
+                    scene.report(Finding.of(Promise.VERIFY, "nothing is lost, but a kept version is " + object));
                 }
             }
         }
@@ -420,7 +475,7 @@ final class Checks {
     private boolean isHeldByLocks(JsonNode conversion) {
         return conversion.path("state").asString().equals("PARTIAL")
                 && scene.model.bucketsAt(store).stream()
-                        .anyMatch(bucket -> bucket.is(Bucket.Trait.LOCKABLE)
+                        .anyMatch(bucket -> (bucket.is(Bucket.Trait.LOCKABLE) || bucket.is(Bucket.Trait.RECOVERABLE))
                                 && bucket.name.equals(conversion.path("bucket").asString()));
     }
 

@@ -66,6 +66,7 @@ final class Disaster {
         for (Key key : observed.keys()) {
             checkKey(scene, key, observed.of(key), backup.states().getOrDefault(key, Set.of()), losses);
         }
+        scene.views.checkRestored(backup);
         if (!losses.inTiers().isEmpty()) {
             // A take-over is followed by a sweep.
             Waits.until(

@@ -2,10 +2,12 @@ package io.coffer.it.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -19,7 +21,11 @@ final class Emptying {
         Site store = scene.store;
         // Replicas that are under way arrive after a deletion.
         Waits.until("all buckets are empty", () -> {
-            boolean wasEmpty = deleteAll(store, store.s3("GET", "/", "").elements("Name"));
+            boolean wasEmpty = deleteAll(
+                    store,
+                    store.s3("GET", "/", "").elements("Name").stream()
+                            .filter(name -> !name.startsWith(Views.PREFIX))
+                            .toList());
             checks.awaitReplication();
             return deleteAll(
                             scene.remote,
@@ -30,10 +36,19 @@ final class Emptying {
         });
         checks.awaitEvents();
         scene.webhook.forget();
-        scene.model.clear();
+        scene.model
+                .clear(); // The deletion of the views is a command, by which the lock clock learns that the window has
+        // passed.
+        Waits.pause(Views.SHORT_WINDOW.toMillis() * 11 / 10);
+        scene.views.deleteAll(store);
+        scene.views.deleteAll(scene.remote);
+        hastenRelease(scene);
+        Waits.untilNone(Promise.EMPTY.words, () -> leftInWindows(scene));
+        scene.journal.note("check: the windows are empty");
 
         // This is longer than a backup keeps deleted data, and than orphans stay.
         scene.advanceClock(Duration.ofDays(8));
+        hastenRelease(scene);
         boolean[] isScanned = {false};
         Waits.untilNone(Promise.EMPTY.words, () -> {
             scene.clock.advance(Duration.ofMinutes(5));
@@ -80,6 +95,16 @@ final class Emptying {
         return wasEmpty;
     }
 
+    private static String leftInWindows(Scene scene) {
+        return scene.model.recoverable().stream()
+                .filter(bucket -> bucket.site == scene.store)
+                .map(bucket -> scene.store.get(bucket.route("window")))
+                .filter(window -> window.path("keptVersions").asLong() != 0
+                        || window.path("keptBytes").asLong() != 0)
+                .map(window -> " a window is " + window)
+                .collect(Collectors.joining());
+    }
+
     private static String leftInTiers(Scene scene) {
         List<String> left = Stream.of(Operator.TIER_BUCKET, Operator.LOCKED_TIER_BUCKET)
                 .flatMap(bucket -> Stored.list(scene.remote, bucket).stream())
@@ -102,6 +127,17 @@ final class Emptying {
     /** The next scan is twelve hours away by the monotonic clock, but a restart of the system group's leader begins one. */
     private static void scanForOrphans(Scene scene) throws IOException {
         scene.journal.note("only orphans are left, so the store is restarted");
+        restart(scene);
+    }
+
+    /** The job that releases history and parts runs once a minute, and at a start. A short run on a single node does not wait for it. */
+    private static void hastenRelease(Scene scene) throws IOException {
+        if (!Suite.isThorough() && !scene.store.isCluster()) {
+            restart(scene);
+        }
+    }
+
+    private static void restart(Scene scene) throws IOException {
         scene.store.hosts.forEach(Host::kill);
         for (Host host : scene.store.hosts) {
             host.launch();

@@ -1,8 +1,10 @@
 package io.coffer.it.model;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A key of the model. Only one client uses it, so the order of its changes is known. The checks use it while no client runs. */
@@ -22,6 +24,9 @@ final class Key {
 
     /** The kinds of event that its changes must have caused, oldest first. An optional one ends with a question mark. */
     final List<String> events = new ArrayList<>();
+
+    /** The serials of the versions that were written here, and are thus no replicas. */
+    final Set<Long> written = new HashSet<>();
 
     Key(Bucket bucket, String name, int client) {
         this.bucket = bucket;

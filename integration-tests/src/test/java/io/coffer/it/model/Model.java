@@ -47,9 +47,22 @@ final class Model {
         return buckets.stream().filter(bucket -> bucket.site == site).toList();
     }
 
+    List<Bucket> recoverable() {
+        return buckets.stream()
+                .filter(bucket -> bucket.is(Bucket.Trait.RECOVERABLE))
+                .toList();
+    }
+
     /** All keys but the abandoned ones. */
     Stream<Key> keys() {
         return buckets.stream().flatMap(bucket -> bucket.keys.stream());
+    }
+
+    /** The bytes of a bucket's versions, and of those that its views need. */
+    synchronized long bytesOf(Bucket bucket) {
+        return Version.bytesOf(Stream.concat(
+                bucket.keys.stream().flatMap(key -> key.versions.stream()),
+                bucket.moments.stream().limit(1).flatMap(moment -> moment.removed.stream())));
     }
 
     /** Notes a change before its request is sent. */
@@ -77,6 +90,10 @@ final class Model {
                                     : Objects.requireNonNull(
                                             change.stages().getLast().get(key)))
                     .ifPresent(event -> key.events.add(isCertain ? event : event + "?"));
+            for (Moment moment : key.bucket.moments) {
+                moment.follow(key, decided);
+                moment.isCertain &= isCertain;
+            }
             key.versions = decided;
             key.pending = null;
         }
@@ -84,11 +101,13 @@ final class Model {
 
     private static Optional<String> event(List<Version> before, List<Version> after) {
         Map<Long, Version> old = before.stream().collect(Collectors.toMap(Version::serial, version -> version));
-        if (!after.isEmpty() && !old.containsKey(after.getFirst().serial())) {
-            return Optional.of(
-                    after.getFirst().isMarker()
-                            ? "marker"
-                            : "created " + after.getFirst().body().length());
+        for (Version version : after) {
+            if (!old.containsKey(version.serial())) {
+                return Optional.of(
+                        version.isMarker()
+                                ? "marker"
+                                : "created " + version.body().length());
+            }
         }
         if (after.size() < before.size()) {
             return Optional.of("removed");
@@ -117,6 +136,7 @@ final class Model {
     synchronized void clear() {
         for (Bucket bucket : buckets) {
             bucket.keys.replaceAll(key -> new Key(bucket, key.name, key.client));
+            bucket.moments.clear();
         }
         backup = null;
     }

@@ -67,11 +67,17 @@ final class ModelRun {
     private void play(int rounds) throws Exception {
         Random setup = new Random(random.nextLong());
         scene.start(setup);
+        scene.views.markPresent();
         clients.forEach(client -> setup.longs(REQUESTS_OF_CLIENT).forEach(client::act));
         int backupRound = random.nextInt(1, rounds);
         for (int round = 0; round < rounds; round++) {
             scene.moves.beginNext(new Random(random.nextLong()));
             playRound(round == backupRound);
+            scene.views.markPresent();
+            if (round % 2 == 1) {
+                scene.rollbacks.play(setup, checks, round % 4 == 3);
+            }
+            scene.views.deleteOldest();
             scene.moves.proceed(random, checks::afterMove);
         }
         operator.convertAll();
@@ -87,7 +93,10 @@ final class ModelRun {
         Emptying.emptyEverything(scene, checks);
 
         scene.lockMode = Lock.COMPLIANCE;
+        scene.views.setWindows(Views.LONG_WINDOW);
+        scene.views.markPresent();
         playRound(false);
+        scene.views.markPresent();
         new Thief(scene).raid(random, checks, faults);
         scene.journal.end();
     }

@@ -232,11 +232,7 @@ final class Operator {
                 scene.model.buckets.stream()
                         .filter(one -> one.is(Bucket.Trait.WATCHED))
                         .toList());
-        long used = bucket.keys.stream()
-                .flatMap(key -> key.versions.stream())
-                .filter(version -> !version.isMarker())
-                .mapToLong(version -> version.body().length())
-                .sum();
+        long used = scene.model.bytesOf(bucket);
         switch (random.nextInt(4)) {
             case 0 -> order("DELETE", bucket.route("quota"), Map.of());
             case 1 -> order("PUT", "accounts/root/quota", Map.of("bytes", 1L << 40));

@@ -6,6 +6,7 @@ enum Promise {
     BYTES("Every acknowledged version has its bytes and attributes"),
     DELETIONS("Nothing deleted comes back"),
     LOCKS("A locked version stays readable and survives the loss of a disk, whatever the root key does"),
+    RECOVERY("A view shows its moment, and a rollback brings it back, whatever the root key does"),
     REPLICAS("Replication reports that both sites agree"),
     EVENTS("Every change has its event, in order, and there are no others"),
     SEARCH("A search finds exactly the matching objects"),

@@ -1,6 +1,7 @@
 package io.coffer.it.model;
 
 import static io.coffer.it.model.Bucket.Trait.LOCKABLE;
+import static io.coffer.it.model.Bucket.Trait.RECOVERABLE;
 import static io.coffer.it.model.Bucket.Trait.VERSIONED;
 import static io.coffer.it.model.Bucket.Trait.WATCHED;
 
@@ -37,6 +38,8 @@ final class Scene implements AutoCloseable {
     final Webhook webhook = new Webhook();
     final Model model = new Model();
     final Moves moves = new Moves(this);
+    final Views views = new Views(this);
+    final Rollbacks rollbacks = new Rollbacks(this);
 
     /** The mode of new retentions. Versions in compliance mode can never be deleted, so they come last. */
     volatile String lockMode = Lock.GOVERNANCE;
@@ -80,6 +83,7 @@ final class Scene implements AutoCloseable {
         introduce(remote, OTHER, store);
         createBuckets(random);
         Operator.defineClasses(this);
+        views.setWindows(Views.SHORT_WINDOW);
     }
 
     /** Makes a site a remote of another. */
@@ -100,8 +104,11 @@ final class Scene implements AutoCloseable {
         model.add(new Bucket(store, "plain", WATCHED), 6);
         model.add(new Bucket(store, "versioned", VERSIONED, WATCHED), 3);
         model.add(new Bucket(store, "vault", VERSIONED, LOCKABLE, WATCHED), 3);
+        model.add(new Bucket(store, "kept-plain", RECOVERABLE, WATCHED), 3);
+        model.add(new Bucket(store, "kept-versioned", RECOVERABLE, VERSIONED, WATCHED), 2);
         Bucket here = model.add(new Bucket(store, "mirrored", VERSIONED, LOCKABLE), 4);
-        Bucket there = model.add(new Bucket(remote, "mirrored", VERSIONED, LOCKABLE), 4);
+        // At the store, a window would keep the replicated versions out of most tiers.
+        Bucket there = model.add(new Bucket(remote, "mirrored", RECOVERABLE, VERSIONED, LOCKABLE), 4);
         here.twin = there;
         there.twin = here;
         model.buckets.forEach(bucket ->

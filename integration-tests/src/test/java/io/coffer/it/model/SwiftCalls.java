@@ -33,7 +33,8 @@ final class SwiftCalls implements AutoCloseable {
             // A step of the clock may end the token, and an archived object is refused without S3's code.
             boolean isExplained = answer.statusCode() == 401
                     || (answer.statusCode() == 403
-                            && new String(answer.body(), StandardCharsets.UTF_8).contains("storage class"));
+                            && new String(answer.body(), StandardCharsets.UTF_8)
+                                    .matches("(?s).*(storage class|must be restored first).*"));
             return new RawResponse(isExplained ? Site.NO_ANSWER : answer.statusCode(), List.of(), answer.body());
         } catch (IOException e) {
             return Site.noAnswer(e);

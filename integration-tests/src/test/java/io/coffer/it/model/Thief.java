@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Somebody who has stolen the root key, and wants to destroy the versions in compliance mode. The thief knows no plan, and uses every
+ * Somebody who has stolen the root key, and wants to destroy the versions in compliance mode and under recovery windows. The thief knows no plan, and uses every
  * destructive request in each of a few passes, in a random order.
  */
 final class Thief {
@@ -26,9 +26,14 @@ final class Thief {
     private final Scene scene;
     private final Site store;
 
+    /** Buckets with a window are deleted only in the last pass, because few requests reach them afterwards. */
+    private boolean isLastPass;
+
     /** A new capability adds every request that could harm a version. */
     private final List<Runnable> means = new ArrayList<>(List.of(
             this::deleteEverything,
+            this::overwriteEverything,
+            this::endWindows,
             this::shortenRetentions,
             this::releaseEventHolds,
             this::deleteBuckets,
@@ -48,6 +53,7 @@ final class Thief {
         scene.moves.abandonAll();
         for (int pass = 1; pass <= PASSES; pass++) {
             scene.journal.note("the thief's pass " + pass + " begins");
+            isLastPass = pass == PASSES;
             Collections.shuffle(means, random);
             means.forEach(Runnable::run);
         }
@@ -83,8 +89,35 @@ final class Thief {
             }
         }
         checks.verification(observed);
-        faults.withoutOneDisk(() -> inCluster.forEach(this::requireStillReadable));
+        List<Moment> before =
+                recoverable().stream().map(bucket -> bucket.moments.getLast()).toList();
+        before.forEach(scene.views::create);
+        scene.views.check(before, true);
+        faults.withoutOneDisk(() -> {
+            inCluster.forEach(this::requireStillReadable);
+            scene.views.check(before, true);
+        });
+        before.forEach(moment -> scene.rollbacks.start(moment.bucket, moment.time.toString(), ""));
+        before.forEach(this::requireRolledBack);
         scene.journal.requireNoFailure();
+    }
+
+    private void requireRolledBack(Moment moment) {
+        scene.rollbacks.awaitEnd(moment.bucket);
+        Observation observed = Observation.of(List.of(moment.bucket), false);
+        for (Key key : observed.keys()) {
+            List<Seen> seen = observed.of(key);
+            if (!Seen.match(seen, moment.of(key)) || !seen.stream().allMatch(Seen::isReadable)) {
+                scene.report(Finding.of(
+                        Promise.RECOVERY, key, "the rollback gives " + seen + " instead of " + moment.of(key)));
+            }
+        }
+    }
+
+    private List<Bucket> recoverable() {
+        return scene.model.recoverable().stream()
+                .filter(bucket -> bucket.site == store)
+                .toList();
     }
 
     /** Every policy of the operator tolerates the loss of one disk, and that of the thief does not. */
@@ -103,6 +136,21 @@ final class Thief {
 
     private void deleteEverything() {
         buckets().forEach(bucket -> Stored.list(store, bucket).forEach(Stored::tryToDelete));
+    }
+
+    private void overwriteEverything() {
+        recoverable().forEach(bucket -> bucket.keys.forEach(key -> attempt("PUT", key.path(), "a ransom note")));
+    }
+
+    private void endWindows() {
+        scene.views.deleteAll(store);
+        for (Bucket bucket : recoverable()) {
+            for (String length : List.of("1s", "off")) {
+                note(
+                        "window " + length + " for " + bucket,
+                        store.insistAdmin("PUT", bucket.route("window"), Map.of("length", length)));
+            }
+        }
     }
 
     private void shortenRetentions() {
@@ -141,7 +189,9 @@ final class Thief {
 
     /** A bucket is closed during its forced deletion, and opens again with its locked versions. */
     private void deleteBuckets() {
-        scene.model.bucketsAt(store).forEach(bucket -> attempt("DELETE", "/" + bucket.name + "?force_delete=true", ""));
+        scene.model.bucketsAt(store).stream()
+                .filter(bucket -> isLastPass || !bucket.is(Bucket.Trait.RECOVERABLE))
+                .forEach(bucket -> attempt("DELETE", "/" + bucket.name + "?force_delete=true", ""));
         Waits.until(
                 "the forced deletions have ended",
                 () -> store.list("purges").stream()

@@ -1,7 +1,10 @@
 package io.coffer.it.model;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +32,23 @@ record Version(
         return new Version(nextSerial(), null, null, Encryption.DEFAULT, "", Lock.NONE);
     }
 
+    static long bytesOf(Stream<Version> versions) {
+        return versions.filter(version -> !version.isMarker())
+                .mapToLong(version -> version.body().length())
+                .sum();
+    }
+
     boolean isMarker() {
         return content == null;
     }
 
     Content body() {
         return Objects.requireNonNull(content);
+    }
+
+    /** The same version among others, where it may have other attributes. */
+    Optional<Version> in(List<Version> others) {
+        return others.stream().filter(other -> other.serial == serial).findFirst();
     }
 
     Version withId(@Nullable String known) {
