@@ -182,4 +182,17 @@ final class WindowKeeperTest {
         deleteByForce();
         assertThat(names(false, true)).containsExactly("backups~1");
     }
+
+    @Test
+    void aBucketOutlivesItsDeletionUntilItsPartitionsKnowThatTheLastViewHasEnded() throws Exception {
+        change(new WindowCommand.CreateView(bucket.id(), "friday", moment, 20 * DAY));
+        change(new WindowCommand.SetWindow(bucket.id(), 0));
+        passDays(11);
+        metadata.tell(new WindowCommand.DeleteView(bucket.id(), "friday"));
+        deleteByForce();
+        passDays(1);
+
+        assertThat(names(true, true)).isEmpty();
+        assertThat(history().keptVersions()).isZero();
+    }
 }

@@ -22,6 +22,9 @@ public record Rollback(
     /** A rollback keeps the history from expiring, so it may not stand still for longer. */
     public static final Duration PATIENCE = Duration.ofDays(7);
 
+    public static final String BUCKET_DELETED =
+            "The bucket was deleted during the rollback. Roll it back to the same moment again, because an undeletion would bring back only a part.";
+
     /** Only a running rollback changes its state. */
     public enum State {
         RUNNING,

@@ -8,6 +8,6 @@ public sealed interface WindowQuery extends SystemGroupQuery<WindowsReply> {
     /** The reply has exactly one entry. NO_SUCH_BUCKET. */
     record GetWindow(BucketId bucket) implements WindowQuery {}
 
-    /** A page of the buckets whose state is not {@link WindowState#NONE}, from an id on. */
+    /** A page of the buckets with a stored state, from an id on. All others have {@link WindowState#NONE}. */
     record ListWindows(long start) implements WindowQuery {}
 }

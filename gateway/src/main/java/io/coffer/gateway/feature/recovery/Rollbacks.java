@@ -106,10 +106,7 @@ public final class Rollbacks {
             return Outcome.of(prepare(bucket, order), false);
         }
         if (!bucket.isLive()) {
-            return new Outcome(
-                    State.FAILED,
-                    progress,
-                    "The bucket was deleted during the rollback. Roll it back to the same moment again, because an undeletion would bring back only a part.");
+            return new Outcome(State.FAILED, progress, Rollback.BUCKET_DELETED);
         }
         DifferencesPage page = changes(bucket, order, progress.key(), progress.below());
         require(

@@ -332,4 +332,26 @@ final class RollbacksTest extends RecoveryFixture {
         passDays(13);
         assertThat(values(call(lab, plan(then, "")), "disabledRules")).containsExactly("");
     }
+
+    @Test
+    void aForcedDeletionEndsARollbackThatHasBegunToWrite() throws Exception {
+        put("old", "a");
+        call(operator, rollback(moment(), ""));
+        RollbackJob job = newJob();
+        job.run();
+        job.run();
+        call(operator, "DELETE buckets/data?force=true");
+
+        assertThat(values(call(operator, "GET buckets/data/rollback"), "state")).containsExactly("failed");
+    }
+
+    @Test
+    void aNewBucketDoesNotEscapeTheAclsOfObjects() throws Exception {
+        lab.ok("DELETE", "/data?ownershipControls", "");
+        setPolicy(
+                "{'Effect':'Deny','Principal':'*','Action':'s3:PutBucketOwnershipControls','Resource':'arn:aws:s3:::data'}");
+
+        assertThat(refused(lab, rollback(moment(), "'into':'copy'"), "AccessDenied"))
+                .contains("s3:PutBucketOwnershipControls");
+    }
 }

@@ -258,7 +258,7 @@ public final class BucketRules {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "nobody is deleting the bucket");
         }
         tx.delete(BucketRows.PURGES, BucketRows.purge(bucket.id()));
-        if (bucket.window().isOn()) {
+        if (WindowRules.mayHaveHistory(tx, bucket)) {
             WindowRules.keepDeleted(tx, stamp, stored);
         } else {
             erase(tx, stored);

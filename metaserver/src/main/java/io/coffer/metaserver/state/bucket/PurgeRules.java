@@ -25,6 +25,7 @@ final class PurgeRules {
         }
         if (!isUnderWay(tx, c.bucket())) {
             BucketRules.markDeleting(tx, stored);
+            WindowRules.failRollback(tx, stamp, c.bucket());
             tx.put(BucketRows.PURGES, BucketRows.purge(c.bucket()), new StoredPurge(stamp.nowMillis(), 0, 0, 0, false));
         }
         return Reply.DONE;

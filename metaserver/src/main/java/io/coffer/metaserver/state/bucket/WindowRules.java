@@ -78,6 +78,23 @@ public final class WindowRules {
         rules.store();
     }
 
+    /** Whether a partition of the bucket may still record a history. */
+    static boolean mayHaveHistory(Reader reader, Bucket bucket) {
+        return bucket.window().isOn()
+                || bucket.settings().isPending()
+                        && reader.get(BucketRows.WINDOWS, BucketRows.window(bucket.id())) != null;
+    }
+
+    /** Ends a rollback whose work a forced deletion is about to remove. The bucket may survive with its locked versions. */
+    static void failRollback(Transaction tx, Stamp stamp, BucketId bucket) throws RefusedException {
+        WindowRules rules = new WindowRules(tx, stamp, BucketRules.require(tx, bucket));
+        Rollback running = rules.state.running();
+        if (running != null && running.order().isInPlace() && running.progress().undoMicros() != 0) {
+            rules.state = rules.state.withRollback(running.ended(Rollback.State.FAILED, Rollback.BUCKET_DELETED));
+            rules.store();
+        }
+    }
+
     static boolean isUndeleting(Reader reader, BucketId bucket) {
         Rollback running = stateOf(reader, bucket).running();
         return running != null && running.order().undeletes();
@@ -260,7 +277,9 @@ public final class WindowRules {
                 || !Objects.equals(state.shortening(), stateOf(tx, bucket.id()).shortening())) {
             BucketRules.put(tx, changed);
         }
-        if (state.equals(WindowState.NONE)) {
+        // An empty row stays after the end of a window, of which the partitions have yet to learn.
+        if (state.equals(WindowState.NONE)
+                && (bucket.window().isOn() || !bucket.settings().isPending())) {
             tx.delete(BucketRows.WINDOWS, BucketRows.window(bucket.id()));
         } else {
             tx.put(BucketRows.WINDOWS, BucketRows.window(bucket.id()), state);

@@ -123,6 +123,8 @@ final class RollbackRights {
         if (isOperator()) {
             return;
         }
+        // The copies belong to the owner of the bucket, whatever the ACLs of the objects say.
+        check(!access.isBoundByObjectAcls(acting, bucket), "s3:PutBucketOwnershipControls", bucket);
         if (own.switches().get(Switch.ACCESS_MODE) != Choices.AccessMode.NORMAL) {
             throw AdminException.denied("only a full operator can copy objects out of this bucket: "
                     + own.switches().explain(Switch.ACCESS_MODE));
