@@ -146,7 +146,7 @@ final class UsageScaleTest {
                     clock,
                     _ -> {});
             timed("first sample", () -> sampler.sample(() -> _ -> true));
-            assertThat(sampler.metrics().series()).hasSize(2 * LargestBuckets.COUNT);
+            assertThat(sampler.metrics().series()).hasSize(3 * LargestBuckets.COUNT);
             long before = groups.systemBytes();
             timed("one active hour of each bucket on each day", () -> serveAMonth(meters));
             System.out.printf(
