@@ -149,7 +149,7 @@ final class ReplicationTurn {
             turn.giveUp();
             // The bucket may have been brought back meanwhile. A scan finds the versions whose entries were dropped.
             if (bucket == null && subscriptions.buckets().find(turn.bucket()).isPresent()) {
-                turn.startAnewAfter(0);
+                turn.startOverAfter(0);
             }
             return;
         }

@@ -79,11 +79,11 @@ public record Turn(
 
     /** Ends the work of a consumer whose bucket or subscription is gone. */
     public void giveUp() throws RefusedException, RequestException {
-        startAnewAfter(-1);
+        startOverAfter(-1);
     }
 
     /** Drops the waiting entries and the progress. A negative delay plans no further turn. */
-    public void startAnewAfter(long delayMillis) throws RefusedException, RequestException {
+    public void startOverAfter(long delayMillis) throws RefusedException, RequestException {
         advance(Long.MAX_VALUE, "");
         note(ByteBuffer.allocate(0), read(Long.MAX_VALUE).definition(), delayMillis);
     }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.admin.recovery;
 
-import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;

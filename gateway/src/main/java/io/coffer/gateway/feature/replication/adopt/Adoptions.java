@@ -317,7 +317,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
     public void takeTurn(Turn turn) throws RefusedException, RequestException, InterruptedException {
         Bucket bucket = site.subscriptions().buckets().find(turn.bucket()).orElse(null);
         if (bucket == null && !logs.isErased(turn.bucket())) {
-            turn.startAnewAfter(BETWEEN_IDLE_TURNS.toMillis());
+            turn.startOverAfter(BETWEEN_IDLE_TURNS.toMillis());
             return;
         }
         if (bucket == null) {
