@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param packLiveBytes if the run lies in a pack, the bytes of it that are in use
  * @param version the sequence of the version; 0 for an upload
  * @param storageClass the id of the defined class of the version or upload; 0 if it has none
- * @param lock that of the version or upload; null unless it is in force and binds the bytes. A recovery window adds a legal hold
+ * @param lock that of the version or upload; null unless it is active and binds the bytes. A recovery window adds a legal hold
  */
 public record FoundRun(
         ByteBuffer position,
