@@ -17,6 +17,7 @@ import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.grants.KnownAccounts;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.access.settings.Profiles;
@@ -46,6 +47,7 @@ final class AccessLayer {
     final ObjectEncryption encryption;
     final ClusterCredentials credentials;
     final CredentialSource signers;
+    final Safeguards safeguards;
     final Identities identities;
     final Federation federation;
     final BrowserSessions browsers;
@@ -68,9 +70,12 @@ final class AccessLayer {
         authorizer = new Authorizer(facts, shares);
         acls = new AccessLists(metadata, store.documents, new KnownAccounts(metadata), new PublicAccess(facts));
         encryption = new ObjectEncryption(store.keys, settings.encryption().customerKeys(), parts.secrets());
+        safeguards = new Safeguards(new Safeguards.Parts(
+                metadata, parts.sealer().sealer(), audit, settings.locks().rescueKey(), clock, parts.secrets()));
         credentials = new ClusterCredentials(metadata, parts.sealer(), clock);
         signers = new FlatRights(credentials, profiles);
-        identities = Identities.of(metadata, credentials, parts.sealer(), profiles, clock, parts.secrets(), shares);
+        identities = Identities.of(
+                metadata, credentials, parts.sealer(), profiles, clock, parts.secrets(), shares, safeguards);
         federation = new Federation(parts.federation(), parts.outbound(), identities, audit, clock);
         browsers = new BrowserSessions(
                 settings.console(), metadata, signers, identities.passwords(), parts.sealer(), clock, parts.secrets());

@@ -34,6 +34,8 @@ import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.OpenApi;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.safeguard.ApprovalRoutes;
+import io.coffer.gateway.api.admin.safeguard.SafeguardRoutes;
 import io.coffer.gateway.api.admin.search.SearchRoutes;
 import io.coffer.gateway.api.admin.session.SessionRoutes;
 import io.coffer.gateway.api.admin.storage.AccessLogRoutes;
@@ -131,6 +133,8 @@ final class AdminRoutes {
                 parts.authority(),
                 !settings.console().metricsFrom().isEmpty()));
         routes.addAll(ConfigRoutes.of(features.clusterSettings));
+        routes.addAll(SafeguardRoutes.of(admin));
+        routes.addAll(ApprovalRoutes.of(admin));
         routes.addAll(PriceRoutes.of(admin));
         routes.addAll(StatementRoutes.of(admin, reach, features.usageReports));
         routes.addAll(DeliveryRoutes.of(admin, callers, store.objects, access.addresses, features.domains, delivery));

@@ -43,6 +43,9 @@ public final class ValueNames {
     public static final String ALARM_LEDGER = listed("alarm-ledger/");
     public static final String ALARM_ONSETS = listed("alarm-onsets");
     public static final String WINDOW_INCIDENTS = listed("window-incidents");
+    public static final String SAFEGUARDS = listed("safeguards");
+    public static final String APPROVALS = listed("approvals");
+    public static final String WEAKENINGS = listed("weakenings");
     public static final String LOST_AFTER = listed("lost-after");
     public static final String EVENT_TARGETS = listed("event-targets");
     public static final String ACCOUNT_EVENT_TARGETS = listed("account-event-targets/");

@@ -28,7 +28,7 @@ final class WindowKeeper implements Step {
         }
         WindowsReply page = calls.ask(GroupId.SYSTEM, new WindowQuery.ListWindows(start));
         // The lock clock moves only with commands, so this is an estimate. The rules decide.
-        long lockMillis = page.lockMillis() + Math.max(0, calls.now() - page.clockMillis());
+        long lockMillis = page.time().expectedAt(calls.now());
         for (WindowsReply.BucketWindow window : page.windows()) {
             Bucket bucket = window.bucket();
             // A bucket that fails holds up no other.

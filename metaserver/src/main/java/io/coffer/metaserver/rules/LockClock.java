@@ -1,6 +1,6 @@
 package io.coffer.metaserver.rules;
 
-import io.coffer.metaserver.state.StateLimits;
+import io.coffer.common.metadata.LockTime;
 
 /**
  * The clock by which retention periods end. Setting a host's clock must not end a retention, so this clock advances by the leader's
@@ -24,6 +24,6 @@ public final class LockClock {
             return stampMicros;
         }
         long watched = Math.max(0, elapsedMicros);
-        return Math.max(before, Math.min(stampMicros, before + StateLimits.onLockClock(watched)));
+        return Math.max(before, Math.min(stampMicros, before + LockTime.atMostIn(watched)));
     }
 }

@@ -117,12 +117,5 @@ public final class StateLimits {
     /** Clients that watch one bucket at a time. */
     public static final int MAX_WATCHES = 32;
 
-    private static final long LOCK_CATCH_UP_PART = 50;
-
     private StateLimits() {}
-
-    /** The most that the lock clock advances in a span of real time, because it may be catching up. */
-    public static long onLockClock(long span) {
-        return span + span / LOCK_CATCH_UP_PART;
-    }
 }

@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.recovery;
 
+import io.coffer.common.metadata.LockTime;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
 import java.util.List;
@@ -20,6 +21,10 @@ public record WindowsReply(List<BucketWindow> windows, long clockMillis, long lo
 
     /** The expected time of day of a due time. Downtime postpones it. */
     public long timeOfDay(long dueMillis) {
-        return dueMillis + clockMillis - lockMillis;
+        return time().timeOfDay(dueMillis);
+    }
+
+    public LockTime time() {
+        return new LockTime(lockMillis, clockMillis);
     }
 }

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.policy.Evaluator;
@@ -22,11 +23,17 @@ import org.jspecify.annotations.Nullable;
  * Somebody who manages identities.
  *
  * @param facts the request's values for the condition keys of policies
+ * @param check checks the protected acts of the call; null if its protocol cannot ask for approval
  */
-public record Caller(Identity.Signed identity, Map<String, List<String>> facts) {
+public record Caller(
+        Identity.Signed identity,
+        Map<String, List<String>> facts,
+        @Nullable ActCheck check) {
     /** The gateway itself, where it keeps the records of logins and of the people of a directory. It may change everything. */
     public static final Caller GATEWAY = new Caller(
-            new Identity.Signed(new Account(new AccountId("000000000000"), "", "", "", true, true, 0), ""), Map.of());
+            new Identity.Signed(new Account(new AccountId("000000000000"), "", "", "", true, true, 0), ""),
+            Map.of(),
+            null);
 
     public Caller {
         facts = Map.copyOf(facts);
@@ -34,14 +41,22 @@ public record Caller(Identity.Signed identity, Map<String, List<String>> facts) 
 
     public static Caller of(Identity.Signed identity, ClientInfo peer, long nowMillis) {
         return new Caller(
-                identity, GivenFacts.ofRequest(nowMillis, peer.address().getAddress(), peer.tls() != null));
+                identity, GivenFacts.ofRequest(nowMillis, peer.address().getAddress(), peer.tls() != null), null);
     }
 
     /** The same caller with one more condition key, such as {@code iam:PolicyARN}. */
     public Caller with(String key, List<String> values) {
         Map<String, List<String>> more = new HashMap<>(facts);
         more.put(key, values);
-        return new Caller(identity, more);
+        return withFacts(more);
+    }
+
+    public Caller withFacts(Map<String, List<String>> others) {
+        return new Caller(identity, others, check);
+    }
+
+    public Caller in(ActCheck call) {
+        return new Caller(identity, facts, call);
     }
 
     public Account account() {

@@ -153,6 +153,11 @@ public final class Entities {
         return new Page<>(reply.entities().stream().map(type::cast).toList(), reply.next());
     }
 
+    /** All users of an account that have an operator's role. */
+    public List<User> operators(AccountId account) throws RequestException {
+        return store.operators(account);
+    }
+
     /** @param linkedTo the id of a group or policy; empty to count all */
     public long count(EntityKind kind, AccountId account, String linkedTo) throws RequestException {
         return store.ask(new IdentityQuery.CountEntities(account, kind, linkedTo))
@@ -171,7 +176,7 @@ public final class Entities {
             withId(ManagedPolicy.class, holder.permissions().boundary())
                     .ifPresent(boundary -> facts.put("iam:PermissionsBoundary", List.of(boundary.arn())));
         }
-        return new Caller(caller.identity(), facts);
+        return caller.withFacts(facts);
     }
 
     /** An entity with all that decides its rights, for a simulation. */

@@ -6,6 +6,7 @@ import io.coffer.gateway.access.auth.ClusterCredentials;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.auth.SessionTokens;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
@@ -28,7 +29,8 @@ public record Identities(
         KeyUses uses,
         ClusterCredentials credentials,
         SwitchSource switches,
-        Shares shares) {
+        Shares shares,
+        Safeguards safeguards) {
     public static Identities of(
             MetadataService metadata,
             ClusterCredentials credentials,
@@ -36,7 +38,8 @@ public record Identities(
             SwitchSource switches,
             InstantSource clock,
             SecureRandom random,
-            Shares shares) {
+            Shares shares,
+            Safeguards safeguards) {
         IdentityStore store = new IdentityStore(metadata, credentials);
         RandomTexts texts = new RandomTexts(random);
         IdentityAccess access = new IdentityAccess(store);
@@ -52,7 +55,8 @@ public record Identities(
                 new KeyUses(store),
                 credentials,
                 switches,
-                shares);
+                shares,
+                safeguards);
     }
 
     /**

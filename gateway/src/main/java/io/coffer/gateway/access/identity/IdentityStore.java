@@ -6,13 +6,18 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.identity.EntitiesReply;
+import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.auth.ClusterCredentials;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The system group as the services of this package use it: refusals become errors, and changes are tried again after a conflict. Thread-safe. */
 record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
@@ -45,6 +50,18 @@ record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
         } catch (RefusedException e) {
             throw error(e);
         }
+    }
+
+    List<User> operators(AccountId account) throws RequestException {
+        List<User> all = new ArrayList<>();
+        String after = "";
+        do {
+            EntitiesReply page =
+                    ask(new IdentityQuery.ListEntities(account, EntityKind.USER, IdentityQuery.OPERATORS, after, 1000));
+            page.entities().forEach(entity -> all.add((User) entity));
+            after = page.next();
+        } while (!after.isEmpty());
+        return all;
     }
 
     void tell(IdentityCommand command) throws RefusedException, RequestException {

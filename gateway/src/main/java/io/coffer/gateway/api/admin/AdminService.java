@@ -12,6 +12,7 @@ import io.coffer.gateway.access.meter.Metering;
 import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Ticket;
 import io.coffer.gateway.api.admin.route.Access;
@@ -277,10 +278,17 @@ public final class AdminService implements ExchangeHandler {
         return body;
     }
 
-    private static Answer run(AdminRequest request, AuditNotes audit, Ticket ticket)
+    private Answer run(AdminRequest request, AuditNotes audit, Ticket ticket)
             throws BackupException, AdminException, RefusedException, RequestException {
         audit.runs(request);
-        Object document = request.route().operation().run(request);
+        ActCheck check = request.checkedBy(parts.identities().safeguards());
+        Object document;
+        try {
+            document = request.route().operation().run(request);
+        } catch (AdminException | BackupException | RefusedException | RequestException e) {
+            check.failed(refusal(e).status());
+            throw e;
+        }
         Answer answer = switch (document) {
             case null -> new Answer(204, "", ByteBuffer.allocate(0));
             case Csv table -> new Answer(200, "text/csv; charset=utf-8", table.bytes());

@@ -12,7 +12,6 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +30,6 @@ final class AuditNotes {
 
     private static final int SHORTEST_SECRET = 8;
     private static final int FIRST_SERVER_ERROR = 500;
-    private static final Pattern USER_INFO = Pattern.compile("//[^/\"]*@");
 
     private final AuditLog log;
     private final AuditEvent.Builder event;
@@ -79,9 +77,7 @@ final class AuditNotes {
     }
 
     private void describe(AdminRequest request) {
-        request.auditedValues()
-                .forEach((name, value) ->
-                        event.detail(name, USER_INFO.matcher(value).replaceAll("//")));
+        request.auditedValues().forEach(event::detail);
     }
 
     /** @param cause may know a reason for the operator that says more than the client is told */

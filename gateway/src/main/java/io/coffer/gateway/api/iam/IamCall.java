@@ -306,7 +306,7 @@ final class IamCall {
         Map<String, List<String>> facts =
                 new HashMap<>((entity == null ? caller : identities.entities().about(caller, entity)).facts());
         facts.putAll(requested);
-        return new Caller(caller.identity(), facts);
+        return caller.withFacts(facts);
     }
 
     /** The ARN of the holder's permissions boundary; null if it has none. */

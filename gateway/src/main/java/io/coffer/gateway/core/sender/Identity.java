@@ -64,6 +64,13 @@ public sealed interface Identity {
             return new Signed(account, accessKey, principal, others, standing);
         }
 
+        /** Whether this is a session that began with a one-time code. */
+        public boolean hasSecondFactor() {
+            return principal.context().entrySet().stream()
+                    .anyMatch(fact -> fact.getKey().equalsIgnoreCase("aws:MultiFactorAuthPresent")
+                            && fact.getValue().contains("true"));
+        }
+
         public AccountId accountId() {
             return account.id();
         }

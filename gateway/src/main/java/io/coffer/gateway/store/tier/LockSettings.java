@@ -13,13 +13,15 @@ import java.util.regex.Pattern;
  * @param allowWeakerProtection whether conversions and storage classes may move locked versions to a protection that tolerates fewer failures. See
  *     docs/concepts/protection.md#locked-versions
  * @param longestWindow the longest recovery window of a bucket, and the longest lifetime of a view. See docs/use/recovery-window.md#the-window
+ * @param rescueKey the id of a key of the root that needs neither the second factor nor approval at this gateway. See docs/operate/harden.md#if-you-are-locked-out
  */
-public record LockSettings(List<String> tiers, boolean allowWeakerProtection, Duration longestWindow) {
+public record LockSettings(
+        List<String> tiers, boolean allowWeakerProtection, Duration longestWindow, String rescueKey) {
 
     private static final Pattern PLACE = Pattern.compile("https?://[^/\\s]+@[^/@\\s]+/[A-Za-z0-9][A-Za-z0-9._-]+");
 
     public LockSettings() {
-        this(List.of(), false, Duration.ofDays(90));
+        this(List.of(), false, Duration.ofDays(90), "");
     }
 
     public LockSettings {

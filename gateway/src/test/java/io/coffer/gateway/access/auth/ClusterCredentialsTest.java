@@ -15,6 +15,7 @@ import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.identity.TestIdentities;
 import io.coffer.gateway.access.share.FullQueues;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.TestShares;
@@ -99,7 +100,7 @@ final class ClusterCredentialsTest {
     @Test
     void onlyLongPoliciesAreParsedInATurnOfTheirAccount() throws Exception {
         group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
-        Identities identities = Identities.of(
+        Identities identities = TestIdentities.of(
                 metadata(), credentials, sealer, TestSwitches.of(), clock(), new SecureRandom(), TestShares.standard());
         String policy = "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"*\",\"Resource\":\"arn:aws:s3:::%s\"}}"
                 .formatted("b".repeat(18_000));

@@ -77,7 +77,7 @@ abstract class IdentityFixture {
 
     final Identities gateway(SwitchSource limits) {
         MetadataService metadata = new MetadataService(group, clock, Random::new, Duration.ofMillis(50));
-        return Identities.of(
+        return TestIdentities.of(
                 metadata,
                 new ClusterCredentials(metadata, sealer, clock),
                 sealer,

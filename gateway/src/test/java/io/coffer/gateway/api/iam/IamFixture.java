@@ -24,6 +24,7 @@ import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.identity.Sessions;
+import io.coffer.gateway.access.identity.TestIdentities;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.iam.query.QueryApi;
@@ -84,8 +85,8 @@ abstract class IamFixture {
                 new MetadataService(group, clock, ThreadLocalRandom::current, Duration.ofMillis(100));
         SecretSealer sealer = new SecretSealer(new Sealer(new byte[32], random));
         credentials = new ClusterCredentials(metadata, sealer, clock);
-        identities =
-                Identities.of(metadata, credentials, sealer, TestSwitches.of(), clock, random, TestShares.standard());
+        identities = TestIdentities.of(
+                metadata, credentials, sealer, TestSwitches.of(), clock, random, TestShares.standard());
         ResourceFacts facts = new StoredFacts(
                 metadata,
                 new ObjectLookup(metadata),

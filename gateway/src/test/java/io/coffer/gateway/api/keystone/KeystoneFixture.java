@@ -16,6 +16,7 @@ import io.coffer.gateway.access.auth.SessionTokens;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.identity.TestIdentities;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.s3.FakeExchange;
@@ -63,7 +64,7 @@ final class KeystoneFixture implements AutoCloseable {
         MetadataService metadata =
                 new MetadataService(group, clock, ThreadLocalRandom::current, Duration.ofMillis(100));
         SecretSealer sealer = new SecretSealer(new Sealer(new byte[32], random));
-        this.identities = Identities.of(
+        this.identities = TestIdentities.of(
                 metadata,
                 new ClusterCredentials(metadata, sealer, clock),
                 sealer,

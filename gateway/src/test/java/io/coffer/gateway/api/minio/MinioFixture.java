@@ -21,6 +21,7 @@ import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.identity.TestIdentities;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.share.TestShares;
@@ -83,7 +84,7 @@ final class MinioFixture implements AutoCloseable {
         MetadataService service =
                 new MetadataService(metadata, clock, ThreadLocalRandom::current, Duration.ofMillis(200));
         SecretSealer sealer = new SecretSealer(new Sealer(new byte[32], RANDOM));
-        this.identities = Identities.of(
+        this.identities = TestIdentities.of(
                 service,
                 new ClusterCredentials(service, sealer, clock),
                 sealer,

@@ -204,7 +204,7 @@ final class MinioRightsTest {
         store.identities
                 .keys()
                 .create(
-                        new Caller(new Identity.Signed(MinioFixture.ROOT, "ROOT"), Map.of()),
+                        new Caller(new Identity.Signed(MinioFixture.ROOT, "ROOT"), Map.of(), null),
                         MinioFixture.ROOT.id(),
                         user,
                         wanted);

@@ -432,7 +432,7 @@ class LockedBytesTest extends LockFixture {
                 buckets,
                 writer,
                 tiers,
-                new LockSettings(List.of(), true, new LockSettings().longestWindow()),
+                new LockSettings(List.of(), true, new LockSettings().longestWindow(), ""),
                 Runnable::run,
                 InstantSource.system());
 

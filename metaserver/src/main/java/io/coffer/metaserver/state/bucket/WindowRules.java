@@ -1,6 +1,7 @@
 package io.coffer.metaserver.state.bucket;
 
 import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.LockTime;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -17,7 +18,6 @@ import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
@@ -127,7 +127,7 @@ public final class WindowRules {
         WindowState.Shortening waiting = state.shortening();
         long due = waiting != null && waiting.lengthMillis() <= millis
                 ? waiting.dueMillis()
-                : stamp.lockMillis() + StateLimits.onLockClock(window.lengthMillis());
+                : stamp.lockMillis() + LockTime.atMostIn(window.lengthMillis());
         state = state.withShortening(new WindowState.Shortening(millis, due));
     }
 

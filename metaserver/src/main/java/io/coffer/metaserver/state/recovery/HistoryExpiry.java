@@ -1,10 +1,10 @@
 package io.coffer.metaserver.state.recovery;
 
+import io.coffer.common.metadata.LockTime;
 import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.PartitionScope;
@@ -92,7 +92,7 @@ public final class HistoryExpiry {
             return Long.MAX_VALUE;
         }
         return entry.getLockMillis()
-                + StateLimits.onLockClock(window.lengthMillis())
+                + LockTime.atMostIn(window.lengthMillis())
                 - scope.stamp().lockMillis();
     }
 

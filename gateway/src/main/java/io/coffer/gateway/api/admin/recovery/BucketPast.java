@@ -28,8 +28,7 @@ record BucketPast(WindowsReply reply, HistoryReply history, long nowMicros) {
 
     /** The lock clock moves only with commands, so its present time is an estimate. */
     long earliestMicros() {
-        long lockMillis =
-                reply.lockMillis() + Math.max(0, TimeUnit.MICROSECONDS.toMillis(nowMicros) - reply.clockMillis());
+        long lockMillis = reply.time().expectedAt(TimeUnit.MICROSECONDS.toMillis(nowMicros));
         return Math.max(
                 history.earliestMicros(),
                 TimeUnit.MILLISECONDS.toMicros(lockMillis - bucket().window().lengthMillis()));

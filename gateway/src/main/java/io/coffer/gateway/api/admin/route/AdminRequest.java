@@ -4,15 +4,24 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.ActCheck;
+import io.coffer.gateway.access.safeguard.GuardedCall;
+import io.coffer.gateway.access.safeguard.Safeguards;
+import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -22,8 +31,10 @@ import tools.jackson.databind.json.JsonMapper;
 public final class AdminRequest {
     public static final int MAX_LIMIT = 1000;
 
+    private static final Pattern USER_INFO = Pattern.compile("//[^/\"]*@");
+
     private final Route route;
-    private final @Nullable Caller caller;
+    private @Nullable Caller caller;
     private final Scope scope;
     private final List<String> segments;
     private final Request http;
@@ -103,6 +114,47 @@ public final class AdminRequest {
     public AdminRequest chargedBy(Charger ofExchange) {
         charger = ofExchange;
         return this;
+    }
+
+    /** Begins the check of the call's protected acts. */
+    public ActCheck checkedBy(Safeguards safeguards) {
+        ActCheck check = safeguards.begin(new GuardedCall(AuditEvent.Api.ADMIN, route.name(), http, this::arguments));
+        caller = caller == null ? null : caller.in(check);
+        return check;
+    }
+
+    /** See {@link ActCheck#protect}. The approvers see the audited fields and the notes so far. */
+    public void protect(Act act, String subject, Object... ids) throws RequestException {
+        Objects.requireNonNull(caller().check()).protect(act, subject, ids);
+    }
+
+    private GuardedCall.Arguments arguments() {
+        Map<String, String> exact = new HashMap<>();
+        Map<String, String> shown = new HashMap<>();
+        for (Field field : route.query()) {
+            if (!parameters(field.name()).isEmpty()) {
+                exact.put('?' + field.name(), JsonMapper.shared().writeValueAsString(parameters(field.name())));
+                shown.put(field.name(), Redaction.HIDDEN);
+            }
+        }
+        for (Field field : route.body()) {
+            if (has(field.name())) {
+                exact.put(
+                        field.name(),
+                        JsonMapper.shared()
+                                .writer()
+                                .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+                                .writeValueAsString(member(field.name())));
+                shown.put(field.name(), field.audited() ? "" : Redaction.HIDDEN);
+            }
+        }
+        shown.putAll(auditedValues());
+        shown.values().removeIf(String::isEmpty);
+        for (String name : route.parameters()) {
+            exact.put('/' + name, path(name));
+            shown.put(name, path(name));
+        }
+        return new GuardedCall.Arguments(shown, GuardedCall.Arguments.of(exact).exact());
     }
 
     /** SlowDown. */
@@ -271,6 +323,7 @@ public final class AdminRequest {
                                 : parameter(field.name())));
         route.body().stream().filter(Field::audited).forEach(field -> putAudited(values, field));
         values.putAll(notes);
+        values.replaceAll((_, value) -> USER_INFO.matcher(value).replaceAll("//"));
         return values;
     }
 

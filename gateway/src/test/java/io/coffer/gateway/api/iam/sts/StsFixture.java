@@ -28,6 +28,7 @@ import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.identity.TestIdentities;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.iam.query.QueryClient;
@@ -75,7 +76,7 @@ public final class StsFixture implements AutoCloseable {
         MetadataService metadata =
                 new MetadataService(group, clock, ThreadLocalRandom::current, Duration.ofSeconds(30));
         SecretSealer sealer = new SecretSealer(new Sealer(new byte[32], random));
-        this.identities = Identities.of(
+        this.identities = TestIdentities.of(
                 metadata,
                 new ClusterCredentials(metadata, sealer, clock),
                 sealer,

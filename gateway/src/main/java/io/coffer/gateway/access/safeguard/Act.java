@@ -1,0 +1,36 @@
+package io.coffer.gateway.access.safeguard;
+
+/** The one list of protected acts. The names are stored, and appear in the admin API, so they never change. */
+public enum Act {
+    FORCE_DELETE_BUCKET("delete a bucket with its contents"),
+    FORCE_DELETE_ACCOUNT("delete an account with its identities"),
+    SHORTEN_WINDOW("shorten a recovery window"),
+    PURGE_WINDOW("purge a recovery window early"),
+    LIFT_HOLD("lift a hold"),
+    WEAKEN_DEFAULT_RETENTION("weaken a default retention"),
+    BYPASS_GOVERNANCE("bypass a governance retention"),
+    DISABLE_MASTER_KEY("withdraw a master key"),
+    GIVE_UP_DATA("give up stored data"),
+    CHANGE_BACKUPS("change the metadata backups"),
+    CHANGE_REMOTE("add, change or remove a remote"),
+    STOP_REPLICATION("stop a replication"),
+    CHANGE_TIER("add or remove a tier"),
+    CHANGE_PAIR("start or end a pairing"),
+    CREATE_JOIN_TOKEN("create a join token"),
+    CHANGE_IDENTITY_PROVIDER("change an identity provider"),
+    CHANGE_DESTINATION("change a destination of alarms or audit records"),
+    CHANGE_OPERATOR("change the role or the permissions of an operator"),
+    CHANGE_CREDENTIALS("change the credentials of an operator"),
+    CHANGE_SAFEGUARDS("change the safeguards");
+
+    private final String words;
+
+    Act(String words) {
+        this.words = words;
+    }
+
+    /** A phrase that can follow "to". */
+    public String words() {
+        return words;
+    }
+}

@@ -1,0 +1,30 @@
+package io.coffer.gateway.access.safeguard;
+
+import java.time.Duration;
+
+/**
+ * The safeguards that the operators have switched on.
+ *
+ * @param alarms whether protected acts raise an alarm. Each of the other two implies it
+ * @param secondFactor whether operators need a one-time code to change anything
+ * @param waitMillis the time after which a request needs no approver; 0 if it always needs one
+ */
+public record SafeguardRule(boolean alarms, boolean secondFactor, boolean approvals, long waitMillis) {
+
+    public static final SafeguardRule OFF =
+            new SafeguardRule(false, false, false, Duration.ofHours(72).toMillis());
+
+    public static final Duration LONGEST_WAIT = Duration.ofDays(30);
+
+    public SafeguardRule {
+        alarms |= secondFactor || approvals;
+    }
+
+    /** Whether this rule gives up any protection of the other. */
+    public boolean isWeakerThan(SafeguardRule other) {
+        boolean sooner = waitMillis != 0 && (other.waitMillis == 0 || waitMillis < other.waitMillis);
+        return (other.alarms && !alarms)
+                || (other.secondFactor && !secondFactor)
+                || (other.approvals && (!approvals || sooner));
+    }
+}

@@ -1,0 +1,98 @@
+package io.coffer.gateway.access.safeguard;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.cache.Recent;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+
+/** The stored {@link SafeguardRule}, and the entry of all front ends to the check of protected acts. Thread-safe; blocks. */
+public final class Safeguards {
+
+    private final Parts parts;
+    private final JsonValue<SafeguardRule> stored;
+    private final Recent<String, SafeguardRule> recent;
+    private final Approvals approvals;
+    private final Weakenings weakenings;
+
+    /** @param rescueKey the id of the root's key that this host's configuration exempts; empty for none */
+    public record Parts(
+            MetadataService metadata,
+            Sealer sealer,
+            AuditLog audit,
+            String rescueKey,
+            InstantSource clock,
+            SecureRandom random) {}
+
+    public Safeguards(Parts parts) {
+        this.parts = parts;
+        this.stored = new JsonValue<>(parts.metadata, ValueNames.SAFEGUARDS, SafeguardRule.class, SafeguardRule.OFF);
+        this.recent = new Recent<>(parts.clock);
+        this.approvals = new Approvals(parts.metadata, parts.clock, parts.random);
+        this.weakenings = new Weakenings(parts.metadata);
+    }
+
+    public SafeguardRule rule() throws RequestException {
+        return stored.read();
+    }
+
+    /** The answer may be a second old. */
+    public SafeguardRule recentRule() throws RequestException {
+        return recent.get("", this::rule);
+    }
+
+    /**
+     * Replaces the rule, and ends the open requests. The caller has checked that the change is allowed.
+     *
+     * @param before the rule on which that check was based. ConcurrentModification if another one is stored
+     * @param by names the author in the ended requests
+     */
+    public void replace(SafeguardRule before, SafeguardRule after, String by) throws RequestException {
+        parts.metadata.requireVersion(KnownVersions.RELEASE_0_4, "Safeguards");
+        approvals.vetoAll(by);
+        try {
+            stored.update(current -> {
+                if (!current.equals(before)) {
+                    throw new RequestException(RequestError.CONCURRENT_MODIFICATION);
+                }
+                return after;
+            });
+        } finally {
+            recent.forget("");
+        }
+    }
+
+    /** Whether root on this host has exempted the key from the second factor and from approvals. Its acts still raise alarms. */
+    public boolean isRescueKey(Identity.Signed who) {
+        return !parts.rescueKey.isEmpty()
+                && who.accessKey().equals(parts.rescueKey)
+                && who.principal() instanceof Principal.Root
+                && who.standing().operator() == OperatorRole.FULL;
+    }
+
+    /** Begins a call that may turn out to be protected. This costs nothing if it is not. */
+    public ActCheck begin(GuardedCall call) {
+        return new ActCheck(this, parts, call.request().identity(), call);
+    }
+
+    /** Begins a call of a protocol that cannot ask for approval, so its protected acts are refused while approvals are on. */
+    public ActCheck beginUnapprovable(Identity sender) {
+        return new ActCheck(this, parts, sender, null);
+    }
+
+    public Approvals approvals() {
+        return approvals;
+    }
+
+    public Weakenings weakenings() {
+        return weakenings;
+    }
+}

@@ -1,0 +1,177 @@
+package io.coffer.gateway.api.admin.safeguard;
+
+import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.SIGNED;
+import static io.coffer.gateway.api.admin.route.Route.route;
+
+import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.Actor;
+import io.coffer.gateway.access.safeguard.Approval;
+import io.coffer.gateway.access.safeguard.Approvals;
+import io.coffer.gateway.access.safeguard.Safeguards;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import java.util.List;
+import java.util.Map;
+
+/** The routes of the requests for approval. No policy can deny an operator the list or the veto. */
+public final class ApprovalRoutes {
+
+    private final Safeguards safeguards;
+
+    /** A request for the approval of one call. */
+    record ListedApproval(
+            String id,
+            Approval.State state,
+            Act act,
+            @Meaning("The act in words.") String description,
+            String subject,
+
+            @Meaning("The interface and the name of the call.")
+            String operation,
+
+            @Meaning("Secrets are hidden.") Map<String, String> arguments,
+            String requester,
+            @Meaning("The requester's address.") String from,
+            String requested,
+
+            @Meaning("The expected time from which the call may run; empty while it needs an approver.")
+            String due,
+
+            String expires,
+            List<String> approvedBy,
+            int missingApprovers,
+            String vetoedBy,
+
+            @Meaning("Whether the caller may approve it now.")
+            boolean mayApprove,
+
+            @Meaning("Whether the caller may veto it now.") boolean mayVeto) {}
+
+    /** The caller of a route. */
+    private record Viewer(Actor actor, OperatorRole role) {
+
+        boolean sees(Approvals.Listed one) {
+            return role.isOfCluster() || hasAsked(one);
+        }
+
+        boolean mayVeto(Approvals.Listed one) {
+            return role == OperatorRole.FULL || role == OperatorRole.OPERATIONS || hasAsked(one);
+        }
+
+        private boolean hasAsked(Approvals.Listed one) {
+            return actor.is(one.request().asked().by());
+        }
+
+        ListedApproval show(Approvals.Listed one) {
+            Approval request = one.request();
+            Approval.Asked asked = request.asked();
+            boolean pending = one.state() == Approval.State.PENDING;
+            return new ListedApproval(
+                    request.id(),
+                    one.state(),
+                    asked.act(),
+                    asked.act().words(),
+                    asked.subject(),
+                    asked.operation(),
+                    asked.arguments(),
+                    asked.by().arn(),
+                    asked.from(),
+                    Times.text(asked.millis()),
+                    Times.textOrNever(one.dueMillis()),
+                    Times.text(one.expiryMillis()),
+                    request.approvers().stream().map(Actor::arn).toList(),
+                    pending ? request.missingApprovers() : 0,
+                    one.state() == Approval.State.VETOED ? request.vetoedBy() : "",
+                    pending
+                            && role == OperatorRole.FULL
+                            && actor.counts()
+                            && !hasAsked(one)
+                            && request.approvers().stream().noneMatch(actor::is),
+                    one.state().isOpen() && mayVeto(one));
+        }
+    }
+
+    private ApprovalRoutes(Safeguards safeguards) {
+        this.safeguards = safeguards;
+    }
+
+    public static List<Route> of(AdminParts parts) {
+        ApprovalRoutes routes = new ApprovalRoutes(parts.identities().safeguards());
+        return List.of(
+                route(
+                                "ListApprovals",
+                                "GET approvals",
+                                SIGNED,
+                                "Lists the open requests for approval, newest first. Operators see all, and others their own.")
+                        .query(Field.flag("all", "Includes the latest requests that have ended."))
+                        .lists(ListedApproval.class, routes::list),
+                route("GetApproval", "GET approvals/{id}", SIGNED, "Shows a request with its arguments.")
+                        .answers(
+                                ListedApproval.class,
+                                request -> routes.viewer(request).show(routes.find(request))),
+                route(
+                                "ApproveRequest",
+                                "POST approvals/{id}/approve",
+                                FULL,
+                                "Approves another person's request, who then repeats the call. 409 ApprovalEnded.")
+                        .answers(ListedApproval.class, routes::approve),
+                route(
+                                "VetoRequest",
+                                "POST approvals/{id}/veto",
+                                SIGNED,
+                                "Ends a request. It is for the requester, and for the roles FULL and OPERATIONS. 409 ApprovalEnded.")
+                        .answers(ListedApproval.class, routes::veto));
+    }
+
+    private Page<ListedApproval> list(AdminRequest request) throws AdminException, RequestException {
+        boolean all = request.switchedOn("all");
+        Viewer viewer = viewer(request);
+        return Page.all(safeguards.approvals().list().stream()
+                .filter(one -> viewer.sees(one) && (all || one.state().isOpen()))
+                .map(viewer::show)
+                .toList());
+    }
+
+    private ListedApproval approve(AdminRequest request) throws RequestException {
+        Viewer viewer = viewer(request);
+        return viewer.show(
+                safeguards.approvals().approve(find(request).request().id(), viewer.actor()));
+    }
+
+    private ListedApproval veto(AdminRequest request) throws AdminException, RequestException {
+        Viewer viewer = viewer(request);
+        Approvals.Listed found = find(request);
+        if (!viewer.mayVeto(found)) {
+            throw AdminException.denied("a veto takes the role FULL or OPERATIONS");
+        }
+        return viewer.show(safeguards.approvals().veto(found.request().id(), viewer.actor()));
+    }
+
+    private Approvals.Listed find(AdminRequest request) throws RequestException {
+        Approvals.Listed found = safeguards.approvals().list().stream()
+                .filter(one ->
+                        one.request().id().equalsIgnoreCase(request.path("id").strip()))
+                .filter(viewer(request)::sees)
+                .findFirst()
+                .orElseThrow(() -> new RequestException(RequestError.NO_SUCH_APPROVAL));
+        request.note("act", found.request().asked().act().name());
+        request.note("subject", found.request().asked().subject());
+        return found;
+    }
+
+    private Viewer viewer(AdminRequest request) throws RequestException {
+        return new Viewer(
+                Actor.of(request.caller().identity(), safeguards.rule()),
+                request.caller().operator());
+    }
+}

@@ -1,0 +1,29 @@
+package io.coffer.gateway.access.identity;
+
+import io.coffer.gateway.access.auth.ClusterCredentials;
+import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.access.safeguard.Safeguards;
+import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+
+/** Makes the identity services for tests without a whole gateway. */
+public final class TestIdentities {
+    private TestIdentities() {}
+
+    public static Identities of(
+            MetadataService metadata,
+            ClusterCredentials credentials,
+            SecretSealer sealer,
+            SwitchSource switches,
+            InstantSource clock,
+            SecureRandom random,
+            Shares shares) {
+        Safeguards safeguards =
+                new Safeguards(new Safeguards.Parts(metadata, sealer.sealer(), AuditLog.NONE, "", clock, random));
+        return Identities.of(metadata, credentials, sealer, switches, clock, random, shares, safeguards);
+    }
+}
