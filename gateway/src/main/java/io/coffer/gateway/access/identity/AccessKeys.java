@@ -185,7 +185,7 @@ public final class AccessKeys {
     public void delete(Caller caller, AccessKey key) throws RequestException {
         store.change(() -> {
             AccessKey before = current(key);
-            requireMayChange(caller, before);
+            access.acts().ofKey(caller, requireMayChange(caller, before), before, null);
             store.tell(new IdentityCommand.ReplaceAccessKey(before, null, 0, 0));
             return before;
         });
@@ -206,13 +206,14 @@ public final class AccessKeys {
 
     private AccessKey replace(Caller caller, @Nullable AccessKey before, AccessKey after)
             throws RefusedException, RequestException {
-        requireMayChange(caller, after);
+        User owner = requireMayChange(caller, after);
         if (!after.equals(before)) {
             check(before, after);
             Switches rules = switches.ofAccountNow(after.account());
             if (before != null && caller.operator() != OperatorRole.FULL) {
                 requireOffered(rules, before, after);
             }
+            access.acts().ofKey(caller, owner, before, after);
             store.tell(new IdentityCommand.ReplaceAccessKey(
                     before, after, rules.get(Switch.MAX_ACTIVE_KEYS), maxKeys(caller, after, rules)));
         }
@@ -265,11 +266,13 @@ public final class AccessKeys {
         }
     }
 
-    private void requireMayChange(Caller caller, AccessKey key) throws RequestException {
+    /** Returns the key's user, or null for a key of an account's root. */
+    private @Nullable User requireMayChange(Caller caller, AccessKey key) throws RequestException {
         User user = key.user().isEmpty()
                 ? null
                 : entities.withId(User.class, key.user()).orElseThrow(() -> Entities.missing(EntityKind.USER, ""));
         access.requireMayChangeKeys(caller, key.account(), user);
+        return user;
     }
 
     private AccessKey current(AccessKey key) throws RequestException {

@@ -94,15 +94,8 @@ public final class Entities {
     public <E extends Entity> List<E> withIds(Class<E> type, List<String> ids) throws RequestException {
         List<Entity> found = new ArrayList<>();
         ids.forEach(id -> BuiltInPolicies.withId(id).ifPresent(found::add));
-        List<String> open = ids.stream()
-                .filter(id -> !ManagedPolicy.isBuiltIn(id))
-                .distinct()
-                .toList();
-        while (!open.isEmpty()) {
-            EntitiesReply reply = store.ask(new IdentityQuery.GetEntities(open));
-            found.addAll(reply.entities());
-            open = reply.next().isEmpty() ? List.of() : open.subList(open.indexOf(reply.next()), open.size());
-        }
+        found.addAll(store.withIds(
+                ids.stream().filter(id -> !ManagedPolicy.isBuiltIn(id)).toList()));
         return found.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
@@ -234,6 +227,7 @@ public final class Entities {
         if (before == null || !before.name().equals(after.name())) {
             requireFree(after);
         }
+        access.acts().ofEntity(caller, before, after);
         store.tell(new IdentityCommand.PutEntity(after));
         return same(after, after.withInfo(after.info().withRevision(after.info().revision() + 1)));
     }
@@ -265,6 +259,7 @@ public final class Entities {
             if (left != null) {
                 throw new RefusedException(Refusal.ENTITY_IN_USE, "it still has " + left);
             }
+            access.acts().ofEntity(caller, stored, null);
             store.tell(
                     new IdentityCommand.DeleteEntity(stored.id(), stored.info().revision(), withAll));
             return stored;

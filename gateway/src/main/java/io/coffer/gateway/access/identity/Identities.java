@@ -42,7 +42,7 @@ public record Identities(
             Safeguards safeguards) {
         IdentityStore store = new IdentityStore(metadata, credentials);
         RandomTexts texts = new RandomTexts(random);
-        IdentityAccess access = new IdentityAccess(store);
+        IdentityAccess access = new IdentityAccess(store, safeguards);
         Entities entities = new Entities(store, access, switches, clock, texts);
         return new Identities(
                 access,

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.Evaluator;
@@ -20,8 +21,15 @@ import org.jspecify.annotations.Nullable;
 public final class IdentityAccess {
     private final IdentityStore store;
 
-    IdentityAccess(IdentityStore store) {
+    private final IdentityActs acts;
+
+    IdentityAccess(IdentityStore store, Safeguards safeguards) {
         this.store = store;
+        this.acts = new IdentityActs(store, safeguards);
+    }
+
+    IdentityActs acts() {
+        return acts;
     }
 
     /** Whether the caller's role as an operator puts it above an account. */

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.identity.EntitiesReply;
+import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.IdentityQuery;
@@ -56,12 +57,23 @@ record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
         List<User> all = new ArrayList<>();
         String after = "";
         do {
-            EntitiesReply page =
-                    ask(new IdentityQuery.ListEntities(account, EntityKind.USER, IdentityQuery.OPERATORS, after, 1000));
+            EntitiesReply page = ask(new IdentityQuery.ListEntities(
+                    account, EntityKind.USER, IdentityQuery.OPERATORS, after, IdentityQuery.MAX_PAGE));
             page.entities().forEach(entity -> all.add((User) entity));
             after = page.next();
         } while (!after.isEmpty());
         return all;
+    }
+
+    List<Entity> withIds(List<String> ids) throws RequestException {
+        List<Entity> found = new ArrayList<>();
+        List<String> open = ids.stream().distinct().toList();
+        while (!open.isEmpty()) {
+            EntitiesReply reply = ask(new IdentityQuery.GetEntities(open));
+            found.addAll(reply.entities());
+            open = reply.next().isEmpty() ? List.of() : open.subList(open.indexOf(reply.next()), open.size());
+        }
+        return found;
     }
 
     void tell(IdentityCommand command) throws RefusedException, RequestException {

@@ -90,12 +90,16 @@ public final class Passwords {
     public Password setOfRoot(Caller caller, Account account, String password) throws RequestException {
         requireMayChangeRoot(caller, account);
         Password hashed = hash(caller, password, false);
+        access.acts().ofRootPassword(caller, account, true);
         roots.change(account.id(), _ -> Optional.of(hashed));
         return hashed;
     }
 
     public void removeOfRoot(Caller caller, Account account) throws RequestException {
         requireMayChangeRoot(caller, account);
+        if (rootHasOne(account.id())) {
+            access.acts().ofRootPassword(caller, account, false);
+        }
         roots.change(account.id(), _ -> Optional.empty());
     }
 

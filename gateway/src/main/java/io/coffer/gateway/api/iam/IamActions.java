@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.iam;
 
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.api.iam.query.QueryAction;
 import io.coffer.gateway.api.iam.query.QueryApi;
 import io.coffer.gateway.api.iam.query.QueryCall;
@@ -63,8 +64,15 @@ public final class IamActions {
     }
 
     private QueryResult run(QueryCall query, Handler handler) throws RequestException {
-        IamCall call = new IamCall(query, identities);
-        QueryResult result = handler.run(call);
+        ActCheck check = identities.safeguards().begin(query.guarded());
+        IamCall call = new IamCall(query, identities, check);
+        QueryResult result;
+        try {
+            result = handler.run(call);
+        } catch (RequestException e) {
+            check.failed(e.error().status());
+            throw e;
+        }
         if (!call.isAuthorised()) {
             throw new IllegalStateException(query.action() + " did not ask for permission");
         }

@@ -12,6 +12,7 @@ import io.coffer.gateway.access.identity.Change;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.EntityLimits;
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.api.iam.query.Parameters;
 import io.coffer.gateway.api.iam.query.QueryCall;
 import io.coffer.gateway.core.audit.AuditEvent;
@@ -62,10 +63,10 @@ final class IamCall {
         }
     }
 
-    IamCall(QueryCall query, Identities identities) throws RequestException {
+    IamCall(QueryCall query, Identities identities, ActCheck check) throws RequestException {
         this.query = query;
         this.identities = identities;
-        this.caller = identities.caller(query.request(), "iam");
+        this.caller = identities.caller(query.request(), "iam").in(check);
     }
 
     Parameters parameters() {

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -27,6 +28,9 @@ final class CallBody {
 
     /** The key of the request's body. It seals the answer too, under a new nonce, which saves a second derivation. */
     private @Nullable BodyKey key;
+
+    /** The body as it was read, after unsealing. */
+    private byte[] plain = {};
 
     CallBody(
             ObjectBody body,
@@ -54,6 +58,11 @@ final class CallBody {
         }
     }
 
+    /** The body in Base64, secrets included; empty if it has not been read. */
+    String exact() {
+        return Base64.getEncoder().encodeToString(plain);
+    }
+
     Fields fields() throws MinioException, RequestException, IOException {
         return fieldsOf(read());
     }
@@ -70,6 +79,7 @@ final class CallBody {
     }
 
     private Fields fieldsOf(byte[] json) throws MinioException, RequestException {
+        plain = json;
         ticket.expectTree(sender, json);
         return new Fields(json);
     }
@@ -97,6 +107,7 @@ final class CallBody {
             all.writeBytes(bytes);
         }
         ticket.awaitTurn(sender);
-        return all.toByteArray();
+        plain = all.toByteArray();
+        return plain;
     }
 }

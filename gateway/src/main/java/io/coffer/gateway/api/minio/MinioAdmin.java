@@ -10,6 +10,8 @@ import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.safeguard.ActCheck;
+import io.coffer.gateway.access.safeguard.GuardedCall;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.access.share.Ticket;
@@ -30,6 +32,7 @@ import io.coffer.gateway.store.payload.ObjectBodies;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -174,9 +177,32 @@ public final class MinioAdmin implements ExchangeHandler {
                 new Derivations(shares.bodyKeys(), Party.of(caller.account())),
                 parts.secrets());
         ticket.awaitTurn(caller.identity());
-        Answer answer = route.work().run(new Call(request, caller, parts.identities(), body, event));
+        ActCheck check = parts.identities()
+                .safeguards()
+                .begin(new GuardedCall(
+                        AuditEvent.Api.MINIO, route.name(), request, () -> arguments(request, body, event)));
+        Answer answer;
+        try {
+            answer = route.work().run(new Call(request, caller.in(check), parts.identities(), body, event));
+        } catch (MinioException | RequestException | RefusedException e) {
+            // These calls take several steps, so any failure may have left a change behind.
+            check.failed(500);
+            throw e;
+        }
         ticket.answerWith(answer.body(), exchange.peer().address().getAddress());
         return answer;
+    }
+
+    /** The approvers see what the audit log would record. */
+    private static GuardedCall.Arguments arguments(Request request, CallBody body, AuditEvent.Builder event) {
+        AuditEvent recorded = event.succeeded(200);
+        Map<String, String> shown = new HashMap<>(recorded.details());
+        shown.put("target", recorded.target());
+        List<String> exact = new ArrayList<>(List.of(request.path(), body.exact()));
+        request.query()
+                .list()
+                .forEach(parameter -> exact.addAll(List.of(parameter.name(), String.valueOf(parameter.value()))));
+        return new GuardedCall.Arguments(shown, exact);
     }
 
     private static void send(Exchange exchange, Answer answer, String id) {

@@ -19,6 +19,7 @@ import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -166,6 +167,7 @@ final class AccountOperations {
         suspensions.requireDeletable(account.id(), request.scope());
         if (request.switchedOn("force") && identities.entities().areOffered()) {
             requireNoBuckets(account);
+            request.protect(Act.FORCE_DELETE_ACCOUNT, "account " + account.name(), account.id());
             // If this breaks off, nobody works with half of the account's policies, and another call goes on.
             suspensions.disable(account.id(), request.scope());
             for (Class<? extends Entity> type : ORDER_OF_DELETION) {

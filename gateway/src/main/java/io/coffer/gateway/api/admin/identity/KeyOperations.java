@@ -57,6 +57,7 @@ final class KeyOperations {
                 true);
         boolean plain =
                 user.isEmpty() && wanted.name().isEmpty() && wanted.policy().isEmpty() && wanted.expiresMillis() == 0;
+        notePolicy(request);
         KeyJson.CreatedKey made;
         if (plain && named.areOfEarlierRelease(request)) {
             AccountKeys.NewKey key = earlier.createKey(account.id(), wanted.description());
@@ -65,7 +66,6 @@ final class KeyOperations {
             made = created(keys.create(request.caller(), account.id(), user, wanted));
         }
         request.note("accessKey", made.accessKey());
-        notePolicy(request);
         return made;
     }
 
@@ -84,6 +84,10 @@ final class KeyOperations {
         String description = description(request);
         String policy = request.document("policy");
         long expires = expires(request);
+        notePolicy(request);
+        if (request.has("expires") && expires == 0) {
+            request.note("expires", "never");
+        }
         AccessKey changed = keys.change(
                 request.caller(),
                 owned.key(),
@@ -91,10 +95,7 @@ final class KeyOperations {
                         .withDescription(request.has("description") ? description : key.description())
                         .withPolicy(request.has("policy") ? policy : key.policy())
                         .withExpiresMillis(request.has("expires") ? expires : key.expiresMillis()));
-        notePolicy(request);
-        if (request.has("expires") && expires == 0) {
-            request.note("expires", "never");
-        }
+
         return KeyJson.ListedKey.of(new OwnedKey(changed, owned.account(), owned.user(), owned.lastUse()));
     }
 

@@ -11,6 +11,7 @@ import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.Passwords;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -190,6 +191,7 @@ final class UserOperations {
         if (name.isEmpty() != request.flag("all")) {
             throw AdminException.invalid("give either 'user' or 'all'");
         }
+        request.protect(Act.CHANGE_IDENTITY_PROVIDER, "the directory");
         return new Rebound(federation.rebind(request.caller(), name).stream()
                 .map(User::name)
                 .toList());

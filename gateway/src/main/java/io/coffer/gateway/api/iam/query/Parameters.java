@@ -77,6 +77,11 @@ public final class Parameters {
         return new RequestException(RequestError.MALFORMED_QUERY_STRING, message);
     }
 
+    /** All parameters of the request, including secrets. */
+    SortedMap<String, String> all() {
+        return new TreeMap<>(values);
+    }
+
     /** The value, which may be empty, or null if the parameter is absent. */
     public @Nullable String optional(String name) {
         String value = values.get(prefix + name);

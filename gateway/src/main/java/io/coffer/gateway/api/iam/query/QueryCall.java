@@ -1,8 +1,11 @@
 package io.coffer.gateway.api.iam.query;
 
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.safeguard.GuardedCall;
 import io.coffer.gateway.core.audit.AuditEvent;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** One request of the query protocol, as its action sees it. Used by the request's own thread. */
 public final class QueryCall {
@@ -32,6 +35,9 @@ public final class QueryCall {
             "PolicyDocument",
             "AssumeRolePolicyDocument");
 
+    /** The parameters that differ between the repetitions of a call, or that say nothing about it. */
+    private static final Pattern PASSING = Pattern.compile("Action|Version|AuthenticationCode[12]|X-Amz-.*");
+
     private final String action;
     private final Request request;
     private final Parameters parameters;
@@ -60,6 +66,15 @@ public final class QueryCall {
 
     public Parameters parameters() {
         return parameters;
+    }
+
+    /** The call as a request for approval records it. */
+    public GuardedCall guarded() {
+        return new GuardedCall(AuditEvent.Api.IAM, action.substring(action.indexOf(':') + 1), request, () -> {
+            Map<String, String> all = parameters.all();
+            all.keySet().removeIf(PASSING.asMatchPredicate());
+            return GuardedCall.Arguments.of(all, name -> name.endsWith("Password"));
+        });
     }
 
     /** Tells the audit log what the call is about, as soon as that is known. */
