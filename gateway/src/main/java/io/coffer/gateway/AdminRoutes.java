@@ -35,6 +35,7 @@ import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.OpenApi;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.safeguard.ApprovalRoutes;
+import io.coffer.gateway.api.admin.safeguard.HardeningRoutes;
 import io.coffer.gateway.api.admin.safeguard.SafeguardRoutes;
 import io.coffer.gateway.api.admin.search.SearchRoutes;
 import io.coffer.gateway.api.admin.session.SessionRoutes;
@@ -135,6 +136,9 @@ final class AdminRoutes {
         routes.addAll(ConfigRoutes.of(features.clusterSettings));
         routes.addAll(SafeguardRoutes.of(admin));
         routes.addAll(ApprovalRoutes.of(admin));
+        routes.addAll(new HardeningRoutes(
+                        admin, features.clusterSettings, features.alarmDelivery, features.backups, features.pairs)
+                .routes());
         routes.addAll(PriceRoutes.of(admin));
         routes.addAll(StatementRoutes.of(admin, reach, features.usageReports));
         routes.addAll(DeliveryRoutes.of(admin, callers, store.objects, access.addresses, features.domains, delivery));

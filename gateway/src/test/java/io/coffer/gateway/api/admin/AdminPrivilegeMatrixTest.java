@@ -258,6 +258,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             F         POST kms/rewrap
             FOR       GET status
             FOR       GET health
+            FOR       GET hardening
             FOR       GET history
             FOR       GET certificates
             F         POST certificates/renew {'name':'s3.example.org'}

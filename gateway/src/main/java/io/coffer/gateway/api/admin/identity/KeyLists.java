@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists of access keys in the admin interface, narrowed to what the caller may see. Thread-safe. */
 final class KeyLists {
-    private static final Duration UNUSED_AFTER = Duration.ofDays(90);
+    static final Duration UNUSED_AFTER = Duration.ofDays(90);
     private static final Duration OLD_AFTER = Duration.ofDays(365);
 
     private final Identities identities;
@@ -96,7 +96,7 @@ final class KeyLists {
                 continue;
             }
             List<KeyFinding> findings = new ArrayList<>();
-            if (Math.max(owned.key().createdMillis(), owned.lastUsedMillis()) <= unusedSince) {
+            if (owned.isUnusedSince(unusedSince)) {
                 findings.add(KeyFinding.UNUSED);
             }
             if (owned.secretMadeMillis() <= oldSince) {

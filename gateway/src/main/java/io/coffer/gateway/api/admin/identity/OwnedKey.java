@@ -29,6 +29,10 @@ record OwnedKey(
         return lastUse == null ? 0 : lastUse.millis();
     }
 
+    boolean isUnusedSince(long millis) {
+        return Math.max(key.createdMillis(), lastUsedMillis()) <= millis;
+    }
+
     long secretMadeMillis() {
         return Math.max(key.createdMillis(), key.rotation().millis());
     }

@@ -521,6 +521,11 @@ public final class Pairs implements Measured {
                 there));
     }
 
+    /** Does not call the other site. */
+    public boolean isPaired() throws RequestException {
+        return stored.read().value().isPresent();
+    }
+
     /** Compares the current state of all items of both sites, whatever their ledgers say. */
     public Comparison compare() throws PairException, RefusedException, RemoteException, RequestException {
         return compare(line());

@@ -1,0 +1,193 @@
+package io.coffer.gateway.api.admin.safeguard;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.backup.job.BackupOrder;
+import io.coffer.common.backup.job.BackupSchedule;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.unit.Durations;
+import io.coffer.gateway.access.safeguard.SafeguardRule;
+import io.coffer.gateway.api.admin.identity.KeyReview;
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.safeguard.HardeningCheck.Item;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.feature.alert.AlarmDelivery;
+import io.coffer.gateway.feature.config.ClusterSettings;
+import io.coffer.gateway.feature.replication.pair.Pairs;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The review of a store's protection against a stolen key. It changes nothing, and calls no outside server. */
+public record HardeningRoutes(
+        AdminParts parts, ClusterSettings settings, AlarmDelivery alarms, BackupJobs backups, Pairs pairs) {
+
+    private static final Duration SHORTEST_SAFE_WAIT = Duration.ofDays(1);
+    private static final String MORE_KEYS = "Only the first " + AdminRequest.MAX_LIMIT + " keys were checked.";
+
+    public List<Route> routes() {
+        return List.of(Route.route(
+                        "GetHardening",
+                        "GET hardening",
+                        Access.READ_ONLY,
+                        "Checks the protection against a stolen key, and names a remedy for each gap.")
+                .lists(HardeningCheck.class, this::review));
+    }
+
+    private Page<HardeningCheck> review(AdminRequest request) throws RequestException, BackupException {
+        parts.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Safeguards");
+        SafeguardRule rule = parts.identities().safeguards().rule();
+        SettingsReview hosts = new SettingsReview(settings.survey());
+        List<HardeningCheck> checks = new ArrayList<>(List.of(
+                hosts.alarms(alarms.states().states().stream()
+                        .filter(state -> !state.failure().isEmpty())
+                        .map(AlarmDelivery.State::node)
+                        .distinct()
+                        .toList()),
+                hosts.auditLog(),
+                metadataBackups(),
+                windows(),
+                newBuckets(),
+                hosts.tls(),
+                operatorKeys(request, rule),
+                keyRights(request),
+                secondFactor(request.caller().account(), rule),
+                approvals(rule),
+                hosts.rescueKey()));
+        if (pairs.isPaired()) {
+            checks.add(new Item(
+                            "pair", "The other site of the pair", "Run 'coffer admin harden' at the other site too.")
+                    .notChecked("Each site has its own destinations, metadata backups and host settings.", List.of()));
+        }
+        return Page.all(checks);
+    }
+
+    private HardeningCheck metadataBackups() throws RequestException, BackupException {
+        Item item = new Item(
+                "backups",
+                "Metadata backups in another place",
+                "Run 'coffer admin backup schedule s3://BUCKET/PREFIX --endpoint URL --every 1h --last 24 --days 30 --key-file FILE'.");
+        BackupOrder order =
+                backups.agenda().schedule().map(BackupSchedule::order).orElse(null);
+        if (order == null) {
+            return item.missing("No backups are scheduled.", List.of());
+        }
+        List<String> place = List.of(order.location());
+        String problem = backups.health().problem();
+        if (!problem.isEmpty()) {
+            return item.missing("Backups are scheduled, but " + problem + '.', place);
+        }
+        if (order.endpoint().isEmpty()) {
+            return item.notChecked("Backups go to a directory. Check that it is mounted from another machine.", place);
+        }
+        return parts.identities().keys().find(order.accessKey()).isPresent()
+                ? item.notChecked(
+                        "This store has a key with the id that writes the backups. Check that they go to an independent store.",
+                        place)
+                : item.met("Backups are scheduled to " + order.location() + " in another store.");
+    }
+
+    private HardeningCheck windows() throws RequestException {
+        BucketsReply page = parts.buckets().list(null, "", "", "", Query.MAX_PAGE);
+        return new Item(
+                        "recovery-windows",
+                        "Recovery windows",
+                        "Run 'coffer admin bucket window BUCKET 14d' for each bucket.")
+                .judge(
+                        page.buckets().stream()
+                                .filter(bucket -> bucket.state() == Bucket.State.ACTIVE
+                                        && bucket.window().lengthMillis() == 0
+                                        && bucket.settings().partition().lock().defaultRetention() == null)
+                                .map(Bucket::qualifiedName)
+                                .toList(),
+                        "These buckets have neither a recovery window nor a default retention.",
+                        page.truncated() ? "Only the first " + page.buckets().size() + " buckets were checked." : "",
+                        "Every bucket has a recovery window or a default retention.");
+    }
+
+    private HardeningCheck newBuckets() throws RequestException {
+        Item item = new Item(
+                "new-buckets",
+                "A recovery window for new buckets",
+                "Run 'coffer admin profile set s3.recovery-window-days=14'.");
+        return parts.switches().ofCluster().get(Switch.WINDOW_DAYS) > 0
+                ? item.met("New buckets get a window, unless their tenant or account has another setting.")
+                : item.missing("The cluster gives new buckets no window.", List.of());
+    }
+
+    private HardeningCheck operatorKeys(AdminRequest request, SafeguardRule rule) throws RequestException {
+        KeyReview keys = KeyReview.ofOperators(parts, request);
+        String gap = keys.complete() ? "" : MORE_KEYS;
+        // Only the last use of a key is stored, and this very call may have replaced it.
+        if (gap.isEmpty()
+                && keys.accessKeys().isEmpty()
+                && !rule.secondFactor()
+                && !parts.buckets()
+                        .list(request.caller().account().id(), "", "", "", 1)
+                        .buckets()
+                        .isEmpty()) {
+            gap =
+                    "The root account owns buckets, and only the last use of a key is known. Programs with the root's or an operator's key cannot write once the second factor is required.";
+        }
+        return new Item(
+                        "operator-keys",
+                        "No operator's key in programs",
+                        "Give each program its own key with 'coffer admin key create --account root --bucket BUCKET'.")
+                .judge(
+                        keys.accessKeys(),
+                        "These keys of the root or of operators were last used for S3 or Swift. They cannot write while the second factor is required.",
+                        gap,
+                        "No key of the root or of an operator was last used for S3 or Swift.");
+    }
+
+    private HardeningCheck keyRights(AdminRequest request) throws RequestException {
+        KeyReview keys = KeyReview.ofAll(parts, request);
+        return new Item(
+                        "key-rights",
+                        "No keys with more rights than they use",
+                        "See 'coffer admin key report'. Disable unused keys, and replace the others with keys that are limited to their buckets.")
+                .judge(
+                        keys.accessKeys(),
+                        "These keys have been unused for 90 days, or were last used for objects and may also grant rights.",
+                        keys.complete() ? "" : MORE_KEYS,
+                        "No key has been unused for 90 days, and none that was last used for objects may grant rights.");
+    }
+
+    private HardeningCheck secondFactor(Account root, SafeguardRule rule) throws RequestException {
+        Item item = new Item(
+                "second-factor",
+                "A second factor for operators",
+                "Run 'coffer admin second-factor enrol' for each operator, and then 'coffer admin safeguards set --second-factor on'.");
+        return rule.secondFactor()
+                ? item.notChecked("The devices in the account " + root.name() + " were not checked.", List.of())
+                : item.missing("A key or a password alone lets an operator change everything.", List.of());
+    }
+
+    private static HardeningCheck approvals(SafeguardRule rule) {
+        Item item = new Item(
+                "approvals",
+                "Approval of destructive acts",
+                "Run 'coffer admin safeguards set --approvals on --waiting-time 3d', after all other steps.");
+        if (!rule.approvals()) {
+            return item.missing("One operator can destroy data at once.", List.of());
+        }
+        if (rule.waitMillis() == 0) {
+            return item.met("A protected act needs a second person.");
+        }
+        Duration wait = Duration.ofMillis(rule.waitMillis());
+        return wait.compareTo(SHORTEST_SAFE_WAIT) < 0
+                ? item.missing(
+                        "The waiting time of " + Durations.print(wait) + " leaves less than a day for a veto.",
+                        List.of())
+                : item.met("A protected act needs a second person, or waits for " + Durations.print(wait) + '.');
+    }
+}

@@ -1,0 +1,100 @@
+package io.coffer.gateway.api.admin.safeguard;
+
+import io.coffer.gateway.api.admin.safeguard.HardeningCheck.Item;
+import io.coffer.gateway.feature.config.NodeSettings;
+import io.coffer.gateway.feature.config.SettingsSurvey;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The checks of the settings that the hosts have in effect. */
+record SettingsReview(SettingsSurvey survey) {
+
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)\\w+://(localhost|127[.\\d]+|\\[::1])([:/].*)?");
+
+    /** @param failing the nodes whose last message was not accepted */
+    HardeningCheck alarms(List<String> failing) {
+        Item item = new Item(
+                "alarms",
+                "A destination for alarms",
+                "Run 'coffer admin config set alarms.webhook --ask url', or set alarms.email. Then run 'coffer admin alarm test'.");
+        return failing.isEmpty()
+                ? item.judge(
+                        hostsWhere(String::isEmpty, "alarms.webhook.url", "alarms.email.server"),
+                        "These hosts announce neither alarms nor requests for approval.",
+                        gap(),
+                        "Every gateway has a destination.")
+                : item.missing("The last message from these nodes has failed.", failing);
+    }
+
+    HardeningCheck auditLog() {
+        Item item = new Item(
+                "audit-log",
+                "An outside audit log",
+                "Run 'coffer admin config set audit.syslog address=tls://HOST:6514', or set audit.webhook.");
+        String[] keys = {"audit.syslog.address", "audit.webhook.url"};
+        List<String> without = hostsWhere(String::isEmpty, keys);
+        List<String> local =
+                hostsWhere(value -> value.isEmpty() || LOOPBACK.matcher(value).matches(), keys);
+        return without.isEmpty() && !local.isEmpty()
+                ? item.notChecked(
+                        "These hosts send their records to a local address. Check that they are passed on from there.",
+                        local)
+                : item.judge(
+                        without,
+                        "The audit records of these hosts have no copy elsewhere.",
+                        gap(),
+                        "Every gateway and metaserver has a destination.");
+    }
+
+    HardeningCheck tls() {
+        return new Item("tls", "TLS", "Set tls.enabled in the configuration of each host, and restart it.")
+                .judge(
+                        hostsWhere("false"::equals, "tls.enabled"),
+                        "These hosts serve plain HTTP. A proxy in front of them was not checked.",
+                        gap(),
+                        "Every gateway serves HTTPS.");
+    }
+
+    HardeningCheck rescueKey() {
+        return new Item(
+                        "rescue-key",
+                        "No rescue key",
+                        "Remove locks.rescue-key from the configuration of each host, and restart it.")
+                .judge(
+                        hostsWhere(value -> !value.isEmpty(), "locks.rescue-key"),
+                        "These hosts exempt a key from the second factor and from approvals.",
+                        gap(),
+                        "No gateway exempts a key.");
+    }
+
+    /** The hosts with a node that knows these keys, and on which all their values meet the condition. */
+    private List<String> hostsWhere(Predicate<String> condition, String... keys) {
+        Set<String> wanted = Set.of(keys);
+        return survey.reports().stream()
+                .filter(report -> {
+                    List<String> values = report.settings().values().stream()
+                            .filter(value -> wanted.contains(value.key()))
+                            .map(NodeSettings.Value::shown)
+                            .toList();
+                    return !values.isEmpty() && values.stream().allMatch(condition);
+                })
+                .map(SettingsSurvey.Report::host)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private String gap() {
+        if (!survey.silent().isEmpty()) {
+            return survey.silent().stream()
+                    .map(SettingsSurvey.SilentNode::host)
+                    .distinct()
+                    .sorted()
+                    .collect(Collectors.joining(", ", "No answer came from ", "."));
+        }
+        return hostsWhere(_ -> true, "tls.enabled").isEmpty() ? "No gateway has reported its settings." : "";
+    }
+}
