@@ -93,6 +93,8 @@ final class RenewedCluster {
         tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.TIER_STATES));
         // The backup has copied its own hold.
         tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.RENAME_HOLD));
+        // A request may have been vetoed or used since the backup.
+        tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.APPROVALS));
         // A token may have been withdrawn or used since the backup.
         each(tx, ClusterRows.TOKENS, 't', (row, _) -> tx.delete(ClusterRows.TOKENS, row));
         DocumentReply marks = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.BACKUP_MARKS));

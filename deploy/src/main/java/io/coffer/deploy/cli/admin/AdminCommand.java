@@ -107,6 +107,7 @@ public final class AdminCommand implements Callable<Integer> {
                     VerificationCommand.class,
                     VolumeCommand.class,
                     OrphanCommand.class),
+            CommandGroup.of("Guard against stolen keys", SafeguardsCommand.class, ApprovalCommand.class),
             CommandGroup.of(
                     "Work with other stores",
                     RemoteCommand.class,

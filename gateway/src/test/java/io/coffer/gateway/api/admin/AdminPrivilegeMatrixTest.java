@@ -349,6 +349,12 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             F         POST config {'unset':'alarms'}
             F         POST config/test {'unset':'alarms'}
             F         POST config/compare {}
+            FOR       GET safeguards
+            F         PATCH safeguards {}
+            *         GET approvals
+            *         GET approvals/1
+            F         POST approvals/1/approve
+            *         POST approvals/1/veto
             FOR       GET prices
             F         PUT prices/2030-01 {'currency':'EUR'}
             F         DELETE prices/2030-01
