@@ -12,7 +12,7 @@ import java.time.Duration;
 public record SafeguardRule(boolean alarms, boolean secondFactor, boolean approvals, long waitMillis) {
 
     public static final SafeguardRule OFF =
-            new SafeguardRule(false, false, false, Duration.ofHours(72).toMillis());
+            new SafeguardRule(false, false, false, Duration.ofDays(3).toMillis());
 
     public static final Duration LONGEST_WAIT = Duration.ofDays(30);
 

@@ -24,6 +24,6 @@ final class SafeguardsFormatTest {
 
 private static void assertStored(Object value, String golden) {
  String json = golden.replace('\'', '"');
- assertThat(StandardCharsets.UTF_8.decode(JsonValue.encode(value))).hasToString(json);
+ assertThat(StandardCharsets.UTF_8.decode(JsonValue.encode(value)).toString()).isEqualTo(json);
  assertThat(JsonMapper.shared().readValue(json, value.getClass())).isEqualTo(value);
 }}
