@@ -44,6 +44,7 @@
     <gson.version>2.15.0</gson.version>
     <nimbus-jose.version>10.11.1</nimbus-jose.version>
     <unboundid.version>7.0.7</unboundid.version>
+    <zxing.version>3.5.3</zxing.version>
     <!-- The newest whose SFTP client, which the tests use, is on Central. -->
     <sshd.version>2.20.1</sshd.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -375,6 +376,11 @@
         <groupId>com.unboundid</groupId>
         <artifactId>unboundid-ldapsdk</artifactId>
         <version>${unboundid.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.zxing</groupId>
+        <artifactId>core</artifactId>
+        <version>${zxing.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.sshd</groupId>

@@ -67,15 +67,21 @@ final class AccessLayer {
         blocks = new AccountBlocks(metadata, clock);
         facts = new StoredFacts(metadata, store.objects.lookup(), store.documents, blocks, store.keys, profiles);
         shares = Shares.of(settings.s3().maxConnections(), store.buckets::tenantOf);
-        authorizer = new Authorizer(facts, shares);
+
         acls = new AccessLists(metadata, store.documents, new KnownAccounts(metadata), new PublicAccess(facts));
         encryption = new ObjectEncryption(store.keys, settings.encryption().customerKeys(), parts.secrets());
         safeguards = new Safeguards(new Safeguards.Parts(
                 metadata, parts.sealer().sealer(), audit, settings.locks().rescueKey(), clock, parts.secrets()));
+        authorizer = new Authorizer(facts, shares, safeguards);
         credentials = new ClusterCredentials(metadata, parts.sealer(), clock);
         signers = new FlatRights(credentials, profiles);
         identities = Identities.of(
                 metadata, credentials, parts.sealer(), profiles, clock, parts.secrets(), shares, safeguards);
+        metadata.metrics()
+                .counter(
+                        "coffer.second.factor.wrong.codes",
+                        "One-time codes and recovery codes that were wrong or used before",
+                        identities.factors().devices()::wrongCodes);
         federation = new Federation(parts.federation(), parts.outbound(), identities, audit, clock);
         browsers = new BrowserSessions(
                 settings.console(), metadata, signers, identities.passwords(), parts.sealer(), clock, parts.secrets());

@@ -85,6 +85,7 @@ final class ArchitectureTest {
             Map.entry("Bouncy Castle", Set.of("org.bouncycastle..")),
             Map.entry("OpenTelemetry", Set.of("io.opentelemetry..")),
             Map.entry("Nimbus JOSE", Set.of("com.nimbusds..")),
+            Map.entry("ZXing", Set.of("com.google.zxing..")),
             Map.entry("acme4j", Set.of("org.shredzone.acme4j..")),
             Map.entry("MINA SSHD", Set.of("org.apache.sshd..")),
             Map.entry("UnboundID", Set.of("com.unboundid..")),

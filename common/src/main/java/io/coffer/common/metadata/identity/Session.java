@@ -48,6 +48,13 @@ public record Session(
             tags = Sorted.map(tags);
             context = Map.copyOf(context);
         }
+
+        /** The same with further values of condition keys. */
+        public Terms with(Map<String, List<String>> facts) {
+            Map<String, List<String>> all = new TreeMap<>(context);
+            all.putAll(facts);
+            return new Terms(name, policy, policyIds, tags, all);
+        }
     }
 
     @Override

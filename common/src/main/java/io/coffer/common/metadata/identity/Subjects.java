@@ -54,6 +54,10 @@ public final class Subjects {
         if (name.startsWith("account-") && slash > 0) {
             return Optional.of(ACCOUNT + name.substring(slash + 1));
         }
+        if (name.startsWith(ValueNames.SECOND_FACTOR)) {
+            String holder = name.substring(slash + 1);
+            return Optional.of((holder.startsWith(EntityKind.USER.idPrefix()) ? ENTITY : ACCOUNT) + holder);
+        }
         if (name.startsWith(ValueNames.TENANT_SWITCHES) && name.lastIndexOf('/') > slash) {
             return Optional.of(ofTenant(name.substring(slash + 1, name.lastIndexOf('/'))));
         }

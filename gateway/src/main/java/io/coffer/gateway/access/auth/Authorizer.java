@@ -6,6 +6,7 @@ import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.acl.AclMode;
@@ -59,6 +60,7 @@ public final class Authorizer implements AccessCheck {
 
     private final ResourceFacts resources;
     private final Shares shares;
+    private final @Nullable Safeguards safeguards;
     private final BucketPermissions.Cluster cluster;
 
     /** A decision. The reason for a refusal is formatted only for {@link #require}. */
@@ -68,7 +70,13 @@ public final class Authorizer implements AccessCheck {
         record Refused(Supplier<String> why) implements Decision {}
     }
 
+    /** For senders that are never operators, such as the visitors of websites. */
     public Authorizer(ResourceFacts resources, Shares shares) {
+        this(resources, shares, null);
+    }
+
+    public Authorizer(ResourceFacts resources, Shares shares, @Nullable Safeguards safeguards) {
+        this.safeguards = safeguards;
         this.shares = shares;
         this.resources = resources;
         this.cluster = new BucketPermissions.Cluster(resources, new PublicAccess(resources), this);
@@ -81,6 +89,9 @@ public final class Authorizer implements AccessCheck {
      */
     @Override
     public @Nullable Permit ask(AccessQuestion request) throws RequestException {
+        if (safeguards != null && isChangeByOperator(request) && safeguards.lacksSecondFactor(request.identity())) {
+            return null;
+        }
         return decide(request, null) instanceof Decision.Allowed(Permit permit) ? permit : null;
     }
 
@@ -91,6 +102,7 @@ public final class Authorizer implements AccessCheck {
      */
     @Override
     public Permit require(AccessQuestion request) throws RequestException {
+        requireSecondFactor(request);
         return switch (decide(request, null)) {
             case Decision.Allowed(Permit permit) -> permit;
             case Decision.Refused(Supplier<String> why) -> throw denied(why.get());
@@ -109,6 +121,23 @@ public final class Authorizer implements AccessCheck {
         return cluster.lists(bucket) == AclMode.FULL
                 && ask(new AccessQuestion(request, Set.of("s3:PutBucketOwnershipControls"), target, bucket, null))
                         == null;
+    }
+
+    private void requireSecondFactor(AccessQuestion request) throws RequestException {
+        if (safeguards != null && isChangeByOperator(request)) {
+            safeguards.requireSecondFactor(request.identity());
+        }
+    }
+
+    private static boolean isChangeByOperator(AccessQuestion request) {
+        if (request.identity() instanceof Identity.Signed who && who.standing().fromOperator()) {
+            for (String action : request.actions()) {
+                if (!action.startsWith("s3:Get") && !action.startsWith("s3:List")) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static RequestException denied(String why) {
@@ -210,6 +239,7 @@ public final class Authorizer implements AccessCheck {
     /** Fails with AccessDenied if no part of the request can be allowed, whichever resources it turns out to name. */
     @Override
     public Permit requirePossible(AccessQuestion request) throws RequestException {
+        requireSecondFactor(request);
         Bucket bucket = request.bucket();
         if (bucket == null) {
             return request.identity() instanceof Identity.Signed ? Permit.ANY : require(request);

@@ -23,6 +23,7 @@ import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.FactorFacts;
 import io.coffer.gateway.core.policy.IdentityPolicy;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.policy.Rights;
@@ -144,8 +145,7 @@ final class CredentialLoader {
                 rights,
                 standing(
                         kind,
-                        resolved.account(),
-                        user,
+                        role(resolved, user),
                         new Lineage(
                                 key.account(),
                                 key.user(),
@@ -225,22 +225,25 @@ final class CredentialLoader {
         context.put(
                 "aws:TokenIssueTime",
                 List.of(Instant.ofEpochMilli(session.issuedMillis()).toString()));
+        context.putIfAbsent(FactorFacts.PRESENT, List.of("false"));
+        OperatorRole operator = role(source, origin);
         Identity.Signed identity;
         if (session.role().isEmpty()) {
-            Standing.Kind kind = session.login() && limits.isEmpty() ? Standing.Kind.LOGIN : Standing.Kind.SESSION;
+            boolean proven = session.login() || (context.containsKey(FactorFacts.TIME) && !isLimited(source.key()));
+            Standing.Kind kind = proven && limits.isEmpty() ? Standing.Kind.LOGIN : Standing.Kind.SESSION;
             identity = new Identity.Signed(
                     source.account(),
                     session.accessKey(),
                     sources.principal(user, context),
                     sources.rights(user).withKeyPolicy(keyPolicy(source.key())).withSessionPolicies(limits),
-                    standing(kind, source.account(), user, lineage));
+                    standing(kind, operator, lineage));
         } else if (targets.entity(session.role()) instanceof Role role && role.sessionEpoch() == session.roleEpoch()) {
             identity = new Identity.Signed(
                     account(target),
                     session.accessKey(),
                     targets.principal(role, terms.name(), terms.tags(), context),
                     targets.rights(role).withSessionPolicies(limits),
-                    new Standing(Standing.Kind.ROLE_SESSION, OperatorRole.NONE, lineage));
+                    standing(Standing.Kind.ROLE_SESSION, operator, lineage));
         } else {
             return null;
         }
@@ -269,10 +272,23 @@ final class CredentialLoader {
         return sealed.remaining() < Long.BYTES ? 0 : sealed.duplicate().getLong(sealed.limit() - Long.BYTES);
     }
 
-    private static Standing standing(Standing.Kind kind, Account account, @Nullable User user, Lineage lineage) {
-        Standing plain = new Standing(kind, OperatorRole.NONE, lineage);
-        OperatorRole role = user != null ? user.operator() : account.root() ? OperatorRole.FULL : OperatorRole.NONE;
-        return plain.isHolder() ? new Standing(kind, role, lineage) : plain;
+    private static Standing standing(Standing.Kind kind, OperatorRole role, Lineage lineage) {
+        Standing plain = new Standing(kind, OperatorRole.NONE, lineage, role.isOfCluster());
+        return plain.isHolder() ? new Standing(kind, role, lineage, role.isOfCluster()) : plain;
+    }
+
+    /** The role of the key or login at the origin of a credential. */
+    private static OperatorRole role(ResolvedReply source, @Nullable Entity origin) {
+        if (isLimited(source.key())) {
+            return OperatorRole.NONE;
+        }
+        return origin instanceof User user
+                ? user.operator()
+                : origin == null && source.account().root() ? OperatorRole.FULL : OperatorRole.NONE;
+    }
+
+    private static boolean isLimited(@Nullable AccessKey key) {
+        return key != null && key.isLimited();
     }
 
     /** The account of a disabled tenant counts as disabled. */

@@ -19,6 +19,7 @@ import io.coffer.gateway.core.header.UploadCheck;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.policy.ConditionKey;
 import io.coffer.gateway.core.policy.Effort;
+import io.coffer.gateway.core.policy.FactorFacts;
 import io.coffer.gateway.core.policy.GivenFacts;
 import io.coffer.gateway.core.policy.PolicyFacts;
 import io.coffer.gateway.core.policy.Principal;
@@ -184,6 +185,7 @@ final class RequestFacts implements PolicyFacts {
             case AWS_SECURE_TRANSPORT -> Boolean.toString(request.secure());
             case AWS_CURRENT_TIME -> Instant.ofEpochMilli(request.nowMillis()).toString();
             case AWS_EPOCH_TIME -> Long.toString(TimeUnit.MILLISECONDS.toSeconds(request.nowMillis()));
+            case AWS_MFA_AGE -> FactorFacts.age(principal(), TimeUnit.MILLISECONDS.toSeconds(request.nowMillis()));
             case AWS_USER_AGENT -> header("User-Agent");
             case AWS_REFERER -> header("Referer");
             case AWS_REQUESTED_REGION -> region();

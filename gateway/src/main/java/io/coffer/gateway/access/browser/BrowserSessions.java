@@ -118,6 +118,18 @@ public final class BrowserSessions {
         return issue(session.accessKey(), session.issuedMillis(), session.lineage(), session.terms());
     }
 
+    /** The same session with further values of condition keys. Its earlier tokens do not gain them. */
+    public SignedIn with(SignedIn current, Map<String, List<String>> facts) throws RequestException {
+        Session session = current.session();
+        return facts.isEmpty()
+                ? current
+                : issue(
+                        session.accessKey(),
+                        session.issuedMillis(),
+                        session.lineage(),
+                        session.terms().with(facts));
+    }
+
     /** Ends a session with all its tokens. */
     public void end(SignedIn current) throws RefusedException, RequestException {
         Session session = current.session();
@@ -190,6 +202,9 @@ public final class BrowserSessions {
                 .map(Credential::identity)
                 .filter(identity -> identity.standing().lineage().equals(session.lineage()))
                 .findFirst()
+                .map(identity -> identity.standing().isTemporary()
+                        ? identity
+                        : identity.withContext(session.terms().context()))
                 .map(identity -> new SignedIn(session, identity, token));
     }
 

@@ -5,6 +5,8 @@ import io.coffer.common.job.JobKind;
 import io.coffer.gateway.access.auth.ClusterCredentials;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.auth.SessionTokens;
+import io.coffer.gateway.access.factor.Devices;
+import io.coffer.gateway.access.factor.VirtualDevices;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.access.share.Shares;
@@ -24,6 +26,7 @@ public record Identities(
         ManagedPolicies policies,
         AccessKeys keys,
         Passwords passwords,
+        SecondFactors factors,
         Tenants tenants,
         Sessions sessions,
         KeyUses uses,
@@ -44,12 +47,21 @@ public record Identities(
         RandomTexts texts = new RandomTexts(random);
         IdentityAccess access = new IdentityAccess(store, safeguards);
         Entities entities = new Entities(store, access, switches, clock, texts);
+        Devices devices = new Devices(metadata, sealer.sealer(), clock, random);
         return new Identities(
                 access,
                 entities,
                 new ManagedPolicies(entities),
                 new AccessKeys(store, entities, access, sealer, switches, clock, texts),
-                new Passwords(entities, new RootPasswords(metadata, clock), access, shares.passwords(), clock, random),
+                new Passwords(
+                        entities,
+                        new RootPasswords(metadata, clock),
+                        devices,
+                        access,
+                        shares.passwords(),
+                        clock,
+                        random),
+                new SecondFactors(devices, new VirtualDevices(metadata, devices), access, safeguards, clock),
                 new Tenants(store, switches, clock),
                 new Sessions(store, credentials, new SessionTokens(sealer), clock, texts),
                 new KeyUses(store),

@@ -106,8 +106,12 @@ public final class IdentityAccess {
         if (!administers && !account.id().equals(who.accountId())) {
             throw denied(caller, action, arn, "it belongs to another account");
         }
-        if (who.standing().kind() == Standing.Kind.SESSION) {
-            throw denied(caller, action, arn, "only the sessions of roles and of logins may manage identities");
+        if (who.standing().kind() == Standing.Kind.SESSION && !who.hasSecondFactor()) {
+            throw denied(
+                    caller,
+                    action,
+                    arn,
+                    "only the sessions of roles and of logins may manage identities without a one-time code");
         }
         Verdict verdict = Evaluator.evaluate(who.principal(), who.rights(), action, arn, caller.facts());
         if (verdict.outcome() == Verdict.Outcome.EXPLICIT_DENY || !verdict.isAllowed() && !administers && !implied) {

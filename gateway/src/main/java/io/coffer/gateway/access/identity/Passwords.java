@@ -6,6 +6,7 @@ import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.Password;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.factor.Devices;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestError;
@@ -31,6 +32,7 @@ public final class Passwords {
 
     private final Entities entities;
     private final RootPasswords roots;
+    private final Devices devices;
     private final IdentityAccess access;
     private final InstantSource clock;
     private final SecureRandom random;
@@ -39,6 +41,7 @@ public final class Passwords {
     Passwords(
             Entities entities,
             RootPasswords roots,
+            Devices devices,
             IdentityAccess access,
             Turns hashing,
             InstantSource clock,
@@ -46,6 +49,7 @@ public final class Passwords {
         this.hashing = hashing;
         this.entities = entities;
         this.roots = roots;
+        this.devices = devices;
         this.access = access;
         this.clock = clock;
         this.random = random;
@@ -132,6 +136,11 @@ public final class Passwords {
      * @return the user as it is stored now
      */
     public User verify(Party sender, @Nullable User claimed, String password) throws RequestException {
+        return verify(sender, claimed, password, "");
+    }
+
+    /** @param code if it is one of the user's recovery codes, the password is looked at even in a pause. The code stays unused */
+    public User verify(Party sender, @Nullable User claimed, String password, String code) throws RequestException {
         if (claimed == null) {
             throw refuse(sender, password, "there is no such user");
         }
@@ -144,18 +153,31 @@ public final class Passwords {
             }
             return stored.withPassword(step.apply(require(stored.password())));
         });
-        return verify(sender, claimed.password(), password, keeper, User::password);
+        return verify(
+                sender,
+                claimed.password(),
+                password,
+                !devices.isRecoveryCode(claimed.id(), code),
+                keeper,
+                User::password);
     }
 
     /** The same for an account's root. */
-    public Password verifyOfRoot(Party sender, @Nullable Account claimed, String password) throws RequestException {
+    public Password verifyOfRoot(Party sender, @Nullable Account claimed, String password, String code)
+            throws RequestException {
         if (claimed == null) {
             throw refuse(sender, password, "there is no such account");
         }
         Keeper<Password> keeper =
                 step -> roots.change(claimed.id(), stored -> Optional.of(step.apply(require(stored.orElse(null)))))
                         .orElseThrow();
-        return verify(sender, roots.find(claimed.id()).orElse(null), password, keeper, stored -> stored);
+        return verify(
+                sender,
+                roots.find(claimed.id()).orElse(null),
+                password,
+                !devices.isRecoveryCode(claimed.id().value(), code),
+                keeper,
+                stored -> stored);
     }
 
     /** Changes the stored password by compare-and-set, and returns the record that holds it. */
@@ -171,15 +193,16 @@ public final class Passwords {
             Party sender,
             @Nullable Password known,
             String password,
+            boolean pauses,
             Keeper<T> keeper,
             Function<T, @Nullable Password> in)
             throws RequestException {
-        if (known == null || isPaused(known)) {
+        if (known == null || (pauses && isPaused(known))) {
             throw refuse(sender, password, known == null ? NO_PASSWORD : paused(known));
         }
         try (Turns.Turn _ = hashing.enter(sender)) {
             T tried = keeper.note(stored -> {
-                if (isPaused(stored)) {
+                if (pauses && isPaused(stored)) {
                     throw wrong(paused(stored));
                 }
                 return stored.tried(clock.millis());

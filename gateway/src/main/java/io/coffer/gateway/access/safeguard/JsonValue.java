@@ -12,11 +12,11 @@ import java.nio.charset.StandardCharsets;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A named value in JSON, whose refusals become errors. Thread-safe; blocks. */
-final class JsonValue<T> {
+public final class JsonValue<T> {
 
     private final NamedValue<T, RequestException> value;
 
-    JsonValue(MetadataService metadata, String name, Class<T> type, T missing) {
+    public JsonValue(MetadataService metadata, String name, Class<T> type, T missing) {
         value = new NamedValue<>(
                 metadata,
                 name,
@@ -30,13 +30,22 @@ final class JsonValue<T> {
         return ByteBuffer.wrap(JsonMapper.shared().writeValueAsBytes(document));
     }
 
-    T read() throws RequestException {
+    public T read() throws RequestException {
         return value.read().value();
     }
 
-    T update(NamedValue.Change<T, RequestException, RequestException> change) throws RequestException {
+    public T update(NamedValue.Change<T, RequestException, RequestException> change) throws RequestException {
         try {
             return value.update(change).value();
+        } catch (RefusedException e) {
+            throw error(e);
+        }
+    }
+
+    /** See {@link NamedValue#rewrite}. */
+    public T rewrite(NamedValue.Change<T, RequestException, RequestException> change) throws RequestException {
+        try {
+            return value.rewrite(change).value();
         } catch (RefusedException e) {
             throw error(e);
         }

@@ -78,6 +78,24 @@ public final class Safeguards {
                 && who.standing().operator() == OperatorRole.FULL;
     }
 
+    /** Whether the sender may only read and obtain sessions. This costs nothing unless its credential is an operator's. */
+    public boolean lacksSecondFactor(Identity sender) throws RequestException {
+        return sender instanceof Identity.Signed who && needsSecondFactor(who) && !who.hasSecondFactor();
+    }
+
+    public boolean needsSecondFactor(Identity.Signed who) throws RequestException {
+        return who.standing().fromOperator() && recentRule().secondFactor() && !isRescueKey(who);
+    }
+
+    /** Every front end calls this before it changes anything or reveals a secret. */
+    public void requireSecondFactor(Identity sender) throws RequestException {
+        if (lacksSecondFactor(sender)) {
+            throw new RequestException(
+                    RequestError.SECOND_FACTOR_REQUIRED,
+                    "Without a one-time code, an operator can only read. Sign in with a code, or pass one to GetSessionToken. Give programs a key with a policy of its own.");
+        }
+    }
+
     /** Begins a call that may turn out to be protected. This costs nothing if it is not. */
     public ActCheck begin(GuardedCall call) {
         return new ActCheck(this, parts, call.request().identity(), call);

@@ -8,6 +8,7 @@ import io.coffer.gateway.access.federation.KeystoneLogins;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.rights.Holders;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.FactorFacts;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -54,7 +56,7 @@ public record Author(
         Principal who = request.identity().principal();
         String account = Objects.toString(who.account(), "");
         Map<String, List<String>> claims = new TreeMap<>(who.context());
-        claims.remove("aws:tokenissuetime");
+        claims.keySet().removeAll(Set.of("aws:tokenissuetime", FactorFacts.PRESENT, FactorFacts.TIME));
         if (who instanceof Principal.RoleSession role) {
             return new Author(
                     account, role.roleId(), role.roleArn(), role.sessionName(), ownTags(role, metadata), claims, "");

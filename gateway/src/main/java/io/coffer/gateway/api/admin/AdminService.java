@@ -15,6 +15,7 @@ import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Ticket;
+import io.coffer.gateway.api.admin.identity.SecondFactorRoutes;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -253,6 +254,9 @@ public final class AdminService implements ExchangeHandler {
         Caller caller = parts.identities().caller(signed, "admin");
         Route route = found.orElseThrow(() -> routes.missing(segments));
         Scope scope = Scope.of(route, caller);
+        if (SecondFactorRoutes.isNeededFor(route)) {
+            parts.identities().safeguards().requireSecondFactor(caller.identity());
+        }
         ticket.sentBy(caller.identity());
         String body = read(
                 ObjectBodies.open(exchange.body(), authentication.payload(), head.headers()),

@@ -33,12 +33,12 @@ final class AccountActions {
         table.read("GetAccountAuthorizationDetails", AccountActions::details);
 
         // Terraform asks for these lists before it deletes a user or a role, and stops at an error.
-        offerEmpty(table, "ListMFADevices", "MFADevices", IamCall::owner);
+
         offerEmpty(table, "ListSigningCertificates", "Certificates", IamCall::owner);
         offerEmpty(table, "ListServiceSpecificCredentials", "ServiceSpecificCredentials", IamCall::owner);
         offerEmpty(table, "ListInstanceProfilesForRole", "InstanceProfiles", call -> call.target(Kind.ROLE));
         offerEmpty(table, "ListInstanceProfiles", "InstanceProfiles", call -> call.authorise("*"));
-        offerEmpty(table, "ListVirtualMFADevices", "VirtualMFADevices", call -> call.authorise("*"));
+
         offerEmpty(table, "ListAccountAliases", "AccountAliases", call -> call.authorise("*"));
     }
 
@@ -78,17 +78,15 @@ final class AccountActions {
         figures.put(
                 "AccessKeysPerUserQuota",
                 call.identities().switches().ofAccount(call.account()).get(Switch.MAX_KEYS_PER_USER));
+        MfaActions.count(call, figures);
         figures.put("GroupsPerUserQuota", EntityLimits.GROUPS_OF_USER);
         figures.put("PolicySizeQuota", EntityLimits.POLICY_BYTES);
         figures.put("AssumeRolePolicySizeQuota", EntityLimits.TRUST_POLICY_BYTES);
         figures.put("VersionsPerPolicyQuota", EntityLimits.POLICY_VERSIONS);
         Stream.of(
-                        "AccountMFAEnabled",
                         "AccountPasswordPresent",
                         "AccountSigningCertificatesPresent",
                         "InstanceProfiles",
-                        "MFADevices",
-                        "MFADevicesInUse",
                         "ServerCertificates")
                 .forEach(absent -> figures.put(absent, 0));
         return IamXml.result(

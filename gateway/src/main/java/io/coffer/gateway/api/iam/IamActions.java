@@ -39,6 +39,7 @@ public final class IamActions {
         KeyActions.offer(table);
         LoginActions.offer(table);
         SshKeyActions.offer(table);
+        MfaActions.offer(table);
         PolicyActions.offer(table);
         PermissionActions.offer(table);
         TagActions.offer(table);
@@ -53,6 +54,14 @@ public final class IamActions {
     }
 
     void changeWithResult(String name, Handler handler) {
+        changeBeforeSecondFactor(name, call -> {
+            identities.safeguards().requireSecondFactor(call.caller().identity());
+            return handler.run(call);
+        });
+    }
+
+    /** For a change that decides for itself about an operator who lacks the second factor. */
+    void changeBeforeSecondFactor(String name, Handler handler) {
         actions.add(QueryAction.changing(name, call -> run(call, handler)));
     }
 

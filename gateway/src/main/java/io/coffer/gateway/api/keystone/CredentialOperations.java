@@ -39,6 +39,7 @@ final class CredentialOperations {
 
     Answer create(Call call) throws KeystoneException, RequestException, IOException {
         Owner owner = authorize(call, "iam:CreateAccessKey", "identity:ec2_create_credential");
+        identities.safeguards().requireSecondFactor(owner.caller().identity());
         String project = call.body().text("tenant_id");
         call.ticket().awaitTurn(owner.caller().identity());
         if (!Logins.isNamed(owner.account(), new Login.Reference(project, ""))) {
@@ -72,6 +73,7 @@ final class CredentialOperations {
 
     Answer delete(Call call) throws KeystoneException, RequestException {
         Owner owner = authorize(call, "iam:DeleteAccessKey", "identity:ec2_delete_credential");
+        identities.safeguards().requireSecondFactor(owner.caller().identity());
         identities.keys().delete(owner.caller(), key(call, owner));
         return Answer.DELETED;
     }
@@ -140,6 +142,7 @@ final class CredentialOperations {
     /** Never those of another user: the right to list keys must not become the right to use them. */
     private boolean showsSecrets(Owner owner) throws RequestException {
         return identities.switches().ofAccountNow(owner.account().id()).get(Switch.SECRET_READBACK)
+                && !identities.safeguards().lacksSecondFactor(owner.caller().identity())
                 && owner.caller().is(owner.account().id(), owner.user().id());
     }
 }

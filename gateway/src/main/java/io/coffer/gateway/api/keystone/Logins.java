@@ -141,6 +141,7 @@ final class Logins {
 
     /** Tokens are not stored, so one can be revoked only together with all other sessions of its user. */
     void revoke(Bearer bearer, Caller caller) throws RequestException {
+        identities.safeguards().requireSecondFactor(caller.identity());
         Optional<User> user =
                 identities.entities().withId(User.class, bearer.user().id());
         if (user.isPresent()) {

@@ -167,6 +167,9 @@ public final class MinioAdmin implements ExchangeHandler {
         Request request = unsigned.authenticated(id, authentication, exchange.peer(), now);
         event.by(request.identity());
         Caller caller = parts.identities().caller(request, "minio");
+        if (route.changes()) {
+            parts.identities().safeguards().requireSecondFactor(caller.identity());
+        }
         Shares shares = parts.identities().shares();
         ticket.sentBy(caller.identity());
         CallBody body = new CallBody(

@@ -129,6 +129,7 @@ final class AccountOperations {
             if (!verdict.isAllowed()) {
                 throw new RequestException(RequestError.ACCESS_DENIED).because(verdict.why());
             }
+            call.parts.identities().safeguards().requireSecondFactor(sender);
             stored.change(account, before -> before.with(changes, sender, call.parts.sealer()));
             call.parts
                     .audit()

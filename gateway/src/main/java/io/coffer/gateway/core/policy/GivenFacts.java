@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The facts of a request as a map gives them, followed by those of its principal and its resource. Immutable. */
@@ -61,6 +62,12 @@ public final class GivenFacts implements PolicyFacts {
         List<String> values = given.get(key.inLowerCase());
         if (values != null) {
             return values;
+        }
+        if (key.name() == ConditionKey.Name.AWS_MFA_AGE && who.context().containsKey(FactorFacts.TIME)) {
+            return given.getOrDefault("aws:epochtime", List.of()).stream()
+                    .filter(now -> now.matches("[0-9]{1,18}"))
+                    .flatMap(now -> Stream.ofNullable(FactorFacts.age(who, Long.parseLong(now))))
+                    .toList();
         }
         boolean asksForOwner = key.name() == ConditionKey.Name.AWS_RESOURCE_ACCOUNT
                 || key.name() == ConditionKey.Name.S3_RESOURCE_ACCOUNT;

@@ -4,8 +4,11 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.gateway.core.policy.FactorFacts;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.policy.Rights;
+import java.util.List;
+import java.util.Map;
 
 /** The sender of a request. */
 public sealed interface Identity {
@@ -48,7 +51,8 @@ public sealed interface Identity {
                                     principal instanceof Principal.User user ? user.id() : "",
                                     0,
                                     accessKey,
-                                    0)));
+                                    0),
+                            account.root() && rights.isUnlimited() && !accessKey.isEmpty()));
         }
 
         /** The account's root. */
@@ -60,15 +64,35 @@ public sealed interface Identity {
                     Rights.ROOT);
         }
 
+        /** The holder of a permanent key, with the context of a browser's session. */
+        public Signed withContext(Map<String, List<String>> context) {
+            Principal who = switch (principal) {
+                case Principal.Root root ->
+                    new Principal.Root(root.account(), root.canonicalId(), root.name(), context);
+                case Principal.User user ->
+                    new Principal.User(
+                            user.account(),
+                            user.canonicalId(),
+                            user.id(),
+                            user.name(),
+                            user.path(),
+                            user.tags(),
+                            context);
+                default -> throw new IllegalStateException("only users and roots have permanent keys");
+            };
+            return new Signed(account, accessKey, who, rights, standing);
+        }
+
         public Signed withRights(Rights others) {
             return new Signed(account, accessKey, principal, others, standing);
         }
 
         /** Whether this is a session that began with a one-time code. */
         public boolean hasSecondFactor() {
-            return principal.context().entrySet().stream()
-                    .anyMatch(fact -> fact.getKey().equalsIgnoreCase("aws:MultiFactorAuthPresent")
-                            && fact.getValue().contains("true"));
+            return principal
+                    .context()
+                    .getOrDefault(FactorFacts.PRESENT, List.of())
+                    .contains("true");
         }
 
         public AccountId accountId() {

@@ -3,6 +3,7 @@ package io.coffer.metaserver.state.identity;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.Entity;
@@ -19,6 +20,7 @@ import io.coffer.metaserver.state.account.AccessKeyRules;
 import io.coffer.metaserver.state.account.AccountRules;
 import io.coffer.metaserver.state.account.ChangeLog;
 import io.coffer.metaserver.state.account.RateRows;
+import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Transaction;
@@ -96,6 +98,7 @@ final class EntityRules {
         keys.forEach(key -> AccessKeyRules.delete(tx, key));
         reindex(tx, old.id(), entries(old), List.of());
         RateRows.delete(tx, Subjects.ofEntity(old.id()));
+        tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.SECOND_FACTOR + old.id()));
         tx.delete(IdentityRows.ENTITIES, IdentityRows.entity(old.id()));
         ChangeLog.note(tx, Subjects.ofEntity(old.id()));
     }

@@ -40,6 +40,7 @@ public final class IdentityRoutes {
                                 new AccountBlockOperations(reach, parts),
                                 new AccountOwnershipOperations(reach, newBuckets)),
                         new PasswordRoutes(parts, reach, browsers).routes(),
+                        new SecondFactorRoutes(parts, reach, browsers).routes(),
                         EntityRoutes.of(parts, reach, federation),
                         keys(new KeyOperations(parts, reach), new KeyLists(parts, reach)))
                 .flatMap(List::stream)

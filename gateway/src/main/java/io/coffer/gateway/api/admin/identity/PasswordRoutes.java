@@ -20,8 +20,10 @@ import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.FactorFacts;
 import io.coffer.gateway.core.policy.Principal;
 import java.util.List;
+import java.util.Objects;
 
 /** The routes for the password of an account's root, and for the caller's own. Thread-safe. */
 record PasswordRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions browsers) {
@@ -53,7 +55,10 @@ record PasswordRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions b
                         .body(
                                 password,
                                 Field.text("oldPassword", "The current password.")
-                                        .needed())
+                                        .needed(),
+                                Field.code(
+                                        "oneTimeCode",
+                                        "A one-time code or a recovery code, if the caller has a device."))
                         .does(this::changeOwn));
     }
 
@@ -70,6 +75,7 @@ record PasswordRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions b
     private void changeOwn(AdminRequest request) throws AdminException, RequestException {
         String password = request.required("password");
         String old = request.required("oldPassword");
+        String code = request.optional("oneTimeCode");
         Caller caller = request.caller();
         Account account = caller.account();
         if (!caller.identity().standing().isHolder()) {
@@ -78,13 +84,16 @@ record PasswordRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions b
         Lineage before = caller.identity().standing().lineage();
         if (caller.identity().principal() instanceof Principal.User self) {
             User user = new NamedEntities(parts, reach).selfOrAllowed(request, account, self.name(), CHANGE);
-            User changed = passwords().set(caller, passwords().verify(Party.of(account), user, old), password, false);
+            User proven = passwords().verify(Party.of(account), user, old, code);
+            requireCode(caller, code);
+            User changed = passwords().set(caller, proven, password, false);
             staySignedIn(
                     request,
                     new Lineage(
                             account.id(), user.id(), changed.sessionEpoch(), before.accessKey(), before.secretMark()));
         } else {
-            passwords().verifyOfRoot(Party.of(account), account, old);
+            passwords().verifyOfRoot(Party.of(account), account, old, code);
+            requireCode(caller, code);
             Lineage after = Lineage.of(account.id(), passwords().setOfRoot(caller, account, password));
             if (before.accessKey().isEmpty()) {
                 staySignedIn(request, after);
@@ -92,10 +101,21 @@ record PasswordRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions b
         }
     }
 
+    private void requireCode(Caller caller, String code) throws RequestException {
+        if (parts.identities().factors().challenge(caller.identity(), code).isEmpty()) {
+            parts.identities().safeguards().requireSecondFactor(caller.identity());
+        } else {
+            Objects.requireNonNull(caller.check()).noteFreshCode();
+        }
+    }
+
     /** The change has ended the caller's session together with all others. */
     private void staySignedIn(AdminRequest request, Lineage lineage) throws RequestException {
         if (request.browser().session().isPresent()) {
-            SignedIn next = browsers.begin(lineage, Session.Terms.NONE);
+            SignedIn next = browsers.begin(
+                    lineage,
+                    Session.Terms.NONE.with(FactorFacts.in(
+                            request.caller().identity().principal().context())));
             request.browser()
                     .setCookie(
                             browsers.cookie().set(next.token(), request.signed().secure()));

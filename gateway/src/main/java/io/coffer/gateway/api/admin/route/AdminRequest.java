@@ -138,7 +138,7 @@ public final class AdminRequest {
             }
         }
         for (Field field : route.body()) {
-            if (has(field.name())) {
+            if (has(field.name()) && field.type() != Field.Type.CODE) {
                 exact.put(
                         field.name(),
                         JsonMapper.shared()

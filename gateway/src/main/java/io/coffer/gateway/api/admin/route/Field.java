@@ -12,6 +12,7 @@ public record Field(String name, Type type, boolean required, boolean audited, S
      */
     public enum Type {
         TEXT,
+        CODE,
         FLAG,
         COUNT,
         /** A count that may need 63 bits. */
@@ -24,6 +25,11 @@ public record Field(String name, Type type, boolean required, boolean audited, S
 
     public static Field text(String name, String meaning) {
         return new Field(name, Type.TEXT, false, false, meaning);
+    }
+
+    /** A one-time code. It is no argument of a request for approval, since every repetition has another. */
+    public static Field code(String name, String meaning) {
+        return new Field(name, Type.CODE, false, false, meaning);
     }
 
     public static Field flag(String name, String meaning) {

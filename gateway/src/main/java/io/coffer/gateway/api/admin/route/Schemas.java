@@ -102,7 +102,7 @@ final class Schemas {
 
     static ObjectNode of(Field field) {
         ObjectNode schema = switch (field.type()) {
-            case TEXT -> typed("string");
+            case TEXT, CODE -> typed("string");
             case FLAG -> typed("boolean");
             case AMOUNT -> typed("integer").put("format", "int64").put("minimum", 0);
             case COUNT -> typed("integer").put("minimum", 0);

@@ -17,6 +17,8 @@ import io.coffer.gateway.api.admin.route.Sender;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Regions;
+import io.coffer.gateway.core.policy.FactorFacts;
+import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.feature.branding.Branding;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import java.util.List;
@@ -72,9 +74,17 @@ final class SessionOperations {
             long renewEveryMillis,
 
             OwnPassword password,
+            OwnSecondFactor secondFactor,
 
             @Meaning("That of the caller's tenant, or else the cluster's.")
             Branding branding) {}
+
+    record OwnSecondFactor(
+            @Meaning("Whether the caller can only read unless it has passed.")
+            boolean required,
+
+            boolean enrolled,
+            boolean passed) {}
 
     /** Whether the caller has a password that it can change. */
     enum OwnPassword {
@@ -114,7 +124,26 @@ final class SessionOperations {
                         .toList(),
                 sessions.renewalInterval().toMillis(),
                 password(caller),
+                secondFactor(caller.identity()),
                 branding.forPeopleOf(caller.account().tenant()));
+    }
+
+    private OwnSecondFactor secondFactor(Identity.Signed who) throws RequestException {
+        return new OwnSecondFactor(
+                parts.identities().safeguards().needsSecondFactor(who),
+                parts.identities().factors().of(who).isPresent(),
+                who.hasSecondFactor());
+    }
+
+    BrowserSession pass(AdminRequest request) throws AdminException, RequestException {
+        SignedIn session = current(request);
+        parts.identities()
+                .factors()
+                .devices()
+                .consume(session.identity().principal().userId(), request.required("oneTimeCode"));
+        return begin(
+                request,
+                sessions.with(session, FactorFacts.passedAt(parts.clock().millis())));
     }
 
     private OwnPassword password(Caller caller) throws RequestException {

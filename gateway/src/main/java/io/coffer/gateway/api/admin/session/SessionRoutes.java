@@ -58,12 +58,26 @@ public final class SessionRoutes {
                                 Field.text(
                                         "newPassword",
                                         "Replaces a password that was refused with PasswordChangeRequired."),
+                                Field.code(
+                                        "oneTimeCode",
+                                        "A one-time code or a recovery code, after SecondFactorRequired."),
+                                Field.flag(
+                                        "lostDevice",
+                                        "Asks for approval to remove an operator's lost device, in place of a code."),
                                 Field.text("code", "The parameter code from an OpenID provider. It needs state."),
                                 Field.text("state", "The provider's parameter state."),
                                 Field.text("issuer", "The provider's parameter iss, if it has sent one."))
                         .answers(
                                 SessionOperations.BrowserSession.class,
                                 request -> sessions.begin(request, signIns.check(request))),
+                route(
+                                "PassSecondFactor",
+                                "POST session/second-factor",
+                                SIGNED,
+                                "Passes the second factor in a browser's session, such as one from an OpenID provider.")
+                        .body(Field.code("oneTimeCode", "A one-time code or a recovery code.")
+                                .needed())
+                        .answers(SessionOperations.BrowserSession.class, sessions::pass),
                 route("GetSession", "GET session", SIGNED, "Describes the caller, and the routes that it may call.")
                         .answers(SessionOperations.BrowserSession.class, sessions::show),
                 route(

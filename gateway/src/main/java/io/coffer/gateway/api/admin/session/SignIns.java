@@ -13,14 +13,22 @@ import io.coffer.gateway.access.federation.CodeRequest;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.federation.Person;
 import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.identity.Passwords;
+import io.coffer.gateway.access.identity.SecondFactors;
+import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.safeguard.ActCheck;
+import io.coffer.gateway.access.safeguard.GuardedCall;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.sender.Identity;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,11 +85,46 @@ record SignIns(AdminParts parts, Federation federation, BrowserSessions browsers
             throw AdminException.invalid("give one of 'accessKey', 'account', 'directoryUser' and 'code'");
         }
         return switch (given.getFirst()) {
-            case "accessKey" -> withKey(request);
+            case "accessKey" -> pass(request, withKey(request));
             case "account" -> withPassword(request);
-            case "directoryUser" -> withDirectory(request);
-            default -> withCode(request);
+            case "directoryUser" -> pass(request, withDirectory(request));
+            // The answer of a provider works only once, so the code may follow by PassSecondFactor.
+            default -> request.has("oneTimeCode") ? pass(request, withCode(request)) : withCode(request);
         };
+    }
+
+    /** Asks a person who has a device for its code. The token of the given session must not have left the gateway. */
+    private SignedIn pass(AdminRequest request, SignedIn session) throws AdminException, RequestException {
+        if (request.flag("lostDevice")) {
+            removeLostDevice(request.signed(), session.identity());
+        }
+        return browsers.with(
+                session, parts.identities().factors().challenge(session.identity(), request.optional("oneTimeCode")));
+    }
+
+    /** An operator who has only a password gets no session in which to ask for this. */
+    private void removeLostDevice(Request http, Identity.Signed who) throws RequestException {
+        Identities identities = parts.identities();
+        Request signed = http.authenticated(
+                http.id(), new Authentication(who, http.payload(), http.headers()), http.peer(), http.nowMillis());
+        ActCheck check = identities
+                .safeguards()
+                .begin(new GuardedCall(
+                        AuditEvent.Api.ADMIN, "DeleteSecondFactor", signed, () -> GuardedCall.Arguments.of(Map.of())));
+        User user = who.principal() instanceof Principal.User self
+                ? identities.entities().require(User.class, who.accountId(), self.name())
+                : null;
+        try {
+            identities
+                    .factors()
+                    .remove(
+                            Caller.of(who, http.peer(), http.nowMillis()).in(check),
+                            new SecondFactors.Owner(who.account(), user),
+                            "");
+        } catch (RequestException e) {
+            check.failed(e.error().status());
+            throw e;
+        }
     }
 
     private SignedIn withKey(AdminRequest request) throws AdminException, RequestException {
@@ -95,12 +138,15 @@ record SignIns(AdminParts parts, Federation federation, BrowserSessions browsers
         String claimed = userName.isEmpty() ? accountName : userName + '@' + accountName;
         request.browser().event().detail("method", "password").claimed(claimed);
         String password = request.required("password");
+        String code = request.optional("oneTimeCode");
         Party client = Party.at(request.signed().peer().address().getAddress(), claimed);
         Passwords passwords = parts.identities().passwords();
         Account account = parts.identities().tenants().findAccount(accountName).orElse(null);
         if (account == null || userName.isEmpty()) {
-            Password proven = passwords.verifyOfRoot(client, account, password);
-            return browsers.begin(Lineage.of(Objects.requireNonNull(account).id(), proven), Session.Terms.NONE);
+            Password proven = passwords.verifyOfRoot(client, account, password, code);
+            return pass(
+                    request,
+                    browsers.begin(Lineage.of(Objects.requireNonNull(account).id(), proven), Session.Terms.NONE));
         }
         User user = passwords.verify(
                 client,
@@ -108,10 +154,11 @@ record SignIns(AdminParts parts, Federation federation, BrowserSessions browsers
                         .entities()
                         .find(User.class, account.id(), userName)
                         .orElse(null),
-                password);
+                password,
+                code);
         SignedIn session = browsers.begin(Lineage.of(user), Session.Terms.NONE);
         if (!Objects.requireNonNull(user.password()).resetRequired()) {
-            return session;
+            return pass(request, session);
         }
         // That session has shown that the account is enabled. Its token never leaves the gateway.
         String next = request.optional("newPassword");
@@ -120,9 +167,10 @@ record SignIns(AdminParts parts, Federation federation, BrowserSessions browsers
                     403, "PasswordChangeRequired", "this password must be replaced by a different one");
         }
         Request http = request.signed();
+        Session.Terms terms = pass(request, session).session().terms();
         User changed = passwords.set(Caller.of(session.identity(), http.peer(), http.nowMillis()), user, next, false);
         request.note("passwordChanged", "true");
-        return browsers.begin(Lineage.of(changed), Session.Terms.NONE);
+        return browsers.begin(Lineage.of(changed), terms);
     }
 
     private SignedIn withDirectory(AdminRequest request) throws AdminException, RequestException {

@@ -69,11 +69,13 @@ final class LoginSessions {
                             + " on resource: " + folder.resource().arn() + " because "
                             + (verdict.isAllowed() ? "the key is temporary" : verdict.why()));
         }
+        // The session is that of another person, so nothing would limit it to reading.
+        identities.safeguards().requireSecondFactor(key);
         Instant end = Instant.ofEpochMilli(call.request().nowMillis()).plus(VOUCHED_LIFE);
         return issue(
                 call,
                 federation.vouchedFor(key.accountId(), sid),
-                new SessionWish(VOUCHED_LIFE, folder.policy(end), List.of()),
+                new SessionWish(VOUCHED_LIFE, folder.policy(end), List.of(), TokenCode.NONE),
                 VOUCHED_LIFE);
     }
 
@@ -126,11 +128,12 @@ final class LoginSessions {
                 .detail("groups", String.join(", ", login.person().groups()))
                 .detail("policies", String.join(", ", login.person().policies().orElse(List.of())));
         Session.Terms terms = wish.terms(
-                identities.policies(),
-                user.account(),
-                "",
-                Map.of(),
-                login.person().context());
+                        identities.policies(),
+                        user.account(),
+                        "",
+                        Map.of(),
+                        login.person().context())
+                .with(wish.code().verify(call, identities, user.id()));
         return Answers.all(
                 Answers.credentials(call, identities.sessions().ofLogin(user, terms, life, SessionTokens.Use.SIGNED)),
                 Answers.assumedRoleUser(user.id(), user.arn()));

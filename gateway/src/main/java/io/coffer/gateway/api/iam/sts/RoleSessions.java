@@ -16,6 +16,7 @@ import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.Evaluator;
+import io.coffer.gateway.core.policy.FactorFacts;
 import io.coffer.gateway.core.policy.GivenFacts;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.policy.Rights;
@@ -70,6 +71,12 @@ final class RoleSessions {
         putIfPresent(facts, "sts:sourceidentity", source);
         tags.forEach((key, value) -> facts.put("aws:requesttag/" + key, List.of(value)));
         facts.put("aws:tagkeys", List.copyOf(tags.keySet()));
+        Map<String, List<String>> passed =
+                wish.code().verify(call, identities, signer.principal().userId());
+        if (!passed.isEmpty()) {
+            facts.putAll(passed);
+            facts.put("aws:multifactorauthage", List.of("0"));
+        }
         Applicant applicant = new Applicant(signer.principal(), signer.rights(), facts);
         Role role = role(applicant, call.action(), arn);
         if (!tags.isEmpty()) {
@@ -85,7 +92,8 @@ final class RoleSessions {
                     "The requested DurationSeconds exceeds the 1 hour session limit for roles assumed by role chaining.");
         }
 
-        Map<String, List<String>> context = new HashMap<>();
+        Map<String, List<String>> context = new HashMap<>(
+                passed.isEmpty() ? FactorFacts.in(signer.principal().context()) : passed);
         putIfPresent(context, SOURCE_IDENTITY, source);
         call.audit().detail("sourceIdentity", source);
         Session.Terms terms = wish.terms(identities.policies(), role.account(), name, tags, context);
@@ -99,6 +107,9 @@ final class RoleSessions {
         call.about(arn.toString());
         SessionWish wish = SessionWish.of(call.parameters(), SessionWish.USUAL_LIFE, LONGEST_LIFE);
         String name = sessionName(call);
+        if (!wish.code().equals(TokenCode.NONE)) {
+            throw call.parameters().invalid("SerialNumber", "Member is not supported");
+        }
         Federation.Vouched vouched = federation.verify(arn.account(), text);
         IdToken token = vouched.token();
         String provider = vouched.provider().arn();

@@ -19,17 +19,18 @@ import java.util.Map;
  * @param policy a document that limits the session; empty for none
  * @param policyArns managed policies that limit it
  */
-record SessionWish(Duration life, String policy, List<String> policyArns) {
+record SessionWish(Duration life, String policy, List<String> policyArns, TokenCode code) {
     static final Duration USUAL_LIFE = Duration.ofHours(1);
 
     /** The longest session in MinIO's forms, which have no role to limit it. */
     static final Duration LONGEST_LIFE = Duration.ofDays(365);
 
+    private static final Duration LONGEST_AFTER_CODE = Duration.ofHours(36);
     private static final int MIN_SECONDS = 900;
 
     /** Parameters that would limit or mark a session. They are refused, because the caller would rely on them. */
     private static final List<String> UNOFFERED =
-            List.of("SerialNumber", "TokenCode", "TransitiveTagKeys.member.1", "ProvidedContexts.member.1.ProviderArn");
+            List.of("TransitiveTagKeys.member.1", "ProvidedContexts.member.1.ProviderArn");
 
     static SessionWish of(Parameters parameters, Duration usual, Duration longest) throws RequestException {
         for (String name : UNOFFERED) {
@@ -37,9 +38,12 @@ record SessionWish(Duration life, String policy, List<String> policyArns) {
                 throw parameters.invalid(name, "Member is not supported");
             }
         }
-        int seconds = parameters
-                .number("DurationSeconds", MIN_SECONDS, (int) longest.toSeconds())
-                .orElse((int) usual.toSeconds());
+        TokenCode code = TokenCode.of(parameters);
+        long most = code.equals(TokenCode.NONE)
+                ? longest.toSeconds()
+                : Math.min(longest.toSeconds(), LONGEST_AFTER_CODE.toSeconds());
+        int seconds =
+                parameters.number("DurationSeconds", MIN_SECONDS, (int) most).orElse((int) usual.toSeconds());
         List<String> arns = new ArrayList<>();
         for (Parameters member : parameters.structures("PolicyArns")) {
             arns.add(member.required("arn"));
@@ -48,7 +52,7 @@ record SessionWish(Duration life, String policy, List<String> policyArns) {
             throw parameters.invalid(
                     "PolicyArns", "Member must have length less than or equal to " + Sessions.MAX_POLICY_IDS);
         }
-        return new SessionWish(Duration.ofSeconds(seconds), policy(parameters), arns);
+        return new SessionWish(Duration.ofSeconds(seconds), policy(parameters), arns, code);
     }
 
     /** An empty policy is refused rather than taken for none: it comes from a script that has failed to read its file. */

@@ -103,7 +103,10 @@ public final class StsActions {
         call.about(signer.principal().arn());
         requireNotDenied(call, caller);
         Session.Terms terms = wish.terms(identities.policies(), signer.accountId(), "", Map.of(), Map.of());
-        return Answers.credentials(call, identities.sessions().ofKey(signer, terms, wish.life()));
+        Map<String, List<String>> passed = signer.standing().isTemporary()
+                ? Map.of()
+                : wish.code().verify(call, identities, signer.principal().userId());
+        return Answers.credentials(call, identities.sessions().ofKey(signer, terms.with(passed), wish.life()));
     }
 
     private static void requireNotDenied(QueryCall call, Caller caller) throws RequestException {
