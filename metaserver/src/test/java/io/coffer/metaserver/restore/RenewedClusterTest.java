@@ -4,25 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.state.cluster.ClusterRows;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RenewedClusterTest extends RestoreFixture {
-    @Test
-    void aVerificationFromBeforeTheRestoreIsDiscarded() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"verification", "approvals"})
+    void aVerificationAndTheRequestsForApprovalAreDiscarded(String name) throws Exception {
         try (TestGroup system = openSystem()) {
-            system.tell(new ClusterCommand.SetDocument(ValueNames.VERIFICATION, 0, ByteBuffer.allocate(1)));
+            system.tell(new ClusterCommand.SetDocument(name, 0, ByteBuffer.allocate(1)));
         }
         put("lost", extent(COPIES));
 
         assertThat(restore()).containsExactly("lost");
-        assertThat(restored.store(GroupId.SYSTEM)
-                        .begin()
-                        .get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.VERIFICATION)))
+        assertThat(restored.store(GroupId.SYSTEM).begin().get(ClusterRows.DOCUMENTS, ClusterRows.document(name)))
                 .isNull();
     }
 

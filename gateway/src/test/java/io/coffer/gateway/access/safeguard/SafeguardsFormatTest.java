@@ -1,29 +1,46 @@
 package io.coffer.gateway.access.safeguard;
 
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Holds the stored safeguards to {@code docs/internals/formats/safeguards.md}. */
 final class SafeguardsFormatTest {
 
-@Test void theRule() {
- assertStored(new SafeguardRule(true, false, true, 5), "{'alarms':true,'secondFactor':false,'approvals':true,'waitMillis':5}");
-}
+    @Test
+    void theRule() {
+        assertStored(
+                new SafeguardRule(true, false, true, 5),
+                "{'alarms':true,'secondFactor':false,'approvals':true,'waitMillis':5}");
+    }
 
-@Test void aRequest() {
- Approval.Asked asked = new Approval.Asked(Act.FORCE_DELETE_BUCKET, "bucket b", "admin:DeleteBucket", Map.of("force", "true"), "ab", new Actor("1/A", "ann", true, false), "192.0.2.1", 1);
- assertStored(new Approvals.Book(List.of(new Approval("0f", asked, 2, 3, List.of(new Actor("1/B", "bob", true, true)), "cay", "C4"))),
-  "{'requests':[{'id':'0f','asked':{'act':'FORCE_DELETE_BUCKET','subject':'bucket b','operation':'admin:DeleteBucket','arguments':{'force':'true'},"
-  + "'fingerprint':'ab','by':{'id':'1/A','arn':'ann','operator':true,'counts':false},'from':'192.0.2.1','millis':1},'dueMillis':2,'expiryMillis':3,"
-  + "'approvers':[{'id':'1/B','arn':'bob','operator':true,'counts':true}],'vetoedBy':'cay','usedBy':'C4'}]}");
-}
+    @Test
+    void aRequest() {
+        Approval.Asked asked = new Approval.Asked(
+                Act.FORCE_DELETE_BUCKET,
+                "bucket b",
+                "admin:DeleteBucket",
+                Map.of("force", "true"),
+                "ab",
+                new Actor("1/A", "ann", true, false),
+                "192.0.2.1",
+                1);
+        assertStored(
+                new Approvals.Book(List.of(
+                        new Approval("0f", asked, 2, 3, List.of(new Actor("1/B", "bob", true, true)), "cay", "C4"))),
+                "{'requests':[{'id':'0f','asked':{'act':'FORCE_DELETE_BUCKET','subject':'bucket b','operation':'admin:DeleteBucket','arguments':{'force':'true'},"
+                        + "'fingerprint':'ab','by':{'id':'1/A','arn':'ann','operator':true,'counts':false},'from':'192.0.2.1','millis':1},'dueMillis':2,'expiryMillis':3,"
+                        + "'approvers':[{'id':'1/B','arn':'bob','operator':true,'counts':true}],'vetoedBy':'cay','usedBy':'C4'}]}");
+    }
 
-private static void assertStored(Object value, String golden) {
- String json = golden.replace('\'', '"');
- assertThat(StandardCharsets.UTF_8.decode(JsonValue.encode(value)).toString()).isEqualTo(json);
- assertThat(JsonMapper.shared().readValue(json, value.getClass())).isEqualTo(value);
-}}
+    private static void assertStored(Object value, String golden) {
+        String json = golden.replace('\'', '"');
+        assertThat(StandardCharsets.UTF_8.decode(JsonValue.encode(value)).toString())
+                .isEqualTo(json);
+        assertThat(JsonMapper.shared().readValue(json, value.getClass())).isEqualTo(value);
+    }
+}
