@@ -11,6 +11,7 @@ import io.coffer.gateway.access.identity.KeyUses;
 import io.coffer.gateway.access.meter.Metering;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.request.RequestObserver;
+import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.api.admin.AdminService;
 import io.coffer.gateway.api.admin.HealthService;
 import io.coffer.gateway.api.admin.ScrapeService;
@@ -204,8 +205,9 @@ final class ApiLayer {
                 features.events.notifications(),
                 features.events.watches(),
                 features.replications,
-                new ReplicaReceiver(features.replications.site()),
+                new ReplicaReceiver(features.replications.site(), false),
                 features.searches,
+                new S3Acts(access.safeguards),
                 parts.random()));
         return catalog.operations();
     }

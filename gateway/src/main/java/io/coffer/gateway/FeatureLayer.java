@@ -7,6 +7,7 @@ import io.coffer.common.job.Scheduler;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
+import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.api.s3.operation.LifecycleDocument;
 import io.coffer.gateway.feature.accesslog.AccessLogs;
 import io.coffer.gateway.feature.acme.Acme;
@@ -260,7 +261,8 @@ final class FeatureLayer implements Measured {
                 store.remotes,
                 store.tiers.classes(),
                 residency,
-                access.shares);
+                access.shares,
+                new S3Acts(access.safeguards));
         ChangeLogs logs = new ChangeLogs(metadata, store.maps, store.bucketService);
         replications = measured(new Replications(site, logs, rateShares::ofBandwidth, parts.random()));
         services.add(at -> replications.start(at.scheduler(), at.self(), at.share()));

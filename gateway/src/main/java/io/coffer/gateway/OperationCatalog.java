@@ -5,6 +5,7 @@ import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.grants.KnownAccounts;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.PublicBlocks;
+import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.CopySources;
@@ -52,6 +53,7 @@ import io.coffer.gateway.api.s3.operation.object.GetObjectLegalHold;
 import io.coffer.gateway.api.s3.operation.object.GetObjectRetention;
 import io.coffer.gateway.api.s3.operation.object.GetObjectTagging;
 import io.coffer.gateway.api.s3.operation.object.HeadObject;
+import io.coffer.gateway.api.s3.operation.object.LockOverrides;
 import io.coffer.gateway.api.s3.operation.object.PostObject;
 import io.coffer.gateway.api.s3.operation.object.PutObject;
 import io.coffer.gateway.api.s3.operation.object.PutObjectAcl;
@@ -123,6 +125,7 @@ public final class OperationCatalog {
             Replications replications,
             ReplicaReceiver receiver,
             Searches searches,
+            S3Acts acts,
             Supplier<RandomGenerator> random) {}
 
     /** @param limits the parts of the operation that are not offered; empty if all are */
@@ -144,6 +147,7 @@ public final class OperationCatalog {
         MetadataService metadata = parts.metadata();
         ObjectService objects = parts.objects();
         Buckets buckets = new Buckets(metadata);
+        LockOverrides overrides = new LockOverrides(objects, parts.acts());
         KnownAccounts accounts = new KnownAccounts(metadata);
         AccessLists lists = new AccessLists(metadata, parts.documents(), accounts, parts.blocks());
         CopySources sources = new CopySources(metadata, objects, buckets, parts.access(), parts.switches());
@@ -180,17 +184,17 @@ public final class OperationCatalog {
                 new CopyObject(objects, buckets, lists, sources, encryption, parts.classes(), expiry),
                 WRITE_LIMITS + "; the copy of a multipart object keeps its ETag unless a checksum has to be computed");
         offer(new RestoreObject(objects, buckets), "no queries; the retrieval tier is ignored");
-        offer(new DeleteObject(objects, buckets), "no MFA delete");
-        offer(new DeleteObjects(objects, buckets, parts.access()), "no MFA delete");
+        offer(new DeleteObject(objects, buckets, overrides), "no MFA delete");
+        offer(new DeleteObjects(overrides, buckets, parts.access()), "no MFA delete");
 
         offer(new GetObjectRetention(objects, buckets), "");
-        offer(new PutObjectRetention(objects, buckets, parts.access()), "");
+        offer(new PutObjectRetention(overrides, buckets, parts.access()), "");
         offer(new GetObjectLegalHold(objects, buckets), "");
-        offer(new PutObjectLegalHold(objects, buckets, parts.access()), "");
+        offer(new PutObjectLegalHold(overrides, buckets, parts.access()), "");
 
         offer(new DeleteObjectTagging(objects, buckets), "");
         offer(new GetObjectTagging(objects, buckets), "");
-        offer(new PutObjectTagging(objects, buckets, parts.access()), "");
+        offer(new PutObjectTagging(overrides, buckets, parts.access()), "");
 
         offer(
                 new CreateMultipartUpload(objects, buckets, described, expiry),
@@ -220,7 +224,7 @@ public final class OperationCatalog {
                         + " `<ComposeRequest><Component><Name>key</Name></Component>…</ComposeRequest>`, each with an optional `<ETag>` or `<VersionId>`;"
                         + " all must have the same encryption, which cannot be SSE-C");
         extend(
-                new ForceDeleteBucket(buckets, parts.buckets()),
+                new ForceDeleteBucket(buckets, parts.buckets(), parts.acts()),
                 "Kontenum, Wasabi: deletes a bucket with its contents, except for locked versions; returns 204 when it is gone, or 202 while the"
                         + " deletion continues in the background, during which even its locked versions cannot be read; needs `s3:ForceDeleteBucket` as well");
 
@@ -251,6 +255,7 @@ public final class OperationCatalog {
                 parts.logs(),
                 parts.notifications(),
                 parts.replications(),
+                parts.acts(),
                 parts.random());
         BucketConfigurations.all(buckets, configured).forEach(row -> offer(row.operation(), row.limits()));
     }

@@ -44,6 +44,7 @@ public final class ValueNames {
     public static final String ALARM_ONSETS = listed("alarm-onsets");
     public static final String WINDOW_INCIDENTS = listed("window-incidents");
     public static final String SAFEGUARDS = listed("safeguards");
+    public static final String APPROVALS_SINCE = listed("approvals-since");
     public static final String APPROVALS = listed("approvals");
     public static final String WEAKENINGS = listed("weakenings");
     public static final String SECOND_FACTOR = listed("second-factor/");

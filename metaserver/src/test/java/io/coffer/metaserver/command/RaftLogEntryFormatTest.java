@@ -538,7 +538,7 @@ class RaftLogEntryFormatTest {
                                 + ", 600 begin_cut, 601 count_cut, 602 cancel_cut, 603 fork_group, 604 end_fork, 605 drop_leftovers, 606 begin_split, 607 finish_split, 608 cancel_split, 609 fence_deletions"
                                 + ", 610 receive_rename, 611 finish_rename, 612 receive_compose, 613 receive_copy, 614 claim_source, 615 release_source, 616 begin_epochs, 617 reserve_source"
                                 + ", 660 update_search_index"
-                                + ", 800 set_window, 801 create_view, 802 delete_view, 803 undelete_bucket, 804 advance_window, 810 start_rollback, 811 note_rollback, 812 cancel_rollback, 805 roll_back_keys");
+                                + ", 800 set_window, 801 create_view, 802 delete_view, 803 undelete_bucket, 804 advance_window, 810 start_rollback, 811 note_rollback, 812 cancel_rollback, 805 roll_back_keys, 840 purge_window");
     }
 
     @Test

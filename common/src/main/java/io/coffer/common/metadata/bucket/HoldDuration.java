@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The time for which a version stays locked after the release of its event hold.
@@ -23,6 +24,11 @@ public record HoldDuration(int days, int years) {
         if (days < 0 || days > MAX_DAYS || years < 0 || years > MAX_YEARS || (days == 0) == (years == 0)) {
             throw new IllegalArgumentException("a duration of " + days + " days and " + years + " years");
         }
+    }
+
+    /** Null stands for no hold, which is shorter than any other. */
+    public static boolean isShorter(@Nullable HoldDuration one, @Nullable HoldDuration other) {
+        return other != null && (one == null || one.nominalDays() < other.nominalDays());
     }
 
     /** Its length as policies see it, for which a year has 365 days. */

@@ -48,6 +48,17 @@ public record ObjectLock(boolean enabled, @Nullable DefaultRetention defaultRete
         }
     }
 
+    /** Whether new versions would be retained for a shorter time or in a weaker mode than under the other configuration. */
+    public boolean isWeakerThan(ObjectLock other) {
+        DefaultRetention own = defaultRetention;
+        DefaultRetention theirs = other.defaultRetention;
+        return theirs != null
+                && (own == null
+                        || own.days + 365L * own.years < theirs.days + 365L * theirs.years
+                        || (own.mode != theirs.mode && own.mode == RetentionMode.GOVERNANCE)
+                        || HoldDuration.isShorter(own.eventHold, theirs.eventHold));
+    }
+
     public ValueMessages.ObjectLock toMessage() {
         ValueMessages.ObjectLock.Builder m =
                 ValueMessages.ObjectLock.newBuilder().setEnabled(enabled);

@@ -10,15 +10,17 @@ import java.time.Duration;
  * @param pinnedMicros the earliest moment that a view or a rollback needs; 0 for none
  * @param rollback the id of the rollback that may write; 0 for none
  * @param undeletedMillis the time at which the bucket was last brought back; 0 for never
+ * @param purgedMicros the moment up to which the history was given up early; 0 for none
  */
-public record RecoveryWindow(long lengthMillis, long pinnedMicros, long rollback, long undeletedMillis) {
+public record RecoveryWindow(
+        long lengthMillis, long pinnedMicros, long rollback, long undeletedMillis, long purgedMicros) {
     public static final RecoveryWindow NONE = ofLength(0);
 
     /** The bound of every length and lifetime. */
     public static final Duration LONGEST = Duration.ofDays(36_500);
 
     public static RecoveryWindow ofLength(long millis) {
-        return new RecoveryWindow(millis, 0, 0, 0);
+        return new RecoveryWindow(millis, 0, 0, 0, 0);
     }
 
     /** Whether the bucket records its history. A view needs that even after the end of the window. */
@@ -27,15 +29,21 @@ public record RecoveryWindow(long lengthMillis, long pinnedMicros, long rollback
     }
 
     public RecoveryWindow withLength(long millis) {
-        return new RecoveryWindow(millis, pinnedMicros, rollback, undeletedMillis);
+        return new RecoveryWindow(millis, pinnedMicros, rollback, undeletedMillis, purgedMicros);
     }
 
     public RecoveryWindow withPins(long micros, long writingRollback) {
-        return new RecoveryWindow(lengthMillis, micros, writingRollback, undeletedMillis);
+        return new RecoveryWindow(lengthMillis, micros, writingRollback, undeletedMillis, purgedMicros);
     }
 
     public RecoveryWindow undeletedAt(long millis) {
-        return new RecoveryWindow(lengthMillis, pinnedMicros, rollback, Math.max(millis, undeletedMillis + 1));
+        return new RecoveryWindow(
+                lengthMillis, pinnedMicros, rollback, Math.max(millis, undeletedMillis + 1), purgedMicros);
+    }
+
+    public RecoveryWindow purgedUntil(long micros) {
+        return new RecoveryWindow(
+                lengthMillis, pinnedMicros, rollback, undeletedMillis, Math.max(micros, purgedMicros));
     }
 
     public ValueMessages.RecoveryWindow toMessage() {
@@ -44,10 +52,12 @@ public record RecoveryWindow(long lengthMillis, long pinnedMicros, long rollback
                 .setPinnedMicros(pinnedMicros)
                 .setRollback(rollback)
                 .setUndeletedMillis(undeletedMillis)
+                .setPurgedMicros(purgedMicros)
                 .build();
     }
 
     public static RecoveryWindow fromMessage(ValueMessages.RecoveryWindow m) {
-        return new RecoveryWindow(m.getLengthMillis(), m.getPinnedMicros(), m.getRollback(), m.getUndeletedMillis());
+        return new RecoveryWindow(
+                m.getLengthMillis(), m.getPinnedMicros(), m.getRollback(), m.getUndeletedMillis(), m.getPurgedMicros());
     }
 }

@@ -17,7 +17,7 @@ public record KeyUsers(Scope scope, Set<AccountId> accounts) {
     /** The key's own account alone. */
     public static final KeyUsers OWNER = new KeyUsers(Scope.NAMED, Set.of());
 
-    /** The kinds of users. */
+    /** The kinds of users, the widest first. */
     public enum Scope {
         /** Requests that nobody signed, too. */
         ANYBODY,
@@ -30,5 +30,10 @@ public record KeyUsers(Scope scope, Set<AccountId> accounts) {
         if (scope != Scope.NAMED && !accounts.isEmpty()) {
             throw new IllegalArgumentException("accounts are named where everybody may use the key");
         }
+    }
+
+    /** Whether all of the other users are among these. */
+    public boolean includes(KeyUsers other) {
+        return scope == other.scope ? accounts.containsAll(other.accounts) : scope.compareTo(other.scope) < 0;
     }
 }

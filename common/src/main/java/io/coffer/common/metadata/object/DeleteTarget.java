@@ -57,6 +57,11 @@ public record DeleteTarget(
                 key, new VersionSelector.Exact(version), WriteCondition.NONE, -1, -1, false, null, version);
     }
 
+    public DeleteTarget withoutBypass() {
+        return new DeleteTarget(
+                key, version, condition, ifMatchSize, ifMatchModifiedSeconds, false, ifLatest, unlessLatest);
+    }
+
     /** Only lifecycle rules delete under a condition on the newest version, and they always do. */
     public boolean isOfLifecycle() {
         return ifLatest != null || unlessLatest != null;

@@ -36,4 +36,7 @@ public sealed interface WindowCommand extends SystemGroupCommand<BucketReply> {
 
     /** STALE_EPOCH unless this rollback is running. */
     record CancelRollback(BucketId bucket, long id) implements WindowCommand {}
+
+    /** Gives up the history until a moment, and the bucket itself if it was deleted by then. PRECONDITION_FAILED while a view or a rollback needs an earlier moment. */
+    record PurgeWindow(BucketId bucket, long untilMicros) implements WindowCommand {}
 }

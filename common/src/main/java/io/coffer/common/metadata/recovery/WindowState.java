@@ -94,6 +94,11 @@ public record WindowState(
                 .orElse(0);
     }
 
+    /** Whether a view or a rollback needs an earlier moment. */
+    public boolean isPinnedBefore(long micros) {
+        return pinnedMicros() != 0 && pinnedMicros() < micros;
+    }
+
     /** Whether {@link WindowCommand.AdvanceWindow} has work at a time of the lock clock. */
     public boolean isDue(long lockMillis) {
         Rollback running = running();

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
 import io.coffer.proto.metadata.ReplicaMessages;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,29 @@ public record ReplicationRule(
     /** The same rule with this place and priority. */
     public ReplicationRule ranked(int rank) {
         return new ReplicationRule(rank, id, enabled, rank, prefixOfRule, filter, selection, replicas, sinceMillis);
+    }
+
+    /** Whether the next rules of a destination may leave out something that the present ones send. In doubt, they may. */
+    public static boolean maySendLess(List<ReplicationRule> next, List<ReplicationRule> present) {
+        List<ReplicationRule> after = next.stream()
+                .filter(ReplicationRule::enabled)
+                .map(rule -> rule.with(0, 0))
+                .toList();
+        List<ReplicationRule> before = present.stream()
+                .filter(ReplicationRule::enabled)
+                .map(rule -> rule.with(0, 0))
+                .toList();
+        // Any rule with other options could take precedence over the one that covers a key.
+        return !after.equals(before)
+                && !before.stream()
+                        .allMatch(old -> after.stream()
+                                        .anyMatch(rule -> rule.filter.equals(old.filter)
+                                                || rule.filter.equals(LifecycleFilter.ofPrefix("")))
+                                && after.stream()
+                                        .allMatch(rule -> rule.replicas.equals(old.replicas)
+                                                && (rule.selection.equals(Selection.ALL)
+                                                        || (rule.selection.equals(old.selection)
+                                                                && rule.prefixOfRule == old.prefixOfRule))));
     }
 
     boolean matches(ObjectVersion version) {

@@ -7,6 +7,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
@@ -16,7 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code coffer admin bucket window}. */
 @Command(
         name = "window",
-        description = "Show or set the recovery window, which keeps all that is deleted or overwritten in a bucket.")
+        description =
+                "Show, set or purge the recovery window, which keeps all that is deleted or overwritten in a bucket.")
 final class WindowCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
@@ -33,9 +36,34 @@ final class WindowCommand implements Callable<Integer> {
                     "A duration such as 14d; off for none. A shorter window applies only after the present length has passed.")
     private @Nullable String length;
 
+    @Option(names = "--purge", description = "Give up the kept versions permanently. It needs an approval.")
+    private boolean purge;
+
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description =
+                    "With --purge, keep the versions that were removed after this moment, such as 2027-01-31T09:00:00Z.")
+    private @Nullable String until;
+
+    @Mixin
+    private Confirmation confirmation = new Confirmation();
+
     @Override
     public Integer call() throws AdminFailure {
         AdminCommand admin = buckets.admin;
+        if (purge ? length != null : until != null) {
+            throw new AdminFailure("--until needs --purge, and --purge takes no length");
+        }
+        if (purge) {
+            confirmation.ask(
+                    admin,
+                    "Give up the versions that the recovery window of " + bucket
+                            + " keeps? They cannot be recovered afterwards.");
+            // A relative time would make each repetition another call.
+            return buckets.send(
+                    "POST", until == null ? Map.of() : Map.of("until", until), "buckets", bucket, "window", "purge");
+        }
         try (AdminClient client = admin.client()) {
             if (length != null) {
                 client.put(Map.of("length", length), "buckets", bucket, "window");

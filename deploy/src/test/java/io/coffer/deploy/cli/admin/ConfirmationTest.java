@@ -71,6 +71,8 @@ final class ConfirmationTest extends AdminCommandFixture {
         Map<String, String> arguments = Map.of(
                 "backup expire",
                 " --last 1",
+                "bucket window",
+                " --purge",
                 "price delete",
                 " --from 2030-01",
                 "policy delete-inline",

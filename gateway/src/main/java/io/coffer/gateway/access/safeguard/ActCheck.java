@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.safeguard;
 
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.seal.Hmacs;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.audit.AuditEvent;
@@ -12,6 +13,7 @@ import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ public final class ActCheck {
     private final Set<Act> entered = EnumSet.noneOf(Act.class);
     private String approval = "";
     private boolean freshCode;
+    private OptionalLong askedMillis = OptionalLong.empty();
 
     ActCheck(Safeguards safeguards, Safeguards.Parts parts, Identity sender, @Nullable GuardedCall call) {
         this.safeguards = safeguards;
@@ -72,6 +75,16 @@ public final class ActCheck {
                             approval,
                             parts.clock().millis()));
         }
+    }
+
+    /** The same for an act on a bucket or on its versions. */
+    public void protect(Act act, Bucket bucket, Object... ids) throws RequestException {
+        protect(act, "bucket " + bucket.qualifiedName(), bucket.id(), List.of(ids));
+    }
+
+    /** The time of day at which the approved call was first sent; empty unless it runs on an approval. */
+    public OptionalLong askedMillis() {
+        return askedMillis;
     }
 
     /** Notes that the call has carried an unused one-time code of its sender, which a thief of the session would lack. */
@@ -134,6 +147,7 @@ public final class ActCheck {
             throw waiting(found);
         }
         audit(known, "UseApproval", found.request());
+        askedMillis = OptionalLong.of(found.request().asked().millis());
         return found.request().id();
     }
 

@@ -39,6 +39,7 @@ public final class Approvals {
 
     private final MetadataService metadata;
     private final JsonValue<Book> stored;
+    private final JsonValue<Long> since;
     private final InstantSource clock;
     private final SecureRandom random;
 
@@ -59,6 +60,7 @@ public final class Approvals {
     Approvals(MetadataService metadata, InstantSource clock, SecureRandom random) {
         this.metadata = metadata;
         this.stored = new JsonValue<>(metadata, ValueNames.APPROVALS, Book.class, new Book(List.of()));
+        this.since = new JsonValue<>(metadata, ValueNames.APPROVALS_SINCE, Long.class, 0L);
         this.clock = clock;
         this.random = random;
     }
@@ -130,6 +132,19 @@ public final class Approvals {
             created.accept(found);
         }
         return listed(found, time);
+    }
+
+    /** Call it before approvals are switched on. */
+    void noteStart() throws RequestException {
+        long now = exactTime().lockMillis();
+        since.update(before -> Math.max(before, now));
+    }
+
+    /** The time that must still pass on the lock clock until approvals, which are on, have been so for a span. */
+    public Duration timeUntilAge(long spanMillis) throws RequestException {
+        long now = exactTime().lockMillis();
+        return Duration.ofMillis(
+                Math.max(0, since.update(start -> start == 0 ? now : start) + LockTime.atMostIn(spanMillis) - now));
     }
 
     /** Lets a call that has failed be repeated. */

@@ -58,6 +58,9 @@ public final class Safeguards {
     public void replace(SafeguardRule before, SafeguardRule after, String by) throws RequestException {
         parts.metadata.requireVersion(KnownVersions.RELEASE_0_4, "Safeguards");
         approvals.vetoAll(by);
+        if (after.approvals() && !before.approvals()) {
+            approvals.noteStart();
+        }
         try {
             stored.update(current -> {
                 if (!current.equals(before)) {

@@ -1,6 +1,7 @@
 package io.coffer.gateway.access.settings;
 
 import io.coffer.common.config.Nearest;
+import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.BuiltInProfiles;
@@ -27,6 +28,11 @@ public final class OwnProfiles {
         this.changes = changes;
         this.profiles = profiles;
         this.stored = profiles.stored();
+    }
+
+    /** See {@link ProfileChanges#checkedBy}. */
+    public OwnProfiles checkedBy(ActCheck check) {
+        return changes.checkedBy(check).own();
     }
 
     /** The newest version of each profile that is not retired. */
@@ -122,6 +128,9 @@ public final class OwnProfiles {
         }
         int version = known == null ? 0 : known.version();
         changes.requireFitForCluster(new Profile(name, version + 1, values));
+        if (known != null) {
+            changes.protectDefaults(get(new ProfileName(name, 0), catalog), values);
+        }
         if (known == null || !get(new ProfileName(name, 0), catalog).values().equals(values)) {
             // A number may be taken by a change that failed halfway, or by one that is under way.
             do {

@@ -5,7 +5,10 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.metadata.identity.Tenant;
+import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostNames;
@@ -19,6 +22,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -30,6 +34,7 @@ public final class ProfileChanges {
     private final Profiles profiles;
     private final StoredLayers stored;
     private final BucketService buckets;
+    private final @Nullable ActCheck check;
 
     /**
      * The switches of a holder as they are now.
@@ -39,10 +44,21 @@ public final class ProfileChanges {
     public record State(Layer layer, Switches switches) {}
 
     public ProfileChanges(MetadataService metadata, Profiles profiles, BucketService buckets) {
+        this(metadata, profiles, buckets, null);
+    }
+
+    private ProfileChanges(
+            MetadataService metadata, Profiles profiles, BucketService buckets, @Nullable ActCheck check) {
+        this.check = check;
         this.metadata = metadata;
         this.profiles = profiles;
         this.stored = profiles.stored();
         this.buckets = buckets;
+    }
+
+    /** The same for one call, in which less protection for new buckets is a protected act. */
+    public ProfileChanges checkedBy(ActCheck ofCall) {
+        return new ProfileChanges(metadata, profiles, buckets, ofCall);
     }
 
     public OwnProfiles own() {
@@ -207,6 +223,19 @@ public final class ProfileChanges {
             if (!changed.profile().isEmpty()) {
                 own().requireOffered(ProfileName.parse(changed.profile()));
             }
+            if (check != null && holder.level() != Level.BUCKET) {
+                String subject = switch (holder) {
+                    case Holder.OfTenant(Tenant tenant) -> "tenant " + tenant.name();
+                    case Holder.OfAccount(AccountId account) -> "account " + account.value();
+                    default -> "the cluster";
+                };
+                protectDefaults(subject, resolve(above, holder, before), resolve(above, holder, after));
+                // A lower level with a profile of its own inherits only the individual settings.
+                protectDefaults(
+                        subject,
+                        resolve(above, holder, before.withProfile("")),
+                        resolve(above, holder, after.withProfile("")));
+            }
             if (holder.level() == Level.CLUSTER) {
                 requireUnconfigured(changed);
                 Layer whole = Layer.over(after, profiles.configured());
@@ -221,6 +250,31 @@ public final class ProfileChanges {
             return after;
         } catch (IllegalArgumentException e) {
             throw invalid(e);
+        }
+    }
+
+    private Switches resolve(Switches above, Holder holder, Layer layer) throws RequestException {
+        return above.below(holder.level(), layer, layer.profile().isEmpty() ? null : own().get(layer.profile()));
+    }
+
+    /** The levels that follow a profile are unknown, so its versions are compared below the weakest and the strongest defaults. */
+    void protectDefaults(Profile before, Layer after) throws RequestException {
+        Layer strongest = Layer.EMPTY.with(Switch.LOCK_NEW_BUCKETS, true).with(Switch.WINDOW_DAYS, (int)
+                RecoveryWindow.LONGEST.toDays());
+        for (Layer above : List.of(Layer.EMPTY, strongest)) {
+            protectDefaults(
+                    "profile " + before.name(),
+                    resolve(Switches.DEFAULT, Holder.CLUSTER, Layer.over(above, before.values())),
+                    resolve(Switches.DEFAULT, Holder.CLUSTER, Layer.over(above, after)));
+        }
+    }
+
+    private void protectDefaults(String subject, Switches before, Switches after) throws RequestException {
+        if (check != null && after.get(Switch.WINDOW_DAYS) < before.get(Switch.WINDOW_DAYS)) {
+            check.protect(Act.SHORTEN_WINDOW, "the new buckets of " + subject);
+        }
+        if (check != null && before.get(Switch.LOCK_NEW_BUCKETS) && !after.get(Switch.LOCK_NEW_BUCKETS)) {
+            check.protect(Act.WEAKEN_DEFAULT_RETENTION, "the new buckets of " + subject);
         }
     }
 

@@ -32,6 +32,12 @@ public final class ClusterSettings {
     private final SettingsWatch watch;
     private final Peers.Topic<NodeSettings.Question, NodeSettings> topic;
 
+    /** May refuse a valid change before any server is called. */
+    @FunctionalInterface
+    public interface Consent {
+        void require(List<SettingsChange.ChangedSetting> changes) throws RequestException;
+    }
+
     /** A connection that has worked, and a sentence that says what was checked. */
     public record PassedTest(String section, String result) {}
 
@@ -128,11 +134,12 @@ public final class ClusterSettings {
     }
 
     /** Stores a change if its tests pass, and has all nodes apply it. */
-    public SettingsOutcome change(SettingsChange change, String author)
+    public SettingsOutcome change(SettingsChange change, String author, Consent consent)
             throws SettingsException, RefusedException, RequestException {
         Draft draft = draft(change, author);
         List<PassedTest> tests = List.of();
         if (!draft.after().equals(draft.before())) {
+            consent.require(differences(draft));
             tests = run(draft.probes());
             if (!stored.replace(draft.revision(), draft.after())) {
                 throw new RefusedException(Refusal.STALE_EPOCH, "the settings were changed during the test");

@@ -147,6 +147,16 @@ public final class LostVolumes {
     public VolumeListing giveUp(VolumeId id, boolean discardReadable)
             throws GiveUpRefusal, RefusedException, RequestException {
         ClusterMap map = maps.refresh();
+        VolumeListing listing = requireLost(map, id, discardReadable);
+        metadata.submit(new VolumeCommand.GiveUpVolume(
+                id, Objects.requireNonNull(map.volumes().get(id)).epoch()));
+        maps.refresh();
+        return listing;
+    }
+
+    /** Makes the checks of {@link #giveUp}, and changes nothing. */
+    public VolumeListing requireLost(ClusterMap map, VolumeId id, boolean discardReadable)
+            throws GiveUpRefusal, RefusedException, RequestException {
         Volume volume = map.volumes().get(id);
         if (volume == null) {
             throw new RefusedException(Refusal.NO_SUCH_VOLUME);
@@ -165,8 +175,6 @@ public final class LostVolumes {
         if (listing.readable() > 0 && (listing.lost() == 0 || !discardReadable)) {
             throw GiveUpRefusal.readable(listing);
         }
-        metadata.submit(new VolumeCommand.GiveUpVolume(id, volume.epoch()));
-        maps.refresh();
         return listing;
     }
 }

@@ -33,7 +33,7 @@ public enum BuiltInKey {
         return users;
     }
 
-    boolean is(MasterKey key) {
+    public boolean is(MasterKey key) {
         return key.alias().equals(alias);
     }
 

@@ -160,6 +160,16 @@ public final class Remotes implements AutoCloseable {
         return new RemoteClient(remote, secretKeyOf(remote), guard);
     }
 
+    /** Whether the two are equal, although each sealing of a secret key gives other bytes. */
+    public boolean areEqual(Remote one, Remote other) {
+        try {
+            return one.withSealed("").equals(other.withSealed(""))
+                    && secretKeyOf(one).equals(secretKeyOf(other));
+        } catch (RemoteException e) {
+            return false;
+        }
+    }
+
     private String secretKeyOf(Remote remote) throws RemoteException {
         try {
             byte[] secret = sealer.open(

@@ -187,6 +187,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FTAL      DELETE accounts/lab/users/ann/rate-limit
             FORTAL    GET buckets/lab-data/window
             FTAL      PUT buckets/lab-data/window {'length':'1d'}
+            F         POST buckets/lab-data/window/purge
             FTAL      POST buckets/lab-data/views {'name':'then','at':'2020-01-01T00:00:00Z'}
             FORTAL    GET buckets/lab-data/views
             *         GET views

@@ -75,7 +75,7 @@ final class ClusterSettingsTest {
         }
 
         void set(Map<String, String> values) throws Exception {
-            settings.change(new SettingsChange(values, List.of(), false), "ann");
+            settings.change(new SettingsChange(values, List.of(), false), "ann", _ -> {});
         }
     }
 

@@ -159,7 +159,14 @@ final class SimulatedSite implements AutoCloseable {
                 new Remotes(metadata, new Sealer(new byte[32], new SecureRandom()), Outbound.DEFAULT.tenants()),
                 new Tiers(metadata, maps, _ -> null, () -> random, time).classes(),
                 new Residency(metadata, maps, new Subscriptions(buckets, new BucketDocuments(metadata, cache))),
-                TestShares.standard());
+                TestShares.standard(),
+                new S3Acts(new Safeguards(new Safeguards.Parts(
+                        metadata,
+                        new Sealer(new byte[32], new SecureRandom()),
+                        AuditLog.NONE,
+                        "",
+                        clock,
+                        new SecureRandom()))));
         logs = new ChangeLogs(metadata, maps, buckets);
         replications = new Replications(site, logs, (_, _) -> null, () -> random);
         groups.intercept((call, proceed) -> {

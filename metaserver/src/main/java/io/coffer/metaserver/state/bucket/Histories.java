@@ -54,6 +54,11 @@ public final class Histories {
         if (!before.isOn() || !now.isOn()) {
             history.setEarliestMicros(stamp.nowMicros());
         }
+        if (now.purgedMicros() > before.purgedMicros()) {
+            // This group's clock may be behind, and its later removals must stay.
+            history.setEarliestMicros(
+                    Math.max(history.getEarliestMicros(), Math.min(now.purgedMicros(), stamp.nowMicros())));
+        }
         if (!before.isOn() && now.isOn() && MoveQueue.hasClasses(tx, partition.bucket())) {
             LockQueue.add(tx, stamp, partition.bucket(), "");
         }

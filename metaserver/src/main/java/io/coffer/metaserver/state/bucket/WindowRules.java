@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  * Applies the {@link WindowCommand}s, and answers the {@link WindowQuery}s.
  *
  * <p>Invariant: a window becomes shorter only after its whole length has passed on the lock clock. The deletion of a bucket is such a shortening, to 0.
+ * The one exception is a purge, which gateways send only with an approval.
  */
 public final class WindowRules {
     private static final int WINDOWS_PER_PAGE = 100;
@@ -58,6 +59,7 @@ public final class WindowRules {
             case WindowCommand.SetWindow c -> rules.setLength(c.lengthMillis());
             case WindowCommand.CreateView c -> rules.createView(c);
             case WindowCommand.DeleteView c -> rules.deleteView(c.name());
+            case WindowCommand.PurgeWindow c -> rules.purge(c.untilMicros());
             case WindowCommand.UndeleteBucket _ -> rules.undelete();
             case WindowCommand.AdvanceWindow _ -> rules.advance();
             case WindowCommand.StartRollback c -> rules.startRollback(c.order());
@@ -131,6 +133,18 @@ public final class WindowRules {
         state = state.withShortening(new WindowState.Shortening(millis, due));
     }
 
+    private void purge(long untilMicros) throws RefusedException {
+        if (state.isPinnedBefore(untilMicros)) {
+            throw new RefusedException(Refusal.PRECONDITION_FAILED, "a view or a rollback needs an earlier moment");
+        }
+        window = window.purgedUntil(Math.min(untilMicros, stamp.nowMicros()));
+        if (!stored.bucket().isLive()
+                && Duration.of(untilMicros, ChronoUnit.MICROS).toMillis() >= state.deletedMillis()) {
+            window = window.withLength(0);
+            state = state.withShortening(null);
+        }
+    }
+
     private static long bounded(long millis) throws RefusedException {
         if (millis < 0 || millis > RecoveryWindow.LONGEST.toMillis()) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "a span of " + millis + " milliseconds");
@@ -158,6 +172,7 @@ public final class WindowRules {
     private boolean isInWindow(long momentMicros) {
         return window.lengthMillis() > 0
                 && momentMicros > 0
+                && momentMicros >= window.purgedMicros()
                 && Duration.of(momentMicros, ChronoUnit.MICROS).toMillis()
                         >= stamp.lockMillis() - window.lengthMillis();
     }

@@ -23,7 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Releases the history that has left a recovery window, oldest first. Only the lock clock decides, and a shortage of space has no say. */
+/** Releases the history that has left a recovery window, oldest first. Only the lock clock or a purge decides, and a shortage of space has no say. */
 public final class HistoryExpiry {
     private static final long SHORTEST_WAIT_MILLIS = Duration.ofSeconds(1).toMillis();
     private static final long LONGEST_WAIT_MILLIS = Duration.ofDays(1).toMillis();

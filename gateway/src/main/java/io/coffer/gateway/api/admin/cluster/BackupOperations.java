@@ -12,6 +12,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.unit.Durations;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -85,7 +86,19 @@ final class BackupOperations {
 
     ListedBackup create(AdminRequest request)
             throws AdminException, RefusedException, RequestException, BackupException {
-        return begin(order(request, request.flag("takeOver")));
+        BackupOrder order = order(request, request.flag("takeOver"));
+        writerOf(order, map());
+        protect(request, order);
+        return begin(order);
+    }
+
+    /** A backup contains the cluster key, and the caller chooses its place and its passphrase. */
+    private static void protect(AdminRequest request, BackupOrder order) throws RequestException {
+        request.note("endpoint", order.endpoint());
+        request.note("region", order.region());
+        request.note("accessKey", order.accessKey());
+        request.note("encrypted", Boolean.toString(!order.key().isEmpty()));
+        request.protect(Act.CHANGE_BACKUPS, "the metadata backups");
     }
 
     /** Needs no passphrase, because the schedule stores it. */
@@ -138,12 +151,23 @@ final class BackupOperations {
             throw AdminException.invalid(String.valueOf(e.getMessage()));
         }
         writerOf(order, map());
+        if (jobs.agenda()
+                .schedule()
+                .filter(old -> old.order().equals(order)
+                        && old.every().equals(schedule.every())
+                        && old.keep().equals(schedule.keep()))
+                .isEmpty()) {
+            protect(request, order);
+        }
         jobs.schedule(Optional.of(schedule));
         return ListedSchedule.of(schedule);
     }
 
-    void deleteSchedule(AdminRequest request) throws BackupException {
-        jobs.schedule(Optional.empty());
+    void deleteSchedule(AdminRequest request) throws BackupException, RequestException {
+        if (jobs.agenda().schedule().isPresent()) {
+            request.protect(Act.CHANGE_BACKUPS, "the metadata backups");
+            jobs.schedule(Optional.empty());
+        }
     }
 
     private BackupOrder order(AdminRequest request, boolean takeOver) throws AdminException, RequestException {

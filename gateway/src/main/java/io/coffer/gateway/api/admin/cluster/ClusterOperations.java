@@ -12,6 +12,7 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.monitoring.CapacityReport;
 import io.coffer.gateway.api.admin.monitoring.ListedAlarm;
 import io.coffer.gateway.api.admin.monitoring.ListedCause;
@@ -82,7 +83,16 @@ final class ClusterOperations {
 
     /** Removes a node that no longer holds any data. */
     void removeNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        metadata.submit(new NodeCommand.RemoveNode(node(request).id()));
+        Node node = node(request);
+        if (isEndpoint(node)) {
+            request.protect(Act.CHANGE_ENDPOINT, "node " + node.label(), node.id());
+        }
+        metadata.submit(new NodeCommand.RemoveNode(node.id()));
+    }
+
+    /** Whether operators may depend on the node to sign in. */
+    static boolean isEndpoint(Node node) {
+        return node.role() == Node.Role.GATEWAY && node.state() == Node.State.UP;
     }
 
     private Node node(AdminRequest request) throws AdminException, RefusedException, RequestException {

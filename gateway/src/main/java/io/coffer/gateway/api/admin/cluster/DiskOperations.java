@@ -17,6 +17,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -170,6 +171,12 @@ final class DiskOperations {
                     "DiskInUse",
                     "disk " + lost.id() + " is " + lost.state()
                             + ": only one that has FAILED, or whose node is down, can be called lost");
+        }
+        if (!lost.path().isEmpty()
+                && map.volumes().values().stream()
+                        .anyMatch(volume -> volume.usedDisks().anyMatch(lost.id()::equals)
+                                && !RepairStatus.isReadable(map, volume))) {
+            request.protect(Act.GIVE_UP_DATA, "disk " + lost.id());
         }
         for (Disk disk : map.disks().values()) {
             boolean isThere = disk.node().equals(lost.node()) && disk.path().equals(lost.path());

@@ -13,6 +13,7 @@ import io.coffer.common.cluster.Node.Departure;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.cluster.HostJson.ListedHost;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -146,6 +147,12 @@ final class HostOperations {
             guard.requireEnoughMetaservers();
             drains.requireFinishable(map, host);
         }
+        if (leaves
+                && host.nodes().stream()
+                        .anyMatch(
+                                node -> ClusterOperations.isEndpoint(node) && node.departure() != Departure.LEAVING)) {
+            request.protect(Act.CHANGE_ENDPOINT, "host " + host.name());
+        }
         for (Node node : host.nodes()) {
             if (!node.draining()) {
                 metadata.submit(new NodeCommand.SetNodeDraining(node.id(), true));
@@ -188,7 +195,7 @@ final class HostOperations {
             guard.requireNoPredecessor();
             guard.requireNoLastCopies();
         }
-        ClusterJson.CreatedToken token = tokens.createForHosts(ttl, host.nodes());
+        ClusterJson.CreatedToken token = tokens.createForHosts(request, ttl, host.nodes());
         if (host.nodes().stream().noneMatch(node -> node.departure() == Departure.LEAVING)) {
             depart(host, Departure.AWAITING_SUCCESSOR);
         }

@@ -8,6 +8,7 @@ import io.coffer.common.job.JobStatus;
 import io.coffer.common.job.JobStore;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -118,6 +119,12 @@ final class JobOperations {
                     "JobNotPausable",
                     "job " + kind.label()
                             + " cannot be paused, because data, availability or access control depend on it");
+        }
+        if (kind == JobKind.REPLICATION) {
+            if (store.paused().contains(kind.label())) {
+                return;
+            }
+            request.protect(Act.STOP_REPLICATION, "all buckets");
         }
         store.setPaused(kind, true);
     }

@@ -13,6 +13,7 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -156,10 +157,13 @@ final class LostVolumeOperations {
         }
         requireUpgrade();
         try {
-            VolumeListing listing =
-                    volumes.giveUp(new VolumeId(Long.parseLong(named)), request.flag("discardReadable"));
+            VolumeId id = new VolumeId(Long.parseLong(named));
+            VolumeListing listing = volumes.requireLost(
+                    metadata.query(new ClusterQuery.GetClusterMap()).map(), id, request.flag("discardReadable"));
             request.note("lostObjects", Long.toString(listing.lost()));
             request.note("readableObjects", Long.toString(listing.readable()));
+            request.protect(Act.GIVE_UP_DATA, "volume " + named);
+            volumes.giveUp(id, request.flag("discardReadable"));
             LOG.warn(
                     "volume {} was given up with {} lost and {} readable objects",
                     named,

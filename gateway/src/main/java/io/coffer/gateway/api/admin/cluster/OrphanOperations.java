@@ -8,6 +8,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.HeldOrphans.Reason;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -69,7 +70,13 @@ final class OrphanOperations {
     /** Approves the deletion of the orphans that are held on a disk, once. */
     void delete(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String disk = idOf(request.path("disk"));
-        orphans.rewrite(held -> allow(held, disk));
+        orphans.rewrite(held -> {
+            HeldOrphans next = allow(held, disk);
+            if (!next.equals(held)) {
+                request.protect(Act.GIVE_UP_DATA, "the orphans of disk " + disk);
+            }
+            return next;
+        });
     }
 
     /** Orphans may still be held for the id of a disk that has left the map. */

@@ -11,6 +11,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -103,6 +104,8 @@ public final class SharedAddressRoutes {
             SharedAddresses next = current.with(address, routerId, parts.clock().millis());
             if (current.find(address).isEmpty()) {
                 requireUsable(address);
+            } else if (!next.equals(current)) {
+                request.protect(Act.CHANGE_ENDPOINT, "shared address " + address);
             }
             return next;
         });
@@ -127,6 +130,7 @@ public final class SharedAddressRoutes {
         if (stored.read().value().find(address).isEmpty()) {
             throw new AdminException(404, "NoSuchSharedAddress", address + " is not a shared address");
         }
+        request.protect(Act.CHANGE_ENDPOINT, "shared address " + address);
         return change(current -> current.without(address));
     }
 
@@ -136,6 +140,9 @@ public final class SharedAddressRoutes {
             SharedAddresses next = current.named(name);
             nodeHosts().forEach(next::requireOutsideName);
             domains.all().keySet().forEach(next::requireOutsideName);
+            if (!current.name().isEmpty() && !next.name().equals(current.name())) {
+                request.protect(Act.CHANGE_ENDPOINT, "shared name " + current.name());
+            }
             return next;
         });
     }

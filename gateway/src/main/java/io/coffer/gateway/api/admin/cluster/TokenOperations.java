@@ -10,6 +10,7 @@ import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.auth.Authenticator;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -62,21 +63,22 @@ final class TokenOperations {
         }
         Duration ttl = ttl(request.optional("ttl"));
         if (forHosts) {
-            return createForHosts(ttl, List.of());
+            return createForHosts(request, ttl, List.of());
         }
         Invitation invitation = invite();
         String text = recipient.isEmpty()
                 ? invitation.text()
                 : invitation.sealed(authenticator.secretOf(request.signed()), recipient, random);
-        return new ClusterJson.CreatedToken(text, invitation.id(), named, store(invitation, role, ttl, false), "");
+        return new ClusterJson.CreatedToken(
+                text, invitation.id(), named, store(request, invitation, role, ttl, false), "");
     }
 
     /** @param replaced nodes that the line names only if they are up */
-    ClusterJson.CreatedToken createForHosts(Duration ttl, List<Node> replaced)
+    ClusterJson.CreatedToken createForHosts(AdminRequest request, Duration ttl, List<Node> replaced)
             throws AdminException, RefusedException, RequestException {
         Invitation invitation = invite();
         String line = new JoinLine(metaservers(replaced), invitation).text();
-        String expires = store(invitation, Node.Role.METASERVER, ttl, true);
+        String expires = store(request, invitation, Node.Role.METASERVER, ttl, true);
         return new ClusterJson.CreatedToken(invitation.text(), invitation.id(), ClusterJson.HOST_ROLE, expires, line);
     }
 
@@ -91,8 +93,9 @@ final class TokenOperations {
     }
 
     /** Returns the time at which the token expires. */
-    private String store(Invitation invitation, Node.Role role, Duration ttl, boolean forHosts)
+    private String store(AdminRequest request, Invitation invitation, Node.Role role, Duration ttl, boolean forHosts)
             throws RefusedException, RequestException {
+        request.protect(Act.CREATE_JOIN_TOKEN, "the cluster");
         long expires = clock.instant().plus(ttl).toEpochMilli();
         metadata.submit(new ClusterCommand.CreateToken(
                 invitation.id(), role, ByteBuffer.wrap(invitation.secretHash()), expires, forHosts));

@@ -5,6 +5,7 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
@@ -19,6 +20,8 @@ import io.coffer.gateway.feature.config.SettingKeys;
 import io.coffer.gateway.feature.config.SettingsChange;
 import io.coffer.gateway.feature.config.SettingsException;
 import io.coffer.gateway.feature.config.SettingsSurvey;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -157,8 +160,23 @@ public final class ConfigRoutes {
         if (isEmpty(change)) {
             throw AdminException.invalid("give 'set' or 'unset'");
         }
-        return run(() ->
-                settings.change(change, request.caller().identity().principal().arn()));
+        return run(() -> settings.change(
+                change, request.caller().identity().principal().arn(), changes -> protect(request, changes)));
+    }
+
+    /** Every stored setting decides who can sign in, how operators reach the store, or who learns of an attack. */
+    private static void protect(AdminRequest request, List<SettingsChange.ChangedSetting> changes)
+            throws RequestException {
+        Map<Act, List<String>> keys = new EnumMap<>(Act.class);
+        for (SettingsChange.ChangedSetting one : changes) {
+            Act act = one.key().startsWith("federation.")
+                    ? Act.CHANGE_IDENTITY_PROVIDER
+                    : one.key().startsWith("tls.") ? Act.CHANGE_ENDPOINT : Act.CHANGE_DESTINATION;
+            keys.computeIfAbsent(act, _ -> new ArrayList<>()).add(one.key());
+        }
+        for (Map.Entry<Act, List<String>> one : keys.entrySet()) {
+            request.protect(one.getKey(), "settings " + String.join(", ", one.getValue()));
+        }
     }
 
     private ClusterSettings.SettingsOutcome test(AdminRequest request)

@@ -107,9 +107,10 @@ final class LevelOperations {
     private LevelSwitches apply(AdminRequest request, Holder holder, UnaryOperator<Layer> change)
             throws RequestException {
         Switches before = changes.show(holder).switches();
+        ProfileChanges checked = changes.checkedBy(request.check());
         ProfileChanges.State after = request.scope() == Scope.CLUSTER
-                ? changes.changeAsOperator(holder, change)
-                : changes.change(holder, change);
+                ? checked.changeAsOperator(holder, change)
+                : checked.change(holder, change);
         return describe(holder, after, consequences(holder.level(), before, after.switches()));
     }
 

@@ -80,7 +80,8 @@ final class ProfileOperations {
     }
 
     ListedProfile define(AdminRequest request) throws AdminException, RequestException {
-        return ListedProfile.of(profiles.define(request.path("profile"), LevelOperations.layer(request, "from")));
+        return ListedProfile.of(profiles.checkedBy(request.check())
+                .define(request.path("profile"), LevelOperations.layer(request, "from")));
     }
 
     void retire(AdminRequest request) throws RequestException {

@@ -12,6 +12,7 @@ import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.auth.PublicAccess;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.grants.AccessLists;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -109,7 +110,14 @@ public final class WindowRoutes {
         this.buckets = new RecoverableBuckets(parts, reach);
         this.windows = new RecoveryWindows(parts.metadata(), parts.buckets());
         this.longest = longest;
-        this.all = Stream.concat(declared(this).stream(), rollbacks.stream()).toList();
+        this.all = Stream.of(
+                        declared(this),
+                        List.of(new PurgeRoute(
+                                        buckets, windows, parts.identities().safeguards())
+                                .route()),
+                        rollbacks)
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns its own routes, followed by those for rollbacks. */
@@ -213,6 +221,13 @@ public final class WindowRoutes {
             throw new AdminException(
                     409, "BucketDeleted", "the bucket is deleted; 'coffer admin bucket undelete' brings it back");
         }
+        WindowState.Shortening waiting = buckets.pastOf(bucket).state().shortening();
+        if (waiting != null && waiting.lengthMillis() == length.toMillis()) {
+            return show(request, bucket);
+        }
+        if (length.toMillis() < bucket.window().lengthMillis()) {
+            request.check().protect(Act.SHORTEN_WINDOW, bucket);
+        }
         return show(request, windows.change(new WindowCommand.SetWindow(bucket.id(), length.toMillis())));
     }
 
@@ -281,6 +296,12 @@ public final class WindowRoutes {
         String refusal = buckets.refusal(request, view);
         if (!refusal.isEmpty()) {
             throw AdminException.denied(refusal);
+        }
+        BucketPast past = buckets.pastOf(view);
+        for (WindowState.NamedView one : past.state().views()) {
+            if (one.name().equals(view.name()) && one.momentMicros() < past.earliestMicros()) {
+                request.protect(Act.GIVE_UP_DATA, "view " + view.qualifiedName(), view.id(), one.momentMicros());
+            }
         }
         windows.change(new WindowCommand.DeleteView(view.id(), view.name()));
     }

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.TrialReport;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -208,6 +209,15 @@ public final class AdoptionRoutes {
         if (remotes.find(source.remote()).isEmpty()) {
             throw AdminException.noSuchRemote(source.remote());
         }
+        // Deletions are written back, so they would reach any bucket of the remote, including one with replicas or a
+        // tier.
+        if (!request.flag("oneWay")
+                && adoptions
+                        .of(bucket)
+                        .filter(running -> running.source().equals(source))
+                        .isEmpty()) {
+            request.protect(Act.CHANGE_REMOTE, "remote bucket " + source, bucket.id());
+        }
         try {
             adoptions.start(bucket, source, !request.flag("oneWay"));
         } catch (IOException e) {
@@ -238,6 +248,11 @@ public final class AdoptionRoutes {
 
     private void abort(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Bucket bucket = buckets.allowed(request);
-        adoptions.abort(bucket, status(bucket), request.flag("force"));
+        Adoptions.Status status = status(bucket);
+        Adoptions.requireAbortable(status, request.flag("force"));
+        if (status.adoption().stage() != Adoption.Stage.ABORTING) {
+            request.check().protect(Act.GIVE_UP_DATA, bucket, status.adoption().source());
+        }
+        adoptions.abort(bucket, status, request.flag("force"));
     }
 }

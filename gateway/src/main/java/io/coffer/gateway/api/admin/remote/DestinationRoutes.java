@@ -6,6 +6,7 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
@@ -21,6 +22,7 @@ import io.coffer.gateway.store.remote.RemoteClaim;
 import io.coffer.gateway.store.remote.Remotes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The routes for the accounts to which the buckets of remotes belong. */
 public final class DestinationRoutes {
@@ -92,6 +94,9 @@ public final class DestinationRoutes {
                 throw new AdminException(
                         409, "InUse", "a storage class keeps its objects in this bucket; choose another one");
             }
+        }
+        if (!Set.copyOf(remotes.claims().presentOwnersOf(place)).equals(Set.copyOf(accounts))) {
+            request.protect(Act.CHANGE_REMOTE, "remote bucket " + place, accounts);
         }
         owners.assign(place, accounts);
     }

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.text.SavedText;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -169,6 +170,9 @@ public final class RemoteRoutes {
         if (moves || !remote.accessKey().equals(before.accessKey())) {
             requireNoLockedTier(remote, moves);
         }
+        if (!remotes.areEqual(remote, before)) {
+            request.protect(Act.CHANGE_REMOTE, "remote " + name);
+        }
         if (!remote.connectsLike(before)) {
             test(remote);
         }
@@ -253,6 +257,7 @@ public final class RemoteRoutes {
         if (!adopting.isEmpty()) {
             throw adopting.getFirst().inUse("");
         }
+        request.protect(Act.CHANGE_REMOTE, "remote " + name);
         remotes.remove(name);
     }
 

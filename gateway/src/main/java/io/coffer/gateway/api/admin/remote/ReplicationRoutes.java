@@ -12,6 +12,7 @@ import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.common.text.SavedText;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -242,7 +243,12 @@ public final class ReplicationRoutes {
         if (prefix.getBytes(StandardCharsets.UTF_8).length > Keys.MAX_BYTES) {
             throw AdminException.invalid("the prefix must have at most " + Keys.MAX_BYTES + " bytes");
         }
-        replications.set(bucket, to, List.of(ReplicationRule.ofAll(to.toString(), prefix)));
+        List<ReplicationRule> rules = List.of(ReplicationRule.ofAll(to.toString(), prefix));
+        if (replications.of(bucket).configured().stream()
+                .anyMatch(one -> one.bucket().equals(to) && ReplicationRule.maySendLess(rules, one.rules()))) {
+            request.check().protect(Act.STOP_REPLICATION, bucket, to);
+        }
+        replications.set(bucket, to, rules);
     }
 
     /** Reads the name of a bucket of a remote or of this cluster. */
@@ -262,6 +268,8 @@ public final class ReplicationRoutes {
             throw AdminException.invalid(
                     "the replication to " + to + " belongs to the pair, and ends only with 'coffer admin pair stop'");
         }
+        request.note("destination", to.toString());
+        request.check().protect(Act.STOP_REPLICATION, bucket, to);
         replications.remove(bucket, to);
     }
 

@@ -125,7 +125,11 @@ public final class AdminRequest {
 
     /** See {@link ActCheck#protect}. The approvers see the audited fields and the notes so far. */
     public void protect(Act act, String subject, Object... ids) throws RequestException {
-        Objects.requireNonNull(caller().check()).protect(act, subject, ids);
+        check().protect(act, subject, ids);
+    }
+
+    public ActCheck check() {
+        return Objects.requireNonNull(caller().check());
     }
 
     private GuardedCall.Arguments arguments() {

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.Purge;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.recovery.HistoryReply;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.settings.Holder;
 import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -95,6 +96,7 @@ final class BucketOperations {
         if (request.scope() != Scope.CLUSTER) {
             profiles.show(new Holder.OfBucket(bucket)).switches().require(Switch.FORCE_DELETE);
         }
+        request.check().protect(Act.FORCE_DELETE_BUCKET, bucket);
         buckets.purge(bucket);
         return buckets.purges().stream()
                 .filter(purge -> purge.bucket().id().equals(bucket.id()))

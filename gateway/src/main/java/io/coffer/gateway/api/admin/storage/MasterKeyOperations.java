@@ -6,6 +6,7 @@ import io.coffer.common.metadata.encryption.GroupRewrap;
 import io.coffer.common.metadata.encryption.KeyRewrap;
 import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
@@ -14,6 +15,7 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
+import io.coffer.gateway.store.kms.BuiltInKey;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.kms.KeyStoreException;
 import java.util.HashSet;
@@ -157,6 +159,11 @@ final class MasterKeyOperations {
     ListedMasterKey share(AdminRequest request) throws AdminException, RefusedException, RequestException {
         UUID id = id(request);
         KeyUsers users = users(request, request.optional("users"));
+        for (MasterKey key : keys.keys()) {
+            if (key.id().equals(id) && !BuiltInKey.STORE.is(key) && !users.includes(key.users())) {
+                protect(request, key);
+            }
+        }
         return told(request, () -> keys.setUsers(id, users));
     }
 
@@ -189,7 +196,19 @@ final class MasterKeyOperations {
 
     void disable(AdminRequest request) throws AdminException, RefusedException, RequestException {
         UUID id = id(request);
+        for (MasterKey key : keys.keys()) {
+            if (key.id().equals(id) && !BuiltInKey.isOne(key)) {
+                if (!key.enabled()) {
+                    return;
+                }
+                protect(request, key);
+            }
+        }
         told(request, () -> keys.setEnabled(id, false));
+    }
+
+    private static void protect(AdminRequest request, MasterKey key) throws RequestException {
+        request.protect(Act.DISABLE_MASTER_KEY, "master key " + (key.alias().isEmpty() ? key.id() : key.alias()));
     }
 
     Rewrap rewrapData(AdminRequest request) throws AdminException, RequestException {

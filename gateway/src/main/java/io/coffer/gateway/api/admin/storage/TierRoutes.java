@@ -8,6 +8,7 @@ import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.TrialReport;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.tier.TierUsage;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -265,6 +266,9 @@ public final class TierRoutes {
             policies.requirePossible(protections.currentMap(), policy);
             metadata.submit(new ProtectionCommand.CreatePolicy(policy));
         }
+        if (tier != null) {
+            request.protect(Act.CHANGE_TIER, "storage class " + name);
+        }
         try {
             TrialReport trial = tier == null ? TrialReport.NONE : requireUsable(tier, request.flag("takeOver"));
             return listed(tiers.define(name, policyName, tier, request.flag("takeOver")), trial);
@@ -352,6 +356,7 @@ public final class TierRoutes {
 
     private void takeOver(AdminRequest request) throws AdminException, RefusedException, RequestException {
         StorageClass defined = remoteTier(request);
+        protect(request, Act.CHANGE_TIER, defined);
         try {
             tiers.claim(defined, true);
         } catch (RemoteException e) {
@@ -372,6 +377,9 @@ public final class TierRoutes {
                             ? "the tier is still being searched for the bytes of lost objects"
                             : "the tier must be taken over first");
         }
+        if (deleteHeld) {
+            protect(request, Act.GIVE_UP_DATA, defined);
+        }
         TierState.Claim released = new TierState.Claim(claim.token(), 0, false);
         tiers.change(
                 defined,
@@ -387,8 +395,16 @@ public final class TierRoutes {
                     "the storage class takes objects; 'coffer admin tier recall " + defined.name()
                             + "' moves them back first");
         }
-        tiers.setState(
-                defined, request.switchedOn("force") ? StorageClass.State.ABANDONING : StorageClass.State.REMOVING);
+        StorageClass.State next =
+                request.switchedOn("force") ? StorageClass.State.ABANDONING : StorageClass.State.REMOVING;
+        if (defined.tier() != null && defined.state() != next) {
+            protect(request, Act.CHANGE_TIER, defined);
+        }
+        tiers.setState(defined, next);
+    }
+
+    private static void protect(AdminRequest request, Act act, StorageClass defined) throws RequestException {
+        request.protect(act, "storage class " + defined.name(), defined.id());
     }
 
     private StorageClass remoteTier(AdminRequest request) throws AdminException, RequestException {

@@ -278,10 +278,14 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
      * @param force whether the old store may lack some writes
      */
     public void abort(Bucket bucket, Status status, boolean force) throws RequestException {
+        requireAbortable(status, force);
+        change(bucket, adoption -> adoption.with(Adoption.Stage.ABORTING, adoption.askedMillis()));
+    }
+
+    public static void requireAbortable(Status status, boolean force) throws RequestException {
         require(
                 force || (status.writeBack() != null && status.writeBack().isCurrent()),
                 "The old store may lack writes that clients have made here. Stop the clients and wait for the write-back, or force the abort (--force).");
-        change(bucket, adoption -> adoption.with(Adoption.Stage.ABORTING, adoption.askedMillis()));
     }
 
     private void change(Bucket bucket, UnaryOperator<Adoption> change) throws RequestException {

@@ -49,7 +49,7 @@ public interface Peer {
     }
 
     static Peer local(Site site, Bucket bucket) {
-        ReplicaReceiver receiver = new ReplicaReceiver(site);
+        ReplicaReceiver receiver = new ReplicaReceiver(site, false);
         return new Peer() {
             @Override
             public byte[] send(String key, long length, Supplier<InputStream> frame)

@@ -6,20 +6,25 @@ import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.ObjectPart;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.share.DocumentMemory;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.RequestPlaces;
 import io.coffer.gateway.access.share.Turns;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.switches.Switches;
@@ -40,8 +45,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the replicas that another Coffer, or another bucket of this one, sends. Thread-safe; blocks. */
-public record ReplicaReceiver(Site site) {
+/**
+ * Stores the replicas that another Coffer, or another bucket of this one, sends. Thread-safe; blocks.
+ *
+ * @param ofPair whether they come from the other site of a pair, which has checked their protected acts
+ */
+public record ReplicaReceiver(Site site, boolean ofPair) {
     /** The parameter that selects these requests. */
     public static final String SUBRESOURCE = "coffer-replica";
 
@@ -119,14 +128,19 @@ public record ReplicaReceiver(Site site) {
         switch (head.getStep()) {
             case OFFER, OFFER_PARTS -> {
                 frame.requireEnd();
-                answer.setPresent(replicas.offer(bucket, version));
+                answer.setPresent(offer(bucket, version, sender));
                 if (!answer.getPresent() && head.getStep() == ReplicaRequest.Step.OFFER_PARTS) {
                     Upload upload = replicas.upload(object(bucket, version, head, switches, sender), version);
                     answer.setUpload(IdCodec.encode(upload.id()));
                     replicas.parts(bucket, upload).forEach(part -> answer.addParts(part.number()));
                 }
             }
-            case WHOLE -> replicas.put(object(bucket, version, head, switches, sender), version, bytes(frame, version));
+            case WHOLE -> {
+                if (shortensHold(bucket, version)) {
+                    offer(bucket, version, sender);
+                }
+                replicas.put(object(bucket, version, head, switches, sender), version, bytes(frame, version));
+            }
             case PART -> {
                 Upload upload = replicas.upload(bucket, version, IdCodec.upload(head.getUpload()));
                 Encryption method = upload.attributes().encryption();
@@ -139,7 +153,7 @@ public record ReplicaReceiver(Site site) {
             }
             case COMPLETE -> {
                 frame.requireEnd();
-                if (!replicas.offer(bucket, version)) {
+                if (!offer(bucket, version, sender)) {
                     replicas.complete(
                             bucket,
                             version,
@@ -150,6 +164,50 @@ public record ReplicaReceiver(Site site) {
             case UNRECOGNIZED -> throw ReplicaFrame.malformed();
         }
         return answer.build();
+    }
+
+    /** A replica can weaken the lock of an existing version in one way, which is a later state of its event hold. */
+    private boolean offer(Bucket bucket, ObjectVersion version, @Nullable Request sender) throws RequestException {
+        Replicas replicas = site.objects().replicas();
+        if (ofPair || !shortensHold(bucket, version)) {
+            return replicas.offer(bucket, version);
+        }
+        if (sender != null) {
+            return site.acts().run("PostReplica", sender, check -> {
+                check.protect(
+                        Act.LIFT_HOLD,
+                        "bucket " + bucket.qualifiedName() + ", version " + version.version(),
+                        bucket.id(),
+                        String.valueOf(version.attributes().lock().eventHold()));
+                return replicas.offer(bucket, version);
+            });
+        }
+        if (site.acts().safeguards().rule().approvals()) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "Approval is needed to lift the event hold of the replica. Lift it in the destination bucket too.");
+        }
+        return replicas.offer(bucket, version);
+    }
+
+    private boolean shortensHold(Bucket bucket, ObjectVersion given) throws RequestException {
+        EventHold told = given.attributes().lock().eventHold();
+        if (told == null || !site.acts().watchesLocksOf(bucket)) {
+            return false;
+        }
+        String foreign = given.version().foreign();
+        ObjectVersion own = site.objects()
+                .lookup()
+                .find(
+                        bucket,
+                        given.key(),
+                        foreign.isEmpty()
+                                ? new VersionSelector.Exact(given.version())
+                                : new VersionSelector.Foreign(foreign));
+        EventHold present = own == null ? null : own.attributes().lock().eventHold();
+        return present != null
+                && told.stamp() > present.stamp()
+                && HoldDuration.isShorter(told.duration(), present.duration());
     }
 
     private NewObject object(

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Shares;
@@ -32,7 +33,8 @@ public record Site(
         Remotes remotes,
         ClassCatalog classes,
         Residency residency,
-        Shares shares) {
+        Shares shares,
+        S3Acts acts) {
     /** So many versions may be under way without {@link #tryWindow}. */
     public static final int NARROW_WINDOW = 16;
 

@@ -71,7 +71,7 @@ public final class PairedReplicas {
                 words[0].equals(PairedPeer.SEND));
         String key = target.substring(slash + 1);
         InputStream stream = new BodyStream(body);
-        ReplicaReceiver receiver = new ReplicaReceiver(site);
+        ReplicaReceiver receiver = new ReplicaReceiver(site, true);
         return switch (words[0]) {
             case PairedPeer.SEND -> receiver.receive(bucket, key, stream, body.length(), null);
             case PairedPeer.DESCRIBE ->

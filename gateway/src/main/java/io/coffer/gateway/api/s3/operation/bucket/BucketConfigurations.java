@@ -4,6 +4,7 @@ import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
@@ -66,6 +67,7 @@ public final class BucketConfigurations {
             LogConfigurations logs,
             Notifications notifications,
             Replications replications,
+            S3Acts acts,
             Supplier<RandomGenerator> random) {}
 
     /**
@@ -141,7 +143,7 @@ public final class BucketConfigurations {
                         Documents::readRequired,
                         MAX_NOTIFICATION_BYTES)
                 .but("ARNs name [event targets](../use/events.md), rules may overlap, and there is no EventBridge");
-        entry("object-lock", new ObjectLockCodec(changes))
+        entry("object-lock", new ObjectLockCodec(changes, parts.acts()))
                 .get(
                         "GetObjectLockConfiguration",
                         "s3:GetBucketObjectLockConfiguration",
@@ -178,7 +180,7 @@ public final class BucketConfigurations {
                         S3Limits.MAX_SETTING_BYTES);
         removable(
                         "replication",
-                        new ReplicationCodec(parts.replications()),
+                        new ReplicationCodec(parts.replications(), parts.acts()),
                         "DeleteBucketReplication",
                         "s3:PutReplicationConfiguration")
                 .get(
@@ -223,8 +225,8 @@ public final class BucketConfigurations {
      * @param deletion the name of the operation that does it
      */
     private <T> Entry<T> removable(String subresource, RemovableCodec<T> codec, String deletion, String action) {
-        return entry(subresource, codec).add("DELETE", deletion, action, BodyPolicy.NONE, (bucket, _) -> {
-            codec.remove(bucket);
+        return entry(subresource, codec).add("DELETE", deletion, action, BodyPolicy.NONE, (bucket, request) -> {
+            codec.remove(bucket, request);
             return S3Response.empty(NO_CONTENT, Headers.EMPTY);
         });
     }

@@ -28,7 +28,7 @@ record CorsCodec(BucketDocuments documents, BucketService changes) implements Re
     }
 
     @Override
-    public void remove(Bucket bucket) throws RequestException {
+    public void remove(Bucket bucket, Request request) throws RequestException {
         changes.remove(bucket, DocumentKind.CORS);
     }
 

@@ -2,6 +2,8 @@ package io.coffer.gateway.api.s3.operation.bucket;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
@@ -31,8 +33,10 @@ public final class ForceDeleteBucket implements Operation {
 
     private final Buckets buckets;
     private final BucketService service;
+    private final S3Acts acts;
 
-    public ForceDeleteBucket(Buckets buckets, BucketService service) {
+    public ForceDeleteBucket(Buckets buckets, BucketService service, S3Acts acts) {
+        this.acts = acts;
         this.buckets = buckets;
         this.service = service;
     }
@@ -57,8 +61,11 @@ public final class ForceDeleteBucket implements Operation {
             if (e.error() != RequestError.BUCKET_NOT_EMPTY) {
                 throw e;
             }
-            service.purge(bucket);
-            return S3Response.empty(ACCEPTED, Headers.EMPTY);
+            return acts.run(SPEC.name(), request, check -> {
+                check.protect(Act.FORCE_DELETE_BUCKET, bucket);
+                service.purge(bucket);
+                return S3Response.empty(ACCEPTED, Headers.EMPTY);
+            });
         }
     }
 }

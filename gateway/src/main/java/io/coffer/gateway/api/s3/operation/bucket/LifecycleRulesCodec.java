@@ -70,7 +70,7 @@ record LifecycleRulesCodec(
     }
 
     @Override
-    public void remove(Bucket bucket) throws RequestException {
+    public void remove(Bucket bucket, Request request) throws RequestException {
         changes.remove(bucket, DocumentKind.LIFECYCLE);
     }
 

@@ -5,6 +5,8 @@ import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
@@ -14,7 +16,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Object Lock, which cannot be switched off again, and the default retention. A configuration is in effect by the time it is reported. */
-record ObjectLockCodec(BucketService changes) implements ConfigurationCodec<ObjectLock> {
+record ObjectLockCodec(BucketService changes, S3Acts acts) implements ConfigurationCodec<ObjectLock> {
     @Override
     public ObjectLock parse(ByteBuffer document, Request request) throws RequestException {
         return ObjectLockConfiguration.parse(document).lock();
@@ -29,6 +31,22 @@ record ObjectLockCodec(BucketService changes) implements ConfigurationCodec<Obje
 
     @Override
     public void put(Bucket bucket, ObjectLock asked, Request request) throws RequestException {
+        ObjectLock before = bucket.settings().partition().lock();
+        if (before.enabled() && asked.equals(before)) {
+            // Writing it again could undo a stronger default that is set meanwhile.
+            changes.settle(bucket);
+            return;
+        }
+        acts.run("PutObjectLockConfiguration", request, check -> {
+            if (asked.isWeakerThan(before)) {
+                check.protect(Act.WEAKEN_DEFAULT_RETENTION, bucket);
+            }
+            store(bucket, asked, request);
+            return asked;
+        });
+    }
+
+    private void store(Bucket bucket, ObjectLock asked, Request request) throws RequestException {
         if (!request.switches().get(Switch.VERSIONING) && bucket.versioning() != Versioning.ENABLED) {
             // Clients have no other way to switch it on.
             changes.set(bucket, new BucketSetting.Versions(Versioning.ENABLED));

@@ -5,6 +5,9 @@ import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.ActCheck;
+import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.ReplicationConfiguration;
 import io.coffer.gateway.feature.replication.ReplicationPermissions;
@@ -16,7 +19,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The rules that replicate a bucket. */
-record ReplicationCodec(Replications replications) implements RemovableCodec<ReplicationConfiguration> {
+record ReplicationCodec(Replications replications, S3Acts acts) implements RemovableCodec<ReplicationConfiguration> {
     @Override
     public ReplicationConfiguration parse(ByteBuffer document, Request request) throws RequestException {
         return ReplicationConfiguration.parse(document);
@@ -39,12 +42,29 @@ record ReplicationCodec(Replications replications) implements RemovableCodec<Rep
         for (Map.Entry<RemoteBucket, List<ReplicationRule>> one : asked.rules().entrySet()) {
             ReplicationPermissions.require(replications.site(), request, bucket, one.getKey(), one.getValue());
         }
-        replications.replace(bucket, asked.role(), asked.rules(), request);
+        acts.run("PutBucketReplication", request, check -> {
+            protect(check, bucket, asked.rules());
+            replications.replace(bucket, asked.role(), asked.rules(), request);
+            return bucket;
+        });
     }
 
     @Override
-    public void remove(Bucket bucket) throws RequestException {
-        replications.removeAll(bucket);
+    public void remove(Bucket bucket, Request request) throws RequestException {
+        acts.run("DeleteBucketReplication", request, check -> {
+            protect(check, bucket, Map.of());
+            replications.removeAll(bucket);
+            return bucket;
+        });
+    }
+
+    private void protect(ActCheck check, Bucket bucket, Map<RemoteBucket, List<ReplicationRule>> wanted)
+            throws RequestException {
+        if (replications.of(bucket).configured().stream()
+                .anyMatch(one -> !one.bucket().isPaired()
+                        && ReplicationRule.maySendLess(wanted.getOrDefault(one.bucket(), List.of()), one.rules()))) {
+            check.protect(Act.STOP_REPLICATION, bucket);
+        }
     }
 
     @Override

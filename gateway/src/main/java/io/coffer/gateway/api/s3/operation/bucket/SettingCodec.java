@@ -24,7 +24,7 @@ interface SettingCodec<T> extends RemovableCodec<T> {
     }
 
     @Override
-    default void remove(Bucket bucket) throws RequestException {
+    default void remove(Bucket bucket, Request request) throws RequestException {
         changes().set(bucket, setting(null));
     }
 }

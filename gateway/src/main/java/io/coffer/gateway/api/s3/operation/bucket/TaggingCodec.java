@@ -26,14 +26,14 @@ record TaggingCodec(BucketDocuments documents, BucketService changes) implements
     @Override
     public void put(Bucket bucket, Tagging asked, Request request) throws RequestException {
         if (asked.tags().tags().isEmpty()) {
-            remove(bucket);
+            remove(bucket, request);
         } else {
             changes.put(bucket, DocumentKind.TAGGING, asked.toXml());
         }
     }
 
     @Override
-    public void remove(Bucket bucket) throws RequestException {
+    public void remove(Bucket bucket, Request request) throws RequestException {
         changes.remove(bucket, DocumentKind.TAGGING);
     }
 

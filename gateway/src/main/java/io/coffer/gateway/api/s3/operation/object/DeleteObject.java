@@ -31,8 +31,10 @@ public final class DeleteObject implements Operation {
 
     private final ObjectService objects;
     private final Buckets buckets;
+    private final LockOverrides overrides;
 
-    public DeleteObject(ObjectService objects, Buckets buckets) {
+    public DeleteObject(ObjectService objects, Buckets buckets, LockOverrides overrides) {
+        this.overrides = overrides;
         this.objects = objects;
         this.buckets = buckets;
     }
@@ -54,7 +56,7 @@ public final class DeleteObject implements Operation {
         if (version == null && Boolean.parseBoolean(request.headers().first(PURGE))) {
             refusePurge(bucket, key);
         }
-        DeleteReply reply = objects.delete(bucket, target);
+        DeleteReply reply = overrides.delete(request, bucket, target);
         Headers.Builder response = new Headers.Builder();
         if (reply.deleteMarker()) {
             response.add("x-amz-delete-marker", "true");

@@ -27,7 +27,6 @@ import io.coffer.gateway.core.xml.DeleteRequest;
 import io.coffer.gateway.core.xml.DeleteResult;
 import io.coffer.gateway.core.xml.DeleteResult.Outcome;
 import io.coffer.gateway.store.object.ObjectErrors;
-import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,12 +51,12 @@ public final class DeleteObjects implements Operation {
             BodyPolicy.document(S3Limits.MAX_LONG_DOCUMENT_BYTES),
             true);
 
-    private final ObjectService objects;
+    private final LockOverrides overrides;
     private final Buckets buckets;
     private final AccessCheck access;
 
-    public DeleteObjects(ObjectService objects, Buckets buckets, AccessCheck access) {
-        this.objects = objects;
+    public DeleteObjects(LockOverrides overrides, Buckets buckets, AccessCheck access) {
+        this.overrides = overrides;
         this.buckets = buckets;
         this.access = access;
     }
@@ -96,8 +95,8 @@ public final class DeleteObjects implements Operation {
         if (!plan.isEmpty()) {
             request.notes().chargeDeferred();
         }
-        List<DeleteReply> replies =
-                objects.deleteAll(bucket, plan.stream().map(Planned::target).toList());
+        List<DeleteReply> replies = overrides.deleteAll(
+                request, bucket, plan.stream().map(Planned::target).toList());
         for (int i = 0; i < plan.size(); i++) {
             outcomes[plan.get(i).index()] = outcome(plan.get(i), replies.get(i));
         }

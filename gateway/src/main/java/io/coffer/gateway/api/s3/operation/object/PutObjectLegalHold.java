@@ -13,7 +13,6 @@ import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.RetentionXml;
-import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.util.Set;
 
@@ -29,8 +28,8 @@ public final class PutObjectLegalHold implements Operation {
     private final BodyChanges changes;
 
     /** @param access decides about what the body wants */
-    public PutObjectLegalHold(ObjectService objects, Buckets buckets, AccessCheck access) {
-        this.changes = new BodyChanges(objects, buckets, access);
+    public PutObjectLegalHold(LockOverrides overrides, Buckets buckets, AccessCheck access) {
+        this.changes = new BodyChanges(overrides, buckets, access);
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.RetentionXml;
-import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.util.Set;
 
@@ -30,8 +29,8 @@ public final class PutObjectRetention implements Operation {
     private final BodyChanges changes;
 
     /** @param access decides about what the body wants */
-    public PutObjectRetention(ObjectService objects, Buckets buckets, AccessCheck access) {
-        this.changes = new BodyChanges(objects, buckets, access);
+    public PutObjectRetention(LockOverrides overrides, Buckets buckets, AccessCheck access) {
+        this.changes = new BodyChanges(overrides, buckets, access);
     }
 
     @Override

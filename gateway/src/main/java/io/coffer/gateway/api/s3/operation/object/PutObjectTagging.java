@@ -15,7 +15,6 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.Tagging;
-import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.util.Set;
 
@@ -31,8 +30,8 @@ public final class PutObjectTagging implements Operation {
     private final BodyChanges changes;
 
     /** @param access decides about what the body wants */
-    public PutObjectTagging(ObjectService objects, Buckets buckets, AccessCheck access) {
-        this.changes = new BodyChanges(objects, buckets, access);
+    public PutObjectTagging(LockOverrides overrides, Buckets buckets, AccessCheck access) {
+        this.changes = new BodyChanges(overrides, buckets, access);
     }
 
     @Override

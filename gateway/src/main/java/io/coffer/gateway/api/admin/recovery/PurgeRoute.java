@@ -1,0 +1,86 @@
+package io.coffer.gateway.api.admin.recovery;
+
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.common.unit.Durations;
+import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.Safeguards;
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.object.RecoveryWindows;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/** The early purge of a recovery window. Thread-safe. */
+record PurgeRoute(RecoverableBuckets buckets, RecoveryWindows windows, Safeguards safeguards) {
+
+    record PurgedWindow(
+            String bucket,
+
+            @Meaning("The versions that were removed up to this moment are released in the background.")
+            String until) {}
+
+    Route route() {
+        return Route.route(
+                        "PurgeRecoveryWindow",
+                        "POST buckets/{bucket}/window/purge",
+                        Access.FULL,
+                        "Gives up the kept versions of a bucket, which may be deleted. 409 PurgeNotAllowed unless approvals have been on for the window's length, 409 InUse while a view or a rollback needs them.")
+                .body(Field.name(
+                        "until",
+                        "Later removals are kept. In RFC 3339. Default: the time of the request for approval."))
+                .answers(PurgedWindow.class, this::purge);
+    }
+
+    private PurgedWindow purge(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        BucketPast past = buckets.pastOf(buckets.named(request));
+        Bucket bucket = past.bucket();
+        boolean bounded = request.has("until");
+        long until = bounded ? Times.moment("until", request.required("until")) : past.latestMicros();
+        past.require(until);
+        if (past.state().isPinnedBefore(until)) {
+            throw new AdminException(
+                    409,
+                    "InUse",
+                    "a view or a rollback needs the moment "
+                            + Times.moment(past.state().pinnedMicros())
+                            + ": delete the view, cancel the rollback, or purge only until then");
+        }
+        if (!safeguards.isRescueKey(request.caller().identity())) {
+            requireLastingApprovals(bucket);
+        }
+        request.check().protect(Act.PURGE_WINDOW, bucket);
+        OptionalLong asked = request.check().askedMillis();
+        if (!bounded && asked.isPresent()) {
+            // The approvers have not agreed to the loss of later removals.
+            until = Math.min(until, TimeUnit.MILLISECONDS.toMicros(asked.getAsLong() + 1) - 1);
+        }
+        request.note("until", Times.moment(until));
+        windows.change(new WindowCommand.PurgeWindow(bucket.id(), until));
+        return new PurgedWindow(bucket.qualifiedName(), Times.moment(until));
+    }
+
+    /** A thief can switch approvals on and provide the approvers, but then waits as long as for the end of the window. */
+    private void requireLastingApprovals(Bucket bucket) throws AdminException, RequestException {
+        String rule =
+                "a purge needs the key in the hosts' setting locks.rescue-key, or approvals that have been on for the length of the window";
+        if (!safeguards.rule().approvals()) {
+            throw new AdminException(409, "PurgeNotAllowed", rule + ", and they are off");
+        }
+        Duration left = safeguards.approvals().timeUntilAge(bucket.window().lengthMillis());
+        if (left.isPositive()) {
+            throw new AdminException(
+                    409,
+                    "PurgeNotAllowed",
+                    rule + ": try again in " + Durations.print(Duration.ofHours(left.toHours() + 1)));
+        }
+    }
+}
