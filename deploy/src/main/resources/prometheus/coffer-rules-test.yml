@@ -17,6 +17,21 @@ tests:
           - {labels: '{alertname="CofferCriticalAlarm"}', value: 1}
           - {labels: '{alertname="CofferWarning"}', value: 1}
 
+  - name: A request for approval fires at once, and only once
+    interval: 1m
+    input_series:
+      - {series: 'coffer_alarm_causes{job="coffer", instance="gw-1", kind="approval_waiting", severity="warning"}', values: 0 1x30}
+      - {series: 'coffer_alarms{job="coffer", instance="gw-1", kind="approval_waiting", severity="warning"}', values: 0 1x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="CofferProtectedAct"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="CofferProtectedAct"}', value: 1}
+
   - name: An alarm keeps firing while gateways restart and take turns to report it
     interval: 1m
     input_series:

@@ -20,7 +20,7 @@ groups:
 
       - alert: CofferWarning
         expr: >-
-          max by (job, cluster, kind, subject) (max_over_time(coffer_alarm_causes{severity="warning"}[5m]) > 0)
+          max by (job, cluster, kind, subject) (max_over_time(coffer_alarm_causes{severity="warning", kind!~"approval_waiting|protection_weakened"}[5m]) > 0)
           or max by (job, cluster, kind) (max_over_time(coffer_alarms{severity="warning"}[5m]) > 0)
           unless on (job, cluster) max_over_time(coffer_alarm_causes[5m])
         for: 20m
@@ -31,13 +31,22 @@ groups:
           runbook: docs/operate/alerts.md#cofferwarning
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferwarning'
 
+      - alert: CofferProtectedAct
+        expr: max by (job, cluster, kind) (max_over_time(coffer_alarm_causes{kind=~"approval_waiting|protection_weakened"}[5m]) > 0)
+        labels: {severity: warning}
+        annotations:
+          summary: 'The cluster has the alarm {{ $labels.kind }}.'
+          description: 'Somebody has asked for the approval of a protected act, or has weakened the store''s protection. `coffer admin health` names the sender and the act. If it was not intended, veto or undo it, and disable the key. This alert fires at once, but only once for all acts of a period, whereas alarm messages name each.'
+          runbook: docs/operate/alerts.md#cofferprotectedact
+          runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferprotectedact'
+
       - alert: CofferAlarmsUnknown
         expr: count by (job, cluster) (coffer_map_revision) unless count by (job, cluster) (coffer_alarms >= 0)
         for: 10m
         labels: {severity: critical}
         annotations:
           summary: 'No gateway reports the alarms of the cluster.'
-          description: 'No gateway has reported alarms for ten minutes, so the first two rules cannot fire. Check that a gateway runs and that Prometheus scrapes it, and search its log for the job `alarms`.'
+          description: 'No gateway has reported alarms for ten minutes, so the first three rules cannot fire. Check that a gateway runs and that Prometheus scrapes it, and search its log for the job `alarms`.'
           runbook: docs/operate/alerts.md#cofferalarmsunknown
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferalarmsunknown'
 

@@ -21,6 +21,7 @@ export const de: typeof en = {
     sessions: "Sitzungen",
     refusals: "Ablehnungen",
     strangers: "Nicht authentifiziert",
+    deletions: "Löschungen",
   },
   outcome: "Ergebnis",
   allOutcomes: "Alle Ergebnisse",

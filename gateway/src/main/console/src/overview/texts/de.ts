@@ -64,6 +64,8 @@ export const de: typeof en = {
     LOCKED_VERSIONS_EXPOSED: "Gesperrte Versionen im Tier ungeschützt",
     QUOTA_NEARLY_FULL: "Kontingent fast voll",
     UNUSUAL_LOSSES: "Ungewöhnliche Verluste in einem Bucket",
+    APPROVAL_WAITING: "Antrag auf Freigabe",
+    PROTECTION_WEAKENED: "Schutz wurde geschwächt",
     WINDOW_SHORTENING: "Wiederherstellungsfenster wird verkürzt",
     BUCKET_OUTGROWS_GROUP: "Bucket entwächst seiner Gruppe",
     CERTIFICATE_ORDER_FAILED: "Zertifikatsbestellung fehlgeschlagen",

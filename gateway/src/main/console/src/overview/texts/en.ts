@@ -63,6 +63,8 @@ export const en = {
     LOCKED_VERSIONS_EXPOSED: "Locked versions exposed in a tier",
     QUOTA_NEARLY_FULL: "Quota nearly full",
     UNUSUAL_LOSSES: "Unusual losses in a bucket",
+    APPROVAL_WAITING: "Request for approval",
+    PROTECTION_WEAKENED: "Protection was weakened",
     WINDOW_SHORTENING: "Recovery window will be shortened",
     BUCKET_OUTGROWS_GROUP: "Bucket outgrows its group",
     CERTIFICATE_ORDER_FAILED: "Certificate order failed",

@@ -63,6 +63,8 @@ export const ko: typeof en = {
     LOCKED_VERSIONS_EXPOSED: "계층에서 보호되지 않는 잠긴 버전",
     QUOTA_NEARLY_FULL: "할당량 거의 가득 참",
     UNUSUAL_LOSSES: "버킷의 비정상적인 데이터 손실",
+    APPROVAL_WAITING: "승인 요청",
+    PROTECTION_WEAKENED: "보호 수준 약화",
     WINDOW_SHORTENING: "복구 기간 단축 예정",
     BUCKET_OUTGROWS_GROUP: "버킷이 그룹 한도 초과",
     CERTIFICATE_ORDER_FAILED: "인증서 발급 실패",

@@ -231,6 +231,7 @@ final class FeatureLayer implements Measured {
                 history,
                 quotaSurvey::atSoftLevel,
                 windowWatch.incidents(),
+                access.identities.safeguards(),
                 store.tiers,
                 residency,
                 new PublicMetrics(

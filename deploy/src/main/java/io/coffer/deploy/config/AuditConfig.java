@@ -14,10 +14,11 @@ import java.util.function.Predicate;
  *
  * @param refusalsPerMinute the limit of refusals recorded per minute, counted separately for authenticated and other senders. See
  *     docs/operate/audit.md#when-records-are-dropped
+ * @param deletions whether the deletions of objects are recorded. See docs/operate/audit.md#deletions-of-objects
  */
-public record AuditConfig(File file, Syslog syslog, Webhook webhook, int refusalsPerMinute) {
+public record AuditConfig(File file, Syslog syslog, Webhook webhook, int refusalsPerMinute, boolean deletions) {
     public AuditConfig() {
-        this(new File(), new Syslog(), new Webhook(), 6000);
+        this(new File(), new Syslog(), new Webhook(), 6000, false);
     }
 
     public AuditConfig {

@@ -54,7 +54,10 @@ public final class AuditDestinations {
         } catch (IOException e) {
             throw new StartException("can't start the audit log: " + e.getMessage(), e);
         }
-        return AuditTrail.start(new AuditTrail.Settings(node, config.refusalsPerMinute()), sinks, clock, Ticker.SYSTEM);
+        AuditTrail trail = AuditTrail.start(
+                new AuditTrail.Settings(node, config.refusalsPerMinute()), sinks, clock, Ticker.SYSTEM);
+        trail.recordDeletions(config.deletions());
+        return trail;
     }
 
     /** The destinations besides the files. They connect when they get their first record. */

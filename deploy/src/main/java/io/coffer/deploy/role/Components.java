@@ -49,6 +49,10 @@ final class Components {
     private final AuditTrail audit;
     private final RoleContext context;
 
+    // The settings in effect. One thread applies settings at a time.
+    private volatile AlarmsConfig presentAlarms;
+    private volatile AuditConfig presentAudit;
+
     private interface Binder {
         Component.Candidate bind(Map<String, String> stored) throws ConfigException, StartException, IOException;
     }
@@ -58,6 +62,8 @@ final class Components {
         this.gateway = gateway;
         this.audit = audit;
         this.context = context;
+        this.presentAlarms = host.alarms();
+        this.presentAudit = host.audit();
     }
 
     /** A metaserver runs only the audit log. */
@@ -65,7 +71,12 @@ final class Components {
         boolean serves = !(host.configuration() instanceof MetaserverConfig);
         String role = host.configuration() instanceof ServerConfig ? "server" : serves ? "gateway" : "metaserver";
         List<Component> components = List.of(
-                new Component("audit", true, gives("audit\\.(syslog|webhook)\\..*"), checked(this::audit), List::of),
+                new Component(
+                        "audit",
+                        true,
+                        gives("audit\\.((syslog|webhook)\\..*|deletions)"),
+                        checked(this::audit),
+                        List::of),
                 new Component(
                         "alarms",
                         serves,
@@ -121,7 +132,14 @@ final class Components {
                         : "The webhook has accepted a test record.";
             });
         }
-        return new Component.Candidate(probes, author -> audit.redirect(sinks, author));
+        return new Component.Candidate(probes, author -> {
+            audit.recordDeletions(config.deletions());
+            if (!config.syslog().equals(presentAudit.syslog())
+                    || !config.webhook().equals(presentAudit.webhook())) {
+                audit.redirect(sinks, author);
+            }
+            presentAudit = config;
+        });
     }
 
     private Component.Candidate alarms(Map<String, String> stored) throws ConfigException, StartException {
@@ -134,7 +152,16 @@ final class Components {
                     gateway.alarmDelivery().test(destination, settings.store());
                     return "The server has accepted a test message.";
                 }));
-        return new Component.Candidate(probes, _ -> gateway.alarmDelivery().configure(settings, !stored.isEmpty()));
+        return new Component.Candidate(probes, author -> {
+            if (!config.email().equals(presentAlarms.email())) {
+                gateway.alarmDelivery().announceChange("email", author);
+            }
+            if (!config.webhook().equals(presentAlarms.webhook())) {
+                gateway.alarmDelivery().announceChange("webhook", author);
+            }
+            gateway.alarmDelivery().configure(settings, !stored.isEmpty());
+            presentAlarms = config;
+        });
     }
 
     private Component.Candidate federation(Map<String, String> stored) throws ConfigException, StartException {

@@ -52,7 +52,8 @@ class RsyslogIT {
                 new AuditConfig.Syslog(
                         "tls://127.0.0.1:" + port, ca.toString(), "", client.toString(), client.toString()),
                 new AuditConfig.Webhook(),
-                100);
+                100,
+                false);
         String[] command = {RSYSLOGD, "-n", "-f", settings.toString(), "-i", directory + "/pid"};
         try (Daemon _ = new Daemon(directory.resolve("rsyslog.log"), port, command);
                 AuditTrail trail = AuditDestinations.start(

@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.admin;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -40,8 +41,17 @@ final class AlarmCommand extends Noun {
 
     @Command(
             name = "acknowledge",
-            description = "End the alarms about a bucket's unusual losses and about its shorter recovery window.")
-    int acknowledge(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
-        return send("POST", Map.of(), "buckets", bucket, "acknowledge");
+            description =
+                    "End the alarms about a bucket's unusual losses and about its shorter recovery window, or those about weakened protection.")
+    int acknowledge(
+            @Parameters(paramLabel = "BUCKET", arity = "0..1", defaultValue = "") String bucket,
+            @Option(names = "--weakened", description = "End the alarms PROTECTION_WEAKENED.") boolean weakened)
+            throws AdminFailure {
+        if (weakened != bucket.isEmpty()) {
+            throw misuse("give either a bucket or --weakened");
+        }
+        return weakened
+                ? send("POST", Map.of(), "safeguards", "acknowledge")
+                : send("POST", Map.of(), "buckets", bucket, "acknowledge");
     }
 }

@@ -92,7 +92,10 @@ final class InspectionCommands {
         @Option(names = "--until", paramLabel = "TIME", description = "The same, exclusive.")
         String until = "";
 
-        @Option(names = "--series", paramLabel = "SERIES", description = "changes, sessions, refusals or strangers.")
+        @Option(
+                names = "--series",
+                paramLabel = "SERIES",
+                description = "changes, sessions, refusals, strangers or deletions.")
         String series = "";
 
         @Option(names = "--account", paramLabel = "NAME", description = "The sender's account.")

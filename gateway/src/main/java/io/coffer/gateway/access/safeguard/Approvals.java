@@ -75,6 +75,24 @@ public final class Approvals {
         return all.reversed().stream().map(one -> listed(one, time)).toList();
     }
 
+    /** The open requests, and all that are new. It writes nothing, so the states are those at the system group's last command. */
+    public List<Listed> toAnnounce() throws RequestException {
+        List<Approval> all = stored.read().requests();
+        if (all.isEmpty()) {
+            return List.of();
+        }
+        LockTime time = lastTime();
+        return all.stream()
+                .filter(one -> isAnnounced(one, time.lockMillis()))
+                .map(one -> listed(one, time))
+                .toList();
+    }
+
+    private boolean isAnnounced(Approval request, long lockMillis) {
+        return request.stateAt(lockMillis).isOpen()
+                || Math.abs(clock.millis() - request.asked().millis()) < ANNOUNCED_FOR.toMillis();
+    }
+
     /** The caller has checked that the approver is a full operator. */
     public Listed approve(String id, Actor approver) throws RequestException {
         LockTime time = exactTime();
@@ -163,8 +181,7 @@ public final class Approvals {
     private Book with(Book book, Approval added, long lockMillis) throws RequestException {
         List<Approval> all = new ArrayList<>(book.requests());
         all.add(added);
-        Predicate<Approval> needed = one -> one.stateAt(lockMillis).isOpen()
-                || Math.abs(clock.millis() - one.asked().millis()) < ANNOUNCED_FOR.toMillis();
+        Predicate<Approval> needed = one -> isAnnounced(one, lockMillis);
         Actor by = added.asked().by();
         if (bytes(added) > MAX_BYTES_OF_ONE) {
             throw new RequestException(

@@ -13,9 +13,12 @@ import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The stored {@link SafeguardRule}, and the entry of all front ends to the check of protected acts. Thread-safe; blocks. */
 public final class Safeguards {
+    private static final Logger LOG = LoggerFactory.getLogger(Safeguards.class);
 
     private final Parts parts;
     private final JsonValue<SafeguardRule> stored;
@@ -37,7 +40,11 @@ public final class Safeguards {
         this.stored = new JsonValue<>(parts.metadata, ValueNames.SAFEGUARDS, SafeguardRule.class, SafeguardRule.OFF);
         this.recent = new Recent<>(parts.clock);
         this.approvals = new Approvals(parts.metadata, parts.clock, parts.random);
-        this.weakenings = new Weakenings(parts.metadata);
+        this.weakenings = new Weakenings(parts.metadata, parts.clock);
+        if (!parts.rescueKey.isEmpty()) {
+            LOG.warn(
+                    "locks.rescue-key is set, so that key needs neither the second factor nor approval here; remove the setting after the rescue");
+        }
     }
 
     public SafeguardRule rule() throws RequestException {

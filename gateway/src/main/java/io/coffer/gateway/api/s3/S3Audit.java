@@ -28,7 +28,7 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects S3 requests for the audit log: refusals, and changes to buckets, their permissions and the protection of objects. Any
+ * Selects S3 requests for the audit log: refusals, and changes to buckets, their permissions and the protection of objects, and deletions if the log wants them. Any
  * other request costs only a few comparisons. Thread-safe.
  */
 final class S3Audit {
@@ -36,6 +36,8 @@ final class S3Audit {
 
     /** These are administrative only when they bypass governance retention. */
     private static final Set<String> MAY_BYPASS = Set.of("DeleteObject", "DeleteObjects", "PutObjectRetention");
+
+    private static final Set<String> DELETING = Set.of("DeleteObject", "DeleteObjects", "ForceDeleteBucket");
 
     /** The beginnings of the names of the headers that say what is changed. None of these headers holds a credential. */
     private static final List<String> TELLING_HEADERS = List.of(
@@ -70,12 +72,15 @@ final class S3Audit {
         return new S3Audit(log, other, deletions);
     }
 
-    /** If the request is an administrative change, notes that in its outcome and returns an operation that also notes its document. */
+    /** If the request is an administrative change or a recorded deletion, notes that in its outcome and returns an operation that also notes its document. */
     Operation watch(Operation operation, Request request, Outcome outcome) {
-        if (!isAdministrative(operation.spec().name(), request)) {
+        boolean administrative = isAdministrative(operation.spec().name(), request);
+        boolean deletion =
+                log.recordsDeletions() && DELETING.contains(operation.spec().name());
+        if (!administrative && !deletion) {
             return operation;
         }
-        Change change = new Change(operation, request);
+        Change change = new Change(operation, request, administrative, deletion);
         outcome.changes(change);
         return change;
     }
@@ -93,25 +98,46 @@ final class S3Audit {
     /** Records the request if it was a change or was refused. One that was refused in part can be both. */
     void answered(Outcome outcome, InetSocketAddress client, int status) {
         RequestException refusal = outcome.refusal();
+        Change change = outcome.change();
+        if (change != null && change.deletion) {
+            recordDeletion(change, begin(outcome, client).deletion(), refusal, status);
+        }
         if (refusal != null) {
             if (!AuditEvent.isEveryday(refusal.error().status())) {
                 log.record(event(outcome, client).refused(refusal));
             }
             return;
         }
-        Change change = outcome.change();
-        if (change != null && deletions && change.spec().name().equals("DeleteObjects")) {
-            for (String keys : lists(change.asked.notes().deletions())) {
-                log.record(change.describeHead(begin(outcome, client))
-                        .detail(AuditRecord.KEYS, keys)
-                        .succeeded(status));
-            }
-        } else if (change != null) {
+        if (change != null && change.administrative && deletions && change.isBatch()) {
+            recordKeys(change, begin(outcome, client), status);
+        } else if (change != null && change.administrative) {
             log.record(event(outcome, client).succeeded(status));
         }
         RequestException part = outcome.refusedPart();
         if (part != null) {
             log.record(event(outcome, client).refused(status, part.error().code(), part.why()));
+        }
+    }
+
+    /** A deletion that has failed in the server may have taken effect. */
+    private void recordDeletion(
+            Change change, AuditEvent.Builder event, @Nullable RequestException refusal, int status) {
+        if (refusal != null) {
+            AuditEvent ended = change.describe(event).refused(refusal);
+            if (ended.outcome() == AuditEvent.Outcome.FAILED) {
+                log.record(ended);
+            }
+        } else if (change.isBatch()) {
+            recordKeys(change, event, status);
+        } else {
+            log.record(change.describeHead(event).succeeded(status));
+        }
+    }
+
+    private void recordKeys(Change change, AuditEvent.Builder event, int status) {
+        change.describeHead(event);
+        for (String keys : lists(change.asked.notes().deletions())) {
+            log.record(event.detail(AuditRecord.KEYS, keys).succeeded(status));
         }
     }
 
@@ -141,21 +167,29 @@ final class S3Audit {
     private AuditEvent.Builder event(Outcome outcome, InetSocketAddress client) {
         AuditEvent.Builder event = begin(outcome, client);
         Change change = outcome.change();
-        return change == null ? event.changesNothing() : change.describe(event);
+        return change == null || !change.administrative ? event.changesNothing() : change.describe(event);
     }
 
-    /** An administrative operation for one request, which keeps the beginning of the document that it reads. */
+    /** A recorded operation for one request, which keeps the beginning of the document that it reads. */
     static final class Change implements Operation {
         private final Operation operation;
         private final Request asked;
         private final ByteArrayOutputStream document = new ByteArrayOutputStream();
+        private final boolean administrative;
+        private final boolean deletion;
         private final int maxBytes;
         private boolean cut;
 
-        private Change(Operation operation, Request asked) {
-            this.maxBytes = operation.spec().name().equals("DeleteObjects") ? MAX_KEYS_BYTES : S3Limits.MAX_LIST_BYTES;
+        private Change(Operation operation, Request asked, boolean administrative, boolean deletion) {
             this.operation = operation;
             this.asked = asked;
+            this.administrative = administrative;
+            this.deletion = deletion;
+            this.maxBytes = isBatch() ? MAX_KEYS_BYTES : S3Limits.MAX_LIST_BYTES;
+        }
+
+        private boolean isBatch() {
+            return operation.spec().name().equals("DeleteObjects");
         }
 
         @Override

@@ -132,6 +132,7 @@ public record AuditEvent(
         private Who who = Who.NOBODY;
         private boolean login;
         private boolean harmless;
+        private boolean deletion;
 
         private Builder(Api api, String requestId, long timeMillis, InetSocketAddress source) {
             this.api = api;
@@ -192,6 +193,12 @@ public record AuditEvent(
             return this;
         }
 
+        /** Puts the event among the deletions of objects, whatever its outcome. */
+        public Builder deletion() {
+            this.deletion = true;
+            return this;
+        }
+
         public AuditEvent succeeded(int status) {
             return end(status, "", "");
         }
@@ -230,6 +237,9 @@ public record AuditEvent(
         }
 
         private Series series(int status, String code) {
+            if (deletion) {
+                return Series.DELETIONS;
+            }
             if (code.isEmpty()) {
                 return login ? Series.SESSIONS : Series.CHANGES;
             }

@@ -12,11 +12,25 @@ public interface AuditLog {
 
     void record(AuditEvent event);
 
+    /** Whether it wants the events of {@link Series#DELETIONS}. */
+    default boolean recordsDeletions() {
+        return false;
+    }
+
     /** A log that passes each event to this one and then to the other one. */
     default AuditLog and(AuditLog other) {
-        return event -> {
-            record(event);
-            other.record(event);
+        AuditLog first = this;
+        return new AuditLog() {
+            @Override
+            public void record(AuditEvent event) {
+                first.record(event);
+                other.record(event);
+            }
+
+            @Override
+            public boolean recordsDeletions() {
+                return first.recordsDeletions() || other.recordsDeletions();
+            }
         };
     }
 }

@@ -43,6 +43,8 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
     /** Those of the host, and then those of the cluster. */
     private volatile List<Destination> destinations;
 
+    private volatile boolean deletions;
+
     /**
      * @param node the name of this process in its records
      * @param refusalsPerMinute the most that are recorded of known senders, and as many again of strangers
@@ -152,10 +154,19 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
 
     private boolean isOverLimit(AuditEvent event, String owner) {
         return switch (event.series()) {
-            case CHANGES, SESSIONS -> false;
+            case CHANGES, SESSIONS, DELETIONS -> false;
             case REFUSALS -> accounts.take(owner, clock.millis()) == LineBudget.Answer.LEAVE_OUT;
             case STRANGERS -> strangers.take(event.source(), clock.millis()) == LineBudget.Answer.LEAVE_OUT;
         };
+    }
+
+    public void recordDeletions(boolean on) {
+        deletions = on;
+    }
+
+    @Override
+    public boolean recordsDeletions() {
+        return deletions;
     }
 
     /** Empty if no files are written. */

@@ -32,7 +32,7 @@ public final class Destination implements Measured {
     /** The message under which a record appears in the process's log. */
     public static final String UNDELIVERED = "undelivered audit record: {}";
 
-    /** One tenant has room for about 20,000 changes and 5,000 records of each other series. They take memory only while the sink is behind. */
+    /** One tenant has room for about 16,000 changes, as many deletions, and 4,000 records of each other series. They take memory only while the sink is behind. */
     private static final long CHANGES_BYTES = 16 << 20;
 
     private static final long OTHER_BYTES = 4 << 20;
@@ -90,7 +90,7 @@ public final class Destination implements Measured {
         this.ticker = ticker;
         this.nextWarningNanos = ticker.nanos();
         for (Series series : Series.values()) {
-            long maxBytes = series == Series.CHANGES ? CHANGES_BYTES : OTHER_BYTES;
+            long maxBytes = series == Series.CHANGES || series == Series.DELETIONS ? CHANGES_BYTES : OTHER_BYTES;
             backlogs.put(series, new Backlog(series, maxBytes, ticker.nanos()));
             for (DropReason reason : DropReason.values()) {
                 metrics.labelled("series", series.label(), "reason", reason.label())

@@ -39,6 +39,7 @@ public final class RefusalLog implements AuditLog {
     public void record(AuditEvent event) {
         if (event.api() != AuditEvent.Api.S3
                 || event.outcome() == AuditEvent.Outcome.SUCCEEDED
+                || event.series() == Series.DELETIONS
                 || !LOG.isInfoEnabled()) {
             return;
         }

@@ -14,7 +14,9 @@ public enum Series {
     /** Refused and failed requests of senders that have proven who they are. */
     REFUSALS,
     /** Refused and failed requests of everybody else, failed logins among them. */
-    STRANGERS;
+    STRANGERS,
+    /** Deletions of objects, if {@code audit.deletions} is on. */
+    DELETIONS;
 
     /** Its name in records, files and metrics. */
     public String label() {

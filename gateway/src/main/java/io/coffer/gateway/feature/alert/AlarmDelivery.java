@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,8 @@ public final class AlarmDelivery implements Measured {
 
     /** The channels of all destinations that were ever configured, by their names, so that a change of the settings forgets nothing. */
     private final Map<String, Channel> known = new ConcurrentHashMap<>();
+
+    private final Queue<Farewell> farewells = new ConcurrentLinkedQueue<>();
 
     private volatile String store = "";
     private volatile List<Channel> channels = List.of();
@@ -122,6 +126,13 @@ public final class AlarmDelivery implements Measured {
         channels = List.copyOf(next);
     }
 
+    /** Has the job tell the present destination of this name, if there is one, that the next {@link #configure} changes or removes it. */
+    public void announceChange(String name, String author) {
+        channels.stream()
+                .filter(channel -> channel.state().destination().equals(name))
+                .forEach(channel -> farewells.add(channel.farewell(author, clock.millis())));
+    }
+
     /** Sends a test message to a destination that need not be in use. */
     public void test(Destination destination, String storeName) throws IOException {
         destination.send(new Message(storeName, peers.self().name(), clock.millis(), List.of(), List.of(), 0));
@@ -129,7 +140,7 @@ public final class AlarmDelivery implements Measured {
 
     /** Empty without destinations. */
     public Optional<Job> job() {
-        return channels.isEmpty()
+        return channels.isEmpty() && farewells.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         Job.every(JobKind.ALARM_DELIVERY, INTERVAL, this::step).abandonedAfter(Destination.TIMEOUT));
@@ -151,6 +162,7 @@ public final class AlarmDelivery implements Measured {
                 failures.add(e.getMessage());
             }
         }
+        farewells.removeIf(farewell -> farewell.step(times.due(), now));
         if (!failures.isEmpty()) {
             throw new IOException(String.join("; ", failures));
         }

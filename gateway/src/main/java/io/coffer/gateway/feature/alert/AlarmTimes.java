@@ -68,7 +68,7 @@ final class AlarmTimes {
     List<Notice> due() {
         return active.values().stream()
                 .filter(notice -> lastSeen.getOrDefault(notice.id(), 0L) == now)
-                .filter(notice -> dueMillis(notice) <= now)
+                .filter(notice -> notice.reportsAct() || dueMillis(notice) <= now)
                 .toList();
     }
 

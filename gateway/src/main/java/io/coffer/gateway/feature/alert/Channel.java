@@ -12,6 +12,7 @@ import io.coffer.gateway.store.peer.Peers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +39,10 @@ final class Channel {
     private static final long LEASE_MILLIS = Duration.ofMinutes(3).toMillis();
 
     /** Bounds the ledger and the messages, and leaves room for other kinds when a whole rack fails. */
-    private static final int MAX_OF_A_KIND = 20;
+    static final int MAX_OF_A_KIND = 20;
+
+    /** Alarms about acts are spread over several messages instead. This bounds those in the ledger, and is more than can be active at once. */
+    private static final int MAX_ACTS = 700;
 
     private static final int MAX_FAILURE = 300;
 
@@ -50,7 +54,7 @@ final class Channel {
     /** The sent changes that the stored ledger lacks. */
     private final Map<String, Optional<Notice>> unstored = new HashMap<>();
 
-    /** The alarms that a failed message contained. They are announced even if they end before the destination returns. */
+    /** The alarms that a failed message contained, and the acts that wait for a later one. They are announced even if they end meanwhile. */
     private final Map<String, Notice> undelivered = new LinkedHashMap<>();
 
     /** The last ledger that was read, with the unstored changes. */
@@ -110,6 +114,11 @@ final class Channel {
         if (standingIn ? !elected.test(message) : !holdsLease(known, now)) {
             return;
         }
+        for (Notice notice : times.due()) {
+            if (notice.reportsAct() && !known.announced().containsKey(notice.id()) && undelivered.size() < MAX_ACTS) {
+                undelivered.put(notice.id(), notice);
+            }
+        }
         try {
             send(message);
         } catch (IOException e) {
@@ -120,7 +129,7 @@ final class Channel {
         }
         message.began().forEach(notice -> unstored.put(notice.id(), Optional.of(notice)));
         message.ended().forEach(notice -> unstored.put(notice.id(), Optional.empty()));
-        undelivered.clear();
+        message.began().forEach(notice -> undelivered.remove(notice.id()));
         known = known.with(unstored);
         hasUnstored = true;
         store(ledger -> ledger);
@@ -178,21 +187,31 @@ final class Channel {
     private Message changes(AlarmTimes times, long now) {
         undelivered.keySet().removeAll(known.announced().keySet());
         Map<String, Notice> due = new LinkedHashMap<>();
+        // The acts that have waited longest go first, so that a flood cannot hold one back.
+        undelivered.values().stream().filter(Notice::reportsAct).forEach(notice -> due.put(notice.id(), notice));
         times.due().stream().filter(this::isWanted).forEach(notice -> due.put(notice.id(), notice));
         undelivered.forEach(due::putIfAbsent);
         due.keySet().removeAll(known.announced().keySet());
         Map<String, Integer> counts = new HashMap<>();
-        known.announced().values().forEach(notice -> counts.merge(notice.kind(), 1, Integer::sum));
+        known.announced().values().stream()
+                .filter(notice -> !notice.reportsAct())
+                .forEach(notice -> counts.merge(notice.kind(), 1, Integer::sum));
+        long acts =
+                known.announced().values().stream().filter(Notice::reportsAct).count();
         List<Notice> began = new ArrayList<>();
         for (Notice notice : due.values()) {
-            if (counts.merge(notice.kind(), 1, Integer::sum) <= MAX_OF_A_KIND) {
+            if (counts.merge(notice.kind(), 1, Integer::sum) <= MAX_OF_A_KIND
+                    && (!notice.reportsAct() || ++acts <= MAX_ACTS)) {
                 began.add(notice);
-            } else {
+            } else if (!notice.reportsAct()) {
                 undelivered.remove(notice.id());
             }
         }
-        List<Notice> ended =
-                known.announced().values().stream().filter(times::hasEnded).toList();
+        began.sort(Comparator.comparing(notice -> !notice.isCritical()));
+        Map<String, Integer> ends = new HashMap<>();
+        List<Notice> ended = known.announced().values().stream()
+                .filter(notice -> times.hasEnded(notice) && ends.merge(notice.kind(), 1, Integer::sum) <= MAX_OF_A_KIND)
+                .toList();
         return new Message(store, self.name(), now, began, ended, due.size() - began.size());
     }
 
@@ -216,6 +235,10 @@ final class Channel {
         sent.increment();
         sentMillis = message.millis();
         failure = "";
+    }
+
+    Farewell farewell(String author, long now) {
+        return new Farewell(destination, store, self.name(), known.announced().keySet(), author, now);
     }
 
     AlarmDelivery.State state() {

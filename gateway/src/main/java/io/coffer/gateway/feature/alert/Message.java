@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param store the name that the operator has given to the store
  * @param node the name of the sending gateway
  * @param began the most urgent first
- * @param omitted the number of further alarms, for which the ledger has no room
+ * @param omitted the number of further alarms, for which the ledger or this message has no room
  */
 record Message(String store, String node, long millis, List<Notice> began, List<Notice> ended, int omitted) {
     boolean isEmpty() {

@@ -4,6 +4,8 @@ import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
 import io.coffer.gateway.feature.health.Cause;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * An alarm as a destination is told of it. Every text is one line without control characters. The kind is a text, because a later release may
@@ -24,6 +26,10 @@ record Notice(
         String cause) {
     private static final int MAX_SUBJECT = 200;
     private static final int MAX_SENTENCE = 1000;
+    private static final List<String> ACTS = Stream.of(AlarmKind.values())
+            .filter(AlarmKind::reportsAct)
+            .map(AlarmKind::name)
+            .toList();
 
     static Notice of(Alarm alarm, long sinceMillis, String cause) {
         return new Notice(
@@ -47,6 +53,10 @@ record Notice(
                 Redaction.forLog(cause.remedy(), MAX_SENTENCE),
                 cause.sinceMillis(),
                 "");
+    }
+
+    boolean reportsAct() {
+        return ACTS.contains(kind);
     }
 
     boolean isCritical() {

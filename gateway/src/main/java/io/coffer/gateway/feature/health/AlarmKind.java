@@ -16,6 +16,8 @@ public enum AlarmKind {
     SHARED_ADDRESS_UNHELD(Severity.CRITICAL),
     UNUSUAL_LOSSES(Severity.WARNING),
     WINDOW_SHORTENING(Severity.WARNING),
+    APPROVAL_WAITING(Severity.WARNING),
+    PROTECTION_WEAKENED(Severity.WARNING),
     SITE_DOWN(Severity.WARNING),
     RACK_DOWN(Severity.WARNING),
     HOST_DOWN(Severity.WARNING),
@@ -85,6 +87,14 @@ public enum AlarmKind {
         return switch (this) {
             case SITE_DOWN, RACK_DOWN, HOST_DOWN, HOST_IN_MAINTENANCE -> true;
             default -> severity == Severity.NOTICE;
+        };
+    }
+
+    /** Whether it reports an act that may be an attack. Each such alarm is announced, and without a delay in which the attacker could end it. */
+    public boolean reportsAct() {
+        return switch (this) {
+            case UNUSUAL_LOSSES, WINDOW_SHORTENING, APPROVAL_WAITING, PROTECTION_WEAKENED -> true;
+            default -> false;
         };
     }
 

@@ -27,6 +27,7 @@ import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.repair.StandInBacklog;
+import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.health.window.Incidents;
 import io.coffer.gateway.feature.history.History;
@@ -95,6 +96,7 @@ public final class ClusterHealth implements Measured {
             History history,
             Supplier<List<QuotaUse>> quotasAtSoftLevel,
             Incidents incidents,
+            Safeguards safeguards,
             Tiers tiers,
             Residency residency,
             PublicMetrics publicMetrics,
@@ -258,7 +260,9 @@ public final class ClusterHealth implements Measured {
                 parts.publicMetrics().survey(),
                 SharedAddresses.stored(metadata).read().value(),
                 OutgrownBucket.find(metadata),
-                parts.incidents().survey());
+                parts.incidents().survey(),
+                parts.safeguards().approvals().toAnnounce(),
+                parts.safeguards().weakenings().active());
         List<Alarm> alarms = findings.alarms();
         Map<String, Long> known = alarms.isEmpty() ? Map.of() : onsets.read();
         Verdict verdict = Verdict.of(findings, alarms, id -> known.getOrDefault(id, now));

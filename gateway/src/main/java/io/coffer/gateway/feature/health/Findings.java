@@ -12,6 +12,8 @@ import io.coffer.common.job.JobReport;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.repair.RepairOutlook;
+import io.coffer.gateway.access.safeguard.Approvals;
+import io.coffer.gateway.access.safeguard.Weakenings;
 import io.coffer.gateway.feature.durability.Tolerance;
 import io.coffer.gateway.feature.health.window.Incidents;
 import io.coffer.gateway.store.metadata.OutgrownBucket;
@@ -67,7 +69,9 @@ public record Findings(
         boolean metricsNameCustomers,
         SharedAddresses sharedAddresses,
         List<OutgrownBucket> outgrownBuckets,
-        Incidents.Survey incidents) {
+        Incidents.Survey incidents,
+        List<Approvals.Listed> requests,
+        Weakenings.Book weakenings) {
     /** The most urgent come first. */
     public List<Alarm> alarms() {
         return Stream.of(
@@ -78,6 +82,7 @@ public record Findings(
                         AddressAlarms.of(sharedAddresses, map, millis),
                         RedundancyAlarms.of(this),
                         WindowAlarms.of(incidents),
+                        SafeguardAlarms.of(requests, weakenings),
                         UpkeepAlarms.of(this))
                 .flatMap(List::stream)
                 .sorted(Alarm.MOST_URGENT_FIRST)

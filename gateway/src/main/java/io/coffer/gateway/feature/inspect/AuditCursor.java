@@ -71,6 +71,6 @@ final class AuditCursor {
 
     /** Another layout needs another purpose, so that the cursors of this one are refused. */
     private static String purpose(String tenant) {
-        return "audit cursor 1 " + tenant;
+        return "audit cursor 2 " + tenant;
     }
 }

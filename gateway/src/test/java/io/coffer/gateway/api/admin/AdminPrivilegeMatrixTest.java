@@ -266,6 +266,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET alarm-destinations
             FO        POST alarm-destinations/test
             FO        POST buckets/lab-data/acknowledge
+            FO        POST safeguards/acknowledge
             FORTAL    GET buckets/lab-data/timeline
             FO        POST scrape-config {}
             FOR       POST trace

@@ -25,6 +25,7 @@ import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.Header;
@@ -61,6 +62,7 @@ final class PipelineFixture implements AutoCloseable {
     final MemoryMetadata group = new MemoryMetadata(() -> NOW);
     final List<RequestObserver.Answered> observed = Collections.synchronizedList(new ArrayList<>());
     final List<AuditEvent> audited = Collections.synchronizedList(new ArrayList<>());
+    boolean auditsDeletions;
     final TestMetering metering = new TestMetering();
     Duration patience = Metering.PATIENCE;
     long nowMillis = NOW;
@@ -135,7 +137,17 @@ final class PipelineFixture implements AutoCloseable {
                         TestSwitches.supplied(() -> switches),
                         new Hosts(TestSwitches.supplied(() -> switches), settings.baseDomains()),
                         observed::add,
-                        audited::add,
+                        new AuditLog() {
+                            @Override
+                            public void record(AuditEvent event) {
+                                audited.add(event);
+                            }
+
+                            @Override
+                            public boolean recordsDeletions() {
+                                return auditsDeletions;
+                            }
+                        },
                         AccessLog.NONE,
                         Shares.of(settings.maxConnections(), _ -> ""),
                         metering.build(patience),

@@ -32,6 +32,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which S3 requests the audit log hears of. */
 class S3AuditTest {
@@ -82,8 +84,10 @@ class S3AuditTest {
         assertThat(fixture.audited).isEmpty();
     }
 
-    @Test
-    void aBrowsersDeletionsAreRecordedWithEveryDeletedKey() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void deletionsAreRecordedWithEveryDeletedKey(boolean ofBrowser) {
+        fixture.auditsDeletions = !ofBrowser;
         List<String> keys =
                 IntStream.range(0, 1000).mapToObj(i -> "folder/file-" + i).toList();
         Operation batch =
@@ -101,20 +105,25 @@ class S3AuditTest {
                         return super.handle(request);
                     }
                 };
-        ExchangeHandler browser = fixture.service(List.of(
-                        batch, operation("DeleteObject", Route.of("DELETE", Route.Kind.OBJECT), BodyPolicy.NONE)))
-                .through(
+        S3Service plain = fixture.service(
+                List.of(batch, operation("DeleteObject", Route.of("DELETE", Route.Kind.OBJECT), BodyPolicy.NONE)));
+        ExchangeHandler handler = !ofBrowser
+                ? plain
+                : plain.through(
                         (method, target, headers) -> Request.parse(method, target, headers, null),
                         fixture.authenticator());
 
-        browser.handle(signed(mine(), "DELETE", "/mine/k"));
+        handler.handle(signed(mine(), "DELETE", "/mine/k"));
         assertThat(fixture.audited.removeFirst().target()).isEqualTo("/mine/k");
-        browser.handle(signed(mine(), "POST", "/mine?delete"));
+        handler.handle(signed(mine(), "POST", "/mine?delete"));
         assertThat(fixture.audited)
                 .extracting(event -> event.details().get(AuditRecord.KEYS))
                 .allMatch(list -> list.length() < 4000)
                 .flatMap(list -> list.lines().toList())
                 .isEqualTo(keys);
+        assertThat(fixture.audited)
+                .extracting(AuditEvent::series)
+                .containsOnly(ofBrowser ? Series.CHANGES : Series.DELETIONS);
     }
 
     @Test
@@ -152,5 +161,18 @@ class S3AuditTest {
             assertThat(event.who()).isEqualTo(new AuditEvent.Who("", "", "", "", AuthFixture.ACCESS_KEY));
             assertThat(event.code()).isEqualTo("SignatureDoesNotMatch");
         });
+    }
+
+    @Test
+    void aFailedDeletionIsAmongTheDeletionsButARefusedOneIsNot() {
+        fixture.auditsDeletions = true;
+        service.handle(signed(mine(), "GET", "/mine/k"));
+        for (RequestError error : List.of(RequestError.SERVICE_UNAVAILABLE, RequestError.ACCESS_DENIED)) {
+            answer = error;
+            service.handle(signed(mine(), "DELETE", "/mine/k"));
+        }
+        assertThat(fixture.audited)
+                .extracting(event -> event.series() + " " + event.status())
+                .containsExactly("DELETIONS 503", "REFUSALS 503", "REFUSALS 403");
     }
 }

@@ -393,4 +393,47 @@ class AlarmDeliveryTest {
         assertThat(StandardCharsets.UTF_8.decode(ledger.encode()).toString()).isEqualTo(stored);
         assertThat(Ledger.decode(StandardCharsets.UTF_8.encode(stored))).isEqualTo(ledger);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"APPROVAL_WAITING", "PROTECTION_WEAKENED", "UNUSUAL_LOSSES", "WINDOW_SHORTENING"})
+    void everyActOfAFloodIsAnnouncedOnceWithoutDelayEvenIfItEndsBeforeItsTurn(AlarmKind kind) {
+        raise(IntStream.range(0, 300).mapToObj(i -> alarm(kind, "act " + i)).toArray(Alarm[]::new));
+        pass(1);
+        raise();
+        pass(10);
+        assertThat(received)
+                .flatMap(Message::began)
+                .extracting(Notice::id)
+                .hasSize(300)
+                .doesNotHaveDuplicates();
+        assertThat(received).flatMap(Message::ended).hasSize(300);
+        assertThat(received)
+                .allMatch(message ->
+                        message.began().size() <= 20 && message.ended().size() <= 20);
+    }
+
+    @Test
+    void aRemovedDestinationIsToldOfThatAndOfTheActsJustBefore() {
+        second.running = false;
+        Alarm known = alarm(AlarmKind.APPROVAL_WAITING, "known");
+        raise(known);
+        pass(1);
+        received.clear();
+        first.reachesDestination = false;
+        first.delivery.announceChange("email", "ann");
+        first.delivery.configure(AlarmDelivery.Settings.NONE, false);
+        assertThat(first.delivery.job()).isPresent();
+        raise(known, DOWN, alarm(AlarmKind.PROTECTION_WEAKENED, "before"));
+        pass(2);
+        raise(alarm(AlarmKind.PROTECTION_WEAKENED, "after"));
+        first.reachesDestination = true;
+        pass(2);
+        assertThat(received)
+                .flatMap(Message::began)
+                .extracting(Notice::subject)
+                .containsExactly("alarms.email", "before");
+        assertThat(received.getFirst().text()).contains("removed by ann");
+        assertThat(failures).isEmpty();
+        assertThat(first.delivery.job()).isEmpty();
+    }
 }

@@ -25,7 +25,7 @@ public final class InspectionRoutes {
                         .query(
                                 Field.text("since", "A time, a day in UTC, or a duration before now such as 2h."),
                                 Field.text("until", "The same, exclusive."),
-                                Field.text("series", "changes, sessions, refusals or strangers."),
+                                Field.text("series", "changes, sessions, refusals, strangers or deletions."),
                                 Field.text("account", "The name of the sender's account."),
                                 Field.text("principal", "A part of the sender's ARN."),
                                 Field.text("operation", "Such as DeleteBucket."),

@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.admin.safeguard;
 
 import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
@@ -11,6 +12,7 @@ import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.access.safeguard.Safeguards;
+import io.coffer.gateway.access.safeguard.Weakenings;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -49,6 +51,12 @@ public final class SafeguardRoutes {
         }
     }
 
+    record AcknowledgedWeakenings(
+            long alarms,
+
+            @Meaning("The time at which they end. Each lasts for at least 30 minutes, so that its messages go out.")
+            String end) {}
+
     private SafeguardRoutes(Identities identities) {
         this.identities = identities;
         this.safeguards = identities.safeguards();
@@ -80,7 +88,15 @@ public final class SafeguardRoutes {
                                 Field.name(
                                         "waitingTime",
                                         "The time after which a request needs no approver, up to 30d, or never."))
-                        .answers(SafeguardSettings.class, routes::change));
+                        .answers(SafeguardSettings.class, routes::change),
+                route(
+                                "AcknowledgeWeakenings",
+                                "POST safeguards/acknowledge",
+                                OPERATIONS,
+                                "Ends the present alarms about weakened protection. 404 NoSuchAlarm.")
+                        .answers(
+                                AcknowledgedWeakenings.class,
+                                _ -> routes.acknowledge(parts.clock().millis())));
     }
 
     private SafeguardSettings change(AdminRequest request) throws AdminException, RequestException {
@@ -103,6 +119,16 @@ public final class SafeguardRoutes {
                     before, after, request.caller().identity().principal().arn());
         }
         return SafeguardSettings.of(after);
+    }
+
+    private AcknowledgedWeakenings acknowledge(long now) throws AdminException, RequestException {
+        Weakenings.Book book = safeguards.weakenings().acknowledge();
+        long alarms = book.entries().count();
+        if (alarms == 0) {
+            throw new AdminException(404, "NoSuchAlarm", "there is no alarm about weakened protection");
+        }
+        return new AcknowledgedWeakenings(
+                alarms, Times.text(book.entries().mapToLong(book::endMillis).reduce(now, Math::max)));
     }
 
     private void requireUsable(Caller caller, SafeguardRule before, SafeguardRule after)
