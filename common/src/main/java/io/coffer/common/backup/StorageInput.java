@@ -6,11 +6,11 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /** An open file from its beginning. Closing this doesn't close the file. */
-final class StorageInput extends InputStream {
+public final class StorageInput extends InputStream {
     private final StorageFile file;
     private long position;
 
-    StorageInput(StorageFile file) {
+    public StorageInput(StorageFile file) {
         this.file = file;
     }
 

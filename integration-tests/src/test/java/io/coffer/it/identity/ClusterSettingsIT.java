@@ -244,6 +244,9 @@ class ClusterSettingsIT {
                 && received("/second null", "ChangeConfig"));
         assertThat(admin("--json audit search")).contains("alarms.email.server").doesNotContain(SECRET, "/second");
 
+        admin("config set alarms.webhook url=" + web + "/successor");
+        await().until(() -> received("/alarms", "This destination was changed or removed by arn:"));
+
         end(server);
         startServer(own);
         admin("tenant create later");

@@ -10,8 +10,10 @@ import io.coffer.deploy.config.OutboundConfig;
 import io.coffer.deploy.role.AuditDestinations;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditTrail;
+import io.coffer.gateway.core.audit.ChainCheck;
 import io.coffer.gateway.core.audit.Destination;
 import io.coffer.it.OwnStore;
+import java.io.BufferedReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -66,6 +68,7 @@ class RsyslogIT {
             trail.record(AuditEvent.begin(
                             AuditEvent.Api.IAM, "1", 0, new InetSocketAddress(InetAddress.getLoopbackAddress(), 1))
                     .operation("CreateUser")
+                    .target("Jürgen \"한\"\t\n")
                     .succeeded(200));
             await().atMost(PATIENCE)
                     .until(() -> syslog.metrics().value("coffer.audit.failures")
@@ -76,6 +79,12 @@ class RsyslogIT {
 
             certify(authority, directory);
             await().atMost(PATIENCE).until(() -> Files.readString(received).contains("CreateUser"));
+
+            ChainCheck check = new ChainCheck();
+            try (BufferedReader lines = Files.newBufferedReader(received)) {
+                check.read("received", lines);
+            }
+            assertThat(check.finish().problems()).isEmpty();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin;
 
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.core.audit.ChainCheck;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,7 +10,9 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The commands that collect records from all nodes. They print what they got, and then fail if a node's records are missing. */
 final class InspectionCommands {
@@ -78,6 +81,38 @@ final class InspectionCommands {
             }
             printer.end();
             return requireComplete(omissions);
+        }
+
+        @Command(
+                name = "verify",
+                description =
+                        "Check copies of the audit log for gaps and changes. It needs no server, and exits with 1 if it finds any.")
+        int verify(
+                @Parameters(
+                                paramLabel = "FILE",
+                                arity = "1..*",
+                                description = "Plain or gzip, in any order; - for standard input.")
+                        List<String> files)
+                throws AdminFailure {
+            ChainCheck.Report report = AuditCopies.check(files);
+            JsonNode document = JsonMapper.shared().valueToTree(report);
+            if (admin.printsJson()) {
+                admin.print(document);
+            } else {
+                admin.print(
+                        document.path("chains"),
+                        List.of("node", "series", "chain", "first", "last", "records", "from", "until"));
+                admin.print("");
+                admin.print(
+                        report.problemCount() == 0
+                                ? "No gaps or changes were found, within these limits:"
+                                : String.join("\n", report.problems()) + "\n");
+                report.notes().forEach(admin::print);
+            }
+            if (report.problemCount() > 0) {
+                throw new AdminFailure("the copy has not passed the check; problems: " + report.problemCount());
+            }
+            return 0;
         }
     }
 

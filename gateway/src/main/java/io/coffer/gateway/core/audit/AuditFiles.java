@@ -61,6 +61,18 @@ public final class AuditFiles {
         return new Scanner(series, filter, limit).run(from);
     }
 
+    /** The end of the current file, whose first and last lines may be incomplete; empty if it cannot be read. */
+    List<String> lastLines(Series series) {
+        try (StorageFile file = directory.open(FileSink.current(series), OpenMode.READ)) {
+            long size = file.size();
+            byte[] block = new byte[(int) Math.min(size, BLOCK_BYTES)];
+            file.readFully(ByteBuffer.wrap(block), size - block.length);
+            return new String(block, StandardCharsets.UTF_8).lines().toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
     private final class Scanner {
         private final Series series;
         private final Function<String, Optional<AuditRecord>> selector;

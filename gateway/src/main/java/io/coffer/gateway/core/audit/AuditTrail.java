@@ -5,9 +5,13 @@ import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,6 +41,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
     private final List<Destination> own;
 
     private final Optional<AuditFiles> files;
+    private final Map<Series, Chain> chains = new EnumMap<>(Series.class);
     private final LineBudget accounts;
     private final LineBudget strangers;
 
@@ -62,6 +67,14 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
         this.files = sinks.stream()
                 .flatMap(sink -> sink instanceof FileSink file ? Stream.of(file.files()) : Stream.empty())
                 .findFirst();
+        SecureRandom random = new SecureRandom();
+        for (Series series : Series.values()) {
+            chains.put(
+                    series,
+                    new Chain(
+                            random.nextLong(),
+                            files.map(found -> found.lastLines(series)).orElse(List.of())));
+        }
         int share = Math.ceilDiv(settings.refusalsPerMinute(), SHARES);
         this.accounts = new LineBudget(share, settings.refusalsPerMinute());
         this.strangers = new LineBudget(share, settings.refusalsPerMinute());
@@ -84,7 +97,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
      */
     public void redirect(List<AuditSink> sinks, String author) {
         List<Destination> old = destinations.subList(own.size(), destinations.size());
-        List<byte[]> farewell = format.of(ownEvent("ReplaceAuditDestination")
+        List<byte[]> farewell = unchained(ownEvent("ReplaceAuditDestination")
                 .by(new AuditEvent.Who("", "", author, "", ""))
                 .succeeded(200));
         List<Destination> fresh = sinks.stream()
@@ -111,10 +124,14 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
     public void test(AuditSink sink) throws IOException {
         try (sink) {
             if (!sink.write(
-                    Series.CHANGES, format.of(ownEvent("TestAuditDestination").succeeded(200)))) {
+                    Series.CHANGES, unchained(ownEvent("TestAuditDestination").succeeded(200)))) {
                 throw new IOException("the server rejects the test record");
             }
         }
+    }
+
+    private List<byte[]> unchained(AuditEvent event) {
+        return format.of(event).stream().map(Chain::alone).toList();
     }
 
     private AuditEvent.Builder ownEvent(String operation) {
@@ -133,7 +150,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
             all.forEach(destination -> destination.leaveOut(event.series()));
             return;
         }
-        List<byte[]> lines = format.of(event);
+        List<byte[]> lines = Objects.requireNonNull(chains.get(event.series())).link(format.of(event));
         if (event.series() == Series.CHANGES) {
             addChange(all, owner, lines);
         } else {

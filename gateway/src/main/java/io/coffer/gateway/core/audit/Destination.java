@@ -273,7 +273,8 @@ public final class Destination implements Measured {
     private boolean deliver(Backlog.Batch batch) {
         List<byte[]> lines = new ArrayList<>(batch.lines());
         batch.drops()
-                .forEach((reason, count) -> lines.add(format.ofDropped(clock.millis(), batch.series(), reason, count)));
+                .forEach((reason, count) ->
+                        lines.add(Chain.alone(format.ofDropped(clock.millis(), batch.series(), reason, count))));
         try {
             boolean accepted = sink.write(batch.series(), lines);
             if (!accepted && batch.lines().size() > 1) {

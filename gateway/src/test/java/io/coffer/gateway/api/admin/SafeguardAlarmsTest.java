@@ -135,4 +135,12 @@ final class SafeguardAlarmsTest extends AdminFixture {
         }
         assertThat(weakened()).hasSize(11 * Act.values().length);
     }
+
+    @Test
+    void storedBytes() throws Exception {
+        identities.safeguards().weakenings().add(new Weakenings.Weakening("C", Act.LIFT_HOLD, "s", "ann", "a", now));
+        assertThat(NamedValue.ofText(metadata, ValueNames.WEAKENINGS).read().value())
+                .isEqualTo("""
+{"acts":[{"call":"C","act":"LIFT_HOLD","subject":"s","by":"ann","approval":"a","millis":1700000000000}],"floods":[],"acknowledgedMillis":0}""");
+    }
 }

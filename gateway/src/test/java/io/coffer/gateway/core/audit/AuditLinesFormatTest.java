@@ -6,6 +6,7 @@ import io.coffer.gateway.core.json.Json;
 import io.coffer.gateway.core.json.JsonReader;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -156,5 +157,17 @@ class AuditLinesFormatTest {
                             read.merge(name, ((Json.Text) piece).value().replace("…", ""), String::concat));
         }
         assertThat(read).isEqualTo(event.details());
+    }
+
+    @Test
+    void aChainedRecordAfterARestart() {
+        List<String> earlier = List.of(
+                "{\"a\":1,\"chain\":\"0000000000000001\",\"sequence\":7,\"hash\":\"" + "0".repeat(32) + "\"}",
+                "{\"cut");
+        assertThat(new Chain(2, earlier).link(Events.lines("{\"a\":\"ü\"}")).getFirst())
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("""
+{"a":"ü","chain":"0000000000000002","sequence":1,"follows":"0000000000000001/7","previous":"00000000000000000000000000000000","hash":"7c3385fd74545a3404a03cc910f213bd"}
+""");
     }
 }
