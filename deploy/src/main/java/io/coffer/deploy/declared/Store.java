@@ -3,6 +3,7 @@ package io.coffer.deploy.declared;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.unit.Durations;
 import io.coffer.deploy.client.StoreClient;
+import io.coffer.gateway.core.error.RequestError;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -239,7 +241,10 @@ public final class Store implements AutoCloseable {
 
     static StoreClient.Answer require(StoreClient.Answer answer) throws IOException {
         if (!answer.isOk()) {
-            throw new IOException(answer.reason());
+            throw Set.of(RequestError.APPROVAL_REQUIRED.code(), RequestError.SECOND_FACTOR_REQUIRED.code())
+                            .contains(answer.code())
+                    ? new SafeguardException(answer.reason())
+                    : new IOException(answer.reason());
         }
         return answer;
     }

@@ -13,6 +13,7 @@ import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.declared.AppliedItems;
 import io.coffer.deploy.declared.Plan;
+import io.coffer.deploy.declared.SafeguardException;
 import io.coffer.deploy.declared.StateFile;
 import io.coffer.deploy.declared.Store;
 import io.coffer.gateway.Gateway;
@@ -102,6 +103,15 @@ public final class DeclaredStart {
                 }
                 pending = null;
             } catch (IOException | RefusedException | MetadataUnavailableException e) {
+                if (e.getCause() instanceof SafeguardException) {
+                    // Operators need a running gateway to approve the change.
+                    LOG.warn(
+                            "declared state: the rest of {} waits for 'coffer admin apply' or the next start: {}",
+                            file,
+                            e.getMessage());
+                    pending = null;
+                    return;
+                }
                 if (attempt >= ATTEMPTS) {
                     throw new StartException("declared-state: " + file + " cannot be applied: " + e.getMessage(), e);
                 }

@@ -64,6 +64,22 @@ final class DeclaredStartTest {
     }
 
     @Test
+    void aChangeThatNeedsApprovalKeepsNoGatewayFromStarting() throws Exception {
+        try (SmallCluster cluster = new SmallCluster(directory);
+                AdminClient admin = cluster.admin()) {
+            String token = cluster.token("gateway");
+            admin.send("PATCH", Map.of("approvals", true), "safeguards");
+            cluster.declare(Files.writeString(
+                    directory.resolve("state.yaml"), "keys: [{access-key: SECOND, secret: another-secret}]"));
+            cluster.startOtherGateway("other", token).close();
+            cluster.startOtherGateway("other", "").close();
+
+            assertThat(admin.get("approvals").findValuesAsString("state")).containsExactly("PENDING");
+            assertThatThrownBy(() -> admin.get("keys", "SECOND")).hasMessageContaining("SECOND");
+        }
+    }
+
+    @Test
     void gatewaysWithoutTheRootKeyApplyEachItemOnce() throws Exception {
         Path file = Files.writeString(directory.resolve("state.yaml"), STATE.formatted(10, "first-secret"));
         try (SmallCluster cluster = new SmallCluster(directory);

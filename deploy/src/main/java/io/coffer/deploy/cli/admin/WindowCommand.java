@@ -92,7 +92,7 @@ final class WindowCommand implements Callable<Integer> {
             admin.print(
                     shown.has("deleted")
                             ? "\nThe bucket is kept until about " + from + "."
-                            : "\nThe change to %s waits until about %s, because no key can give up kept data early.\nUntil then the window stays at %s. Setting that length again withdraws the change."
+                            : "\nThe change to %s waits until about %s, because no single key can give up kept data early.\nUntil then the window stays at %s. Setting that length again withdraws the change."
                                     .formatted(
                                             span(window.path("nextLengthSeconds")),
                                             from,

@@ -113,7 +113,7 @@ abstract class AdminFixture {
                     "",
                     CacheSettings.DEFAULT,
                     new ConsoleSettings(),
-                    new LockSettings(),
+                    locks(),
                     new Gateway.Patience(Duration.ZERO, new Verifier.Budget(Duration.ofMinutes(1), 3))),
             new Gateway.Parts(
                     group,
@@ -175,6 +175,11 @@ abstract class AdminFixture {
     void makeRoot() throws Exception {
         group.given().account(new Account(ROOT, "f".repeat(64), "root", "", true, true, 0));
         accounts.ensureRootKey(ROOT, "ROOT", ROOT_SECRET);
+    }
+
+    /** It is called before the fields of a subclass are set. */
+    LockSettings locks() {
+        return new LockSettings();
     }
 
     /** Reports the {@link #diskStatuses}, and passes all other calls to the node's entry in {@link #hosts}. */

@@ -94,6 +94,20 @@ final class HistoryRulesTest {
     }
 
     @Test
+    void aPurgeFromAClockThatIsAheadSparesLaterRemovals() throws RefusedException {
+        group.tell(TestGroup.put("key", "later"));
+        windowed.set(WINDOW.purgedUntil(Long.MAX_VALUE));
+        assertThat(refusal(this::then)).isEqualTo(Refusal.OUTSIDE_WINDOW);
+        moment = windowed.now();
+        group.tell(TestGroup.put("key", "bad"));
+        group.pass(1000);
+        group.tell(new ReclaimCommand.ReleaseParts(100));
+
+        assertThat(then()).isEqualTo("later");
+        assertThat(group.usage().keptVersions()).isOne();
+    }
+
+    @Test
     void aPinOutlastsTheWindow() throws RefusedException {
         windowed.set(RecoveryWindow.NONE.withPins(moment, 0));
         group.tell(TestGroup.put("key", "bad"));
