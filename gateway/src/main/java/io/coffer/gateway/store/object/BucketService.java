@@ -161,6 +161,11 @@ public final class BucketService {
         }
     }
 
+    public boolean isBeingPurged(Bucket bucket) throws RequestException {
+        return bucket.state() != Bucket.State.ACTIVE
+                && purges().stream().anyMatch(purge -> purge.bucket().id().equals(bucket.id()) && !purge.ended());
+    }
+
     /** Gives a bucket a protection policy. New data follow it when this returns, and a background job converts the others. */
     public Bucket convert(Bucket bucket, String policy) throws RefusedException, RequestException {
         Bucket changed = metadata.submit(new ConversionCommand.ConvertBucket(bucket.id(), policy))

@@ -80,6 +80,8 @@ final class DeclaredActsTest extends AdminFixture {
             api.actions().values().forEach(action -> offer(api.name(), action.name(), action.changes()));
         } else if (type.endsWith(".MinioRoute") || type.endsWith(".KeystoneService$Route")) {
             offer(type.contains("Minio") ? "minio" : "keystone", read(part, "name"), isChanging(read(part, "method")));
+        } else if (part instanceof Object[] array) {
+            collect(Arrays.asList(array));
         } else if (part instanceof Map<?, ?> map) {
             collect(map.values());
         } else if (part instanceof Collection<?> items) {

@@ -96,8 +96,10 @@ final class BucketOperations {
         if (request.scope() != Scope.CLUSTER) {
             profiles.show(new Holder.OfBucket(bucket)).switches().require(Switch.FORCE_DELETE);
         }
-        request.check().protect(Act.FORCE_DELETE_BUCKET, bucket);
-        buckets.purge(bucket);
+        if (!buckets.isBeingPurged(bucket)) {
+            request.check().protect(Act.FORCE_DELETE_BUCKET, bucket);
+            buckets.purge(bucket);
+        }
         return buckets.purges().stream()
                 .filter(purge -> purge.bucket().id().equals(bucket.id()))
                 .findFirst()

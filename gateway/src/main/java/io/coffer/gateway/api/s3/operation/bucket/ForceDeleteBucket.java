@@ -62,8 +62,10 @@ public final class ForceDeleteBucket implements Operation {
                 throw e;
             }
             return acts.run(SPEC.name(), request, check -> {
-                check.protect(Act.FORCE_DELETE_BUCKET, bucket);
-                service.purge(bucket);
+                if (!service.isBeingPurged(bucket)) {
+                    check.protect(Act.FORCE_DELETE_BUCKET, bucket);
+                    service.purge(bucket);
+                }
                 return S3Response.empty(ACCEPTED, Headers.EMPTY);
             });
         }
