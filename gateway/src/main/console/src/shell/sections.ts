@@ -12,6 +12,7 @@ import {
   HardDrive,
   KeyRound,
   Layers,
+  LockKeyhole,
   type LucideIcon,
   ScrollText,
   Settings,
@@ -48,6 +49,7 @@ const groups: SectionGroup[] = [
     sections: [
       { path: "/buckets", title: t.buckets, icon: Database, page: Buckets },
       { path: "/keys", title: t.myKeys, icon: KeyRound, page: lazy(() => import("../keys")) },
+      { path: "/security", title: t.security, icon: LockKeyhole, page: lazy(() => import("../security")) },
       {
         path: "/usage",
         title: t.usage,

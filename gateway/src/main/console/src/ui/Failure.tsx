@@ -1,9 +1,11 @@
 import { Alert, Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { CircleAlert } from "lucide-react";
-import { useState } from "react";
+import { lazy, Suspense, useState } from "react";
 import { useAdmin } from "../api/admin";
 import { BrokenResponse, isRefusal, type Permission } from "../api/http";
 import { common } from "./texts";
+
+const Waiting = lazy(() => import("../security/Waiting"));
 
 /** The server's explanations often begin in lower case. Names of settings keep their spelling. */
 export const asSentence = (text: string) => text.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase());
@@ -22,6 +24,13 @@ export function causeOf(error: unknown): string {
 export function Failure({ error, retry }: { error: unknown; retry?: () => unknown }) {
   const [asked, setAsked] = useState(false);
   const refusal = isRefusal(error) ? error : undefined;
+  if (refusal?.code === "ApprovalRequired") {
+    return (
+      <Suspense>
+        <Waiting message={refusal.message} />
+      </Suspense>
+    );
+  }
   const denied = refusal?.status === 403 && refusal.code !== "QuotaExceeded" ? refusal.permission : undefined;
   const title = refusal && refusal.status < 500 ? common.refused : common.failed;
   return (

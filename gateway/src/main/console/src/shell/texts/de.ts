@@ -5,6 +5,7 @@ export const de: typeof en = {
   buckets: "Buckets",
   usage: "Nutzung",
   myKeys: "Meine Schlüssel",
+  security: "Sicherheit",
   administration: "Verwaltung",
   people: "Personen",
   tenants: "Mandanten",

@@ -3,6 +3,7 @@ export const en = {
   buckets: "Buckets",
   usage: "Usage",
   myKeys: "My keys",
+  security: "Security",
   administration: "Administration",
   people: "People",
   tenants: "Tenants",

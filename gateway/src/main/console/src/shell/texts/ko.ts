@@ -5,6 +5,7 @@ export const ko: typeof en = {
   buckets: "버킷",
   usage: "사용량",
   myKeys: "내 키",
+  security: "보안",
   administration: "관리",
   people: "사용자 관리",
   tenants: "테넌트",

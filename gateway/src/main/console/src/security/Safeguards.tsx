@@ -1,0 +1,96 @@
+import { Button, Switch, Text, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { admin, type Schema, useAdmin } from "../api/admin";
+import { useSession } from "../session/useSession";
+import { shell } from "../ui/Command";
+import { FormDialog, useDialog } from "../ui/Dialog";
+import { Loaded } from "../ui/Loaded";
+import { Section } from "../ui/Page";
+import { common } from "../ui/texts";
+import { Facts, State } from "../ui/values";
+import { t } from "./texts";
+
+type Rule = Schema["SafeguardSettings"];
+
+const OPTIONS = {
+  secondFactor: "--second-factor",
+  approvals: "--approvals",
+  alarms: "--alarms",
+  waitingTime: "--waiting-time",
+};
+
+export function Safeguards() {
+  const query = useAdmin("get", "/v1/safeguards");
+  const [dialog, open] = useDialog();
+  const rule = query.data;
+  const edit = useSession().may("ChangeSafeguards") && rule && (
+    <Button variant="default" size="xs" onClick={() => open((close) => <RuleDialog before={rule} onClose={close} />)}>
+      {common.edit}
+    </Button>
+  );
+  const state = (on: boolean) => <State tone={on ? "good" : "neutral"}>{on ? t.on : t.off}</State>;
+  return (
+    <Section title={t.safeguards} description={t.safeguardsText} actions={edit}>
+      <Loaded query={query} height={76}>
+        {({ secondFactor, approvals, alarms, waitingTime }) => (
+          <Facts
+            facts={[
+              [t.rule.secondFactor, state(secondFactor)],
+              [t.rule.approvals, state(approvals)],
+              approvals && [t.rule.waitingTime, waitingTime === "never" ? t.noWaitingTime : waitingTime],
+              [t.rule.alarms, state(alarms)],
+            ]}
+          />
+        )}
+      </Loaded>
+      {dialog}
+    </Section>
+  );
+}
+
+function RuleDialog({ before, onClose }: { before: Rule; onClose: () => void }) {
+  const [typed, setTyped] = useState(before);
+  const implied = typed.secondFactor || typed.approvals;
+  const waitingTime = typed.approvals ? typed.waitingTime.trim() : before.waitingTime;
+  const rule = { ...typed, alarms: typed.alarms || implied, waitingTime };
+  const changed = (Object.keys(OPTIONS) as (keyof Rule)[]).filter((name) => rule[name] !== before[name]);
+  const word = (value: string | boolean) => (value === true ? "on" : value === false ? "off" : value);
+  const toggle = (name: "secondFactor" | "approvals" | "alarms") => (
+    <Switch
+      label={t.rule[name]}
+      description={t.ruleText[name]}
+      checked={rule[name]}
+      disabled={name === "alarms" && implied}
+      onChange={() => setTyped({ ...typed, [name]: !rule[name] })}
+    />
+  );
+  return (
+    <FormDialog
+      title={t.safeguards}
+      submit={common.save}
+      disabled={changed.length === 0}
+      command={shell(
+        "coffer admin safeguards set",
+        changed.map((name) => [OPTIONS[name], word(rule[name])]),
+      )}
+      onSubmit={() =>
+        admin.PATCH("/v1/safeguards", { body: Object.fromEntries(changed.map((name) => [name, rule[name]])) })
+      }
+      onClose={onClose}
+    >
+      {toggle("secondFactor")}
+      {toggle("approvals")}
+      {rule.approvals && (
+        <TextInput
+          label={t.rule.waitingTime}
+          description={t.ruleText.waitingTime}
+          required
+          value={typed.waitingTime}
+          onChange={(event) => setTyped({ ...typed, waitingTime: event.target.value })}
+        />
+      )}
+      {toggle("alarms")}
+      {(before.approvals || rule.approvals) && <Text>{t.ruleIsProtected}</Text>}
+    </FormDialog>
+  );
+}
