@@ -7,6 +7,7 @@ import { t } from "./texts";
 
 interface Configuration {
   Status?: string;
+  MfaDelete?: string;
 }
 
 export const versioning = inS3<Configuration>({
@@ -26,7 +27,12 @@ export function Versioning() {
       form={Form}
       feature="features.versioning"
     >
-      {({ Status }) => <Text>{Status === "Enabled" ? t.on : Status ? t.suspended : t.off}</Text>}
+      {({ Status, MfaDelete }) => (
+        <>
+          <Text>{Status === "Enabled" ? t.on : Status ? t.suspended : t.off}</Text>
+          {MfaDelete === "Enabled" && <Text>{t.mfaDelete}</Text>}
+        </>
+      )}
     </SettingCard>
   );
 }
@@ -36,7 +42,7 @@ function Form({ value, onChange }: Fields<Configuration>) {
     <ChoiceField
       label={t.state}
       value={value.Status ?? ""}
-      onChange={(Status) => onChange({ ...value, Status })}
+      onChange={(Status) => onChange({ Status })}
       choices={[
         ["Enabled", t.on, t.versioningOn],
         ["Suspended", t.suspended, t.versioningSuspended],

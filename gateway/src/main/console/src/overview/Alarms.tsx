@@ -4,6 +4,7 @@ import { useState } from "react";
 import { Link } from "react-router";
 import type { Schema } from "../api/admin";
 import { recoveryAddress } from "../buckets/useBuckets";
+import { AcknowledgeWeakenings } from "../security/AcknowledgeWeakenings";
 import { address } from "../ui/useParameter";
 import { State, Time, type Tone } from "../ui/values";
 import { t } from "./texts";
@@ -24,6 +25,7 @@ const JOBS = { label: t.open.jobs, path: "/system/jobs" };
 
 /** The pages on which the remedies are applied. All other alarms concern the hardware. */
 const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
+  APPROVAL_WAITING: { label: t.open.security, path: "/security" },
   BACKUP_FAILED: BACKUPS,
   BACKUP_OVERDUE: BACKUPS,
   BUCKET_OUTGROWS_GROUP: { ...HARDWARE, path: "/hardware/groups" },
@@ -61,6 +63,9 @@ export function pageOf({ kind, subject, remedy, diskId, nodeId }: Cause) {
     // Only the command in the remedy has the exact moment, and tells a deleted bucket from its successor.
     const [, bucket, at] = /'coffer admin bucket (?:rollback|window) (\S+) (?:--to ([^\s']+))?/.exec(remedy) ?? [];
     return bucket ? { label: t.open.timeline, path: recoveryAddress(bucket, at) } : BUCKETS;
+  }
+  if (kind === "PROTECTION_WEAKENED") {
+    return { label: t.open.audit, path: address("/audit", { request: /--request ([^\s']+)/.exec(remedy)?.[1] }) };
   }
   if (kind === "HOST_DOWN" || kind === "HOST_IN_MAINTENANCE") {
     return { label: t.open.host, path: address("/hardware", { host: nodeId }) };
@@ -136,6 +141,7 @@ function CauseItem({ cause }: { cause: Cause }) {
           </details>
         )}
       </Box>
+      {cause.kind === "PROTECTION_WEAKENED" && <AcknowledgeWeakenings />}
       <Button component={Link} to={path} variant="default" size="xs" rightSection={<ArrowRight />}>
         {label}
       </Button>

@@ -1,11 +1,11 @@
 import { Alert, Button, Group, NativeSelect, Text, TextInput } from "@mantine/core";
 import { TriangleAlert } from "lucide-react";
 import { useState } from "react";
-import { admin } from "../api/admin";
+import { admin, answer } from "../api/admin";
 import { bytes, exactTime } from "../language/format";
 import { shell } from "../ui/Command";
 import { FormDialog, useDialog } from "../ui/Dialog";
-import { act } from "../ui/notices";
+import { act, showDone } from "../ui/notices";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
@@ -20,7 +20,8 @@ const setLength = (bucket: string, seconds: number) =>
 
 export function WindowCard({ window }: { window: RecoveryWindow }) {
   const { bucket, lengthSeconds, nextLengthSeconds, nextLengthFrom, earliest, deleted } = window;
-  const mayChange = useMay(bucket)("SetRecoveryWindow") && !deleted;
+  const may = useMay(bucket);
+  const mayChange = may("SetRecoveryWindow") && !deleted;
   const [dialog, open] = useDialog();
   const edit = (off: boolean) => () => open((close) => <WindowDialog window={window} off={off} onClose={close} />);
   const actions = mayChange && (
@@ -35,8 +36,26 @@ export function WindowCard({ window }: { window: RecoveryWindow }) {
       </Button>
     </>
   );
+  const purge = may("PurgeRecoveryWindow") && window.keptVersions > 0 && (
+    <Button
+      variant="default"
+      size="xs"
+      onClick={() => open((close) => <PurgeDialog bucket={bucket} onClose={close} />)}
+    >
+      {t.purge}
+    </Button>
+  );
   return (
-    <Section title={t.window} description={t.windowText} actions={actions}>
+    <Section
+      title={t.window}
+      description={t.windowText}
+      actions={
+        <>
+          {purge}
+          {actions}
+        </>
+      }
+    >
       <Facts
         facts={[
           [t.length, lengthSeconds ? exactLength(lengthSeconds) : t.off],
@@ -102,6 +121,26 @@ function WindowDialog({ window, off, onClose }: { window: RecoveryWindow; off: b
         </Group>
       )}
       <Text>{!wrong && seconds < lengthSeconds ? t.shorteningWaits(exactLength(lengthSeconds)) : t.commitment}</Text>
+    </FormDialog>
+  );
+}
+
+function PurgeDialog({ bucket, onClose }: { bucket: string; onClose: () => void }) {
+  const purge = async () => {
+    const { until } = await answer(admin.POST("/v1/buckets/{bucket}/window/purge", { ...about(bucket), body: {} }));
+    showDone(t.purged(exactTime(until)));
+  };
+  return (
+    <FormDialog
+      title={t.purge}
+      submit={t.purge}
+      destructive
+      confirmWith={bucket}
+      command={shell("coffer admin bucket window", bucket, "--purge")}
+      onSubmit={purge}
+      onClose={onClose}
+    >
+      <Text>{t.purgeText}</Text>
     </FormDialog>
   );
 }

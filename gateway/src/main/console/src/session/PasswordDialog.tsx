@@ -6,6 +6,7 @@ import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { showDone } from "../ui/notices";
 import { common } from "../ui/texts";
+import { CodeField } from "./CodeField";
 import { NewPassword } from "./NewPassword";
 import { t } from "./texts";
 import { useSession } from "./useSession";
@@ -17,10 +18,11 @@ export default function PasswordDialog({ onClose }: { onClose: () => void }) {
   const [isFirst] = useState(session.password === "UNSET");
   const [oldPassword, setOldPassword] = useState("");
   const [password, setPassword] = useState("");
+  const [code, setCode] = useState("");
   const save = async () => {
     await (isFirst
       ? admin.PUT("/v1/accounts/{account}/password", { params: { path: { account } }, body: { password } })
-      : admin.PUT("/v1/password", { body: { oldPassword, password } }));
+      : admin.PUT("/v1/password", { body: { oldPassword, password, oneTimeCode: code || undefined } }));
     showDone(t.passwordSaved);
   };
   return (
@@ -47,6 +49,7 @@ export default function PasswordDialog({ onClose }: { onClose: () => void }) {
         />
       )}
       <NewPassword value={password} onChange={setPassword} />
+      {!isFirst && session.secondFactor.enrolled && <CodeField value={code} onChange={setCode} />}
     </FormDialog>
   );
 }

@@ -1,11 +1,12 @@
-import { Alert, Button, Stack, Text, TextInput } from "@mantine/core";
+import { Alert, Button, Checkbox, Stack, Text, TextInput } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
-import { CircleAlert, KeyRound } from "lucide-react";
+import { CircleAlert, Hourglass, KeyRound } from "lucide-react";
 import { type ChangeEvent, useState } from "react";
 import type { Schema } from "../api/admin";
 import { isRefusal } from "../api/http";
 import { causeOf } from "../ui/Failure";
 import { beginSession } from "./beginSession";
+import { CodeField } from "./CodeField";
 import { NewPassword } from "./NewPassword";
 import { remembered } from "./remembered";
 import { t } from "./texts";
@@ -24,20 +25,26 @@ export function SignInForm({ method, previous, onDone }: Props) {
   const [name, setName] = useState((method === "key" ? previousKey : previous?.user) ?? "");
   const [secret, setSecret] = useState("");
   const [newPassword, setNewPassword] = useState<string>();
+  const [code, setCode] = useState<string>();
+  const [lostDevice, setLostDevice] = useState(false);
   const bodies = {
     key: { accessKey: name.trim(), secretKey: secret.trim() },
     password: { account: account.trim(), user: name.trim(), password: secret, newPassword },
     directory: { directoryUser: name, password: secret },
   };
   const signIn = useMutation({
-    mutationFn: () => beginSession(bodies[method]),
+    mutationFn: () =>
+      beginSession({ ...bodies[method], ...(lostDevice ? { lostDevice } : { oneTimeCode: code || undefined }) }),
     gcTime: 0,
     onSuccess: (session) => {
       remembered.set("method", method);
       if (method === "password") remembered.set("account", account);
       onDone(session);
     },
-    onError: (error) => isRefusal(error, "PasswordChangeRequired") && setNewPassword((typed) => typed ?? ""),
+    onError: (error) => {
+      if (isRefusal(error, "PasswordChangeRequired")) setNewPassword((typed) => typed ?? "");
+      if (isRefusal(error, "SecondFactorRequired", "InvalidAuthenticationCode")) setCode("");
+    },
   });
   const field = (value: string, set: (typed: string) => void) => ({
     value,
@@ -46,6 +53,8 @@ export function SignInForm({ method, previous, onDone }: Props) {
     withAsterisk: false,
   });
   const asksForChange = isRefusal(signIn.error, "PasswordChangeRequired") && newPassword !== secret;
+  const asksForCode = isRefusal(signIn.error, "SecondFactorRequired") && !lostDevice;
+  const waits = isRefusal(signIn.error, "ApprovalRequired");
   return (
     <form
       onSubmit={(event) => {
@@ -75,8 +84,22 @@ export function SignInForm({ method, previous, onDone }: Props) {
             <NewPassword value={newPassword} onChange={setNewPassword} />
           </>
         )}
-        {signIn.error && !asksForChange && (
-          <Alert color="red" icon={<CircleAlert />}>
+        {code !== undefined && (
+          <>
+            <CodeField value={code} onChange={setCode} required={false} disabled={lostDevice} autoFocus />
+            <Checkbox
+              label={t.lostDevice}
+              description={lostDevice && t.lostDeviceText}
+              checked={lostDevice}
+              onChange={() => {
+                signIn.reset();
+                setLostDevice(!lostDevice);
+              }}
+            />
+          </>
+        )}
+        {signIn.error && !asksForChange && !asksForCode && (
+          <Alert color={waits ? "gray" : "red"} icon={waits ? <Hourglass /> : <CircleAlert />}>
             {causeOf(signIn.error)}
           </Alert>
         )}

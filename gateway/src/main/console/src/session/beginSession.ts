@@ -4,7 +4,7 @@ import { lastSession } from "./lastSession";
 import { t } from "./texts";
 
 /** Signs in, and fails unless the browser has kept both the id and the cookie of the new session. */
-export async function beginSession(body: Record<string, string | undefined>) {
+export async function beginSession(body: Record<string, string | boolean | undefined>) {
   const { id } = await answer(admin.POST("/v1/session", { body }));
   if (!lastSession.begin(id)) throw new Error(t.notKept);
   return lastSession.fetch().catch((error) => {

@@ -5,6 +5,7 @@ import { lazy, Suspense, useLayoutEffect, useRef, useState } from "react";
 import { Navigate, Route, NavLink as RouterLink, Routes, useLocation } from "react-router";
 import { useBranding } from "../branding/useBranding";
 import { HealthBadge } from "../overview/HealthBadge";
+import { useSession } from "../session/useSession";
 import { Empty } from "../ui/Empty";
 import { UploadTray } from "../uploads/UploadTray";
 import { PageBoundary } from "./PageBoundary";
@@ -13,10 +14,12 @@ import { useSections } from "./sections";
 import { t } from "./texts";
 
 const Palette = lazy(() => import("./Palette"));
+const ReadOnly = lazy(() => import("../security/ReadOnly"));
 
 /** The frame around all pages: the header, the navigation and the upload tray. */
 export function Shell() {
   const groups = useSections();
+  const { secondFactor } = useSession();
   const { name, logo } = useBranding();
   const [navigating, navigation] = useDisclosure();
   const [searching, setSearching] = useState(false);
@@ -88,6 +91,7 @@ export function Shell() {
         <Box maw={1400} mx="auto">
           <PageBoundary key={pathname.split("/")[1]}>
             <Suspense fallback={<Skeleton height={32} width={200} />}>
+              {secondFactor.required && !secondFactor.passed && <ReadOnly />}
               <Routes>
                 {groups
                   .flatMap((group) => group.sections)

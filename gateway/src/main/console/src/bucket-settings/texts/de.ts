@@ -27,6 +27,8 @@ export const de: typeof en = {
   takesOver: "Wenn Sie ohne Änderung speichern, übernehmen Sie diese Einstellung. Es gelten dann Ihre Rechte.",
   switchedOff: (setting, source) => `Ein Administrator hat dies abgeschaltet (${setting}, Quelle: ${source}).`,
   versioning: "Versionierung",
+  mfaDelete:
+    "MFA Delete ist eingeschaltet. Um eine Version zu löschen oder die Versionierung zu ändern, sind ein S3-Client und ein Einmalcode des Root-Benutzers nötig.",
   versioningText: "Bewahrt überschriebene und gelöschte Dateien auf, damit Sie sie wiederherstellen können.",
   suspended: "Ausgesetzt",
   versioningOn:

@@ -26,6 +26,8 @@ export const en = {
   switchedOff: (setting: string, source: string) =>
     `An administrator has switched this off (${setting}, from ${source}).`,
   versioning: "Versioning",
+  mfaDelete:
+    "MFA delete is on. Deleting a version or changing versioning takes an S3 client and a one-time code of the account's root.",
   versioningText: "Lets you restore overwritten and deleted files.",
   suspended: "Suspended",
   versioningOn: "Every change creates a version, which takes space until you or a lifecycle rule delete it.",

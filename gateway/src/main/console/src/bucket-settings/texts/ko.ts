@@ -26,6 +26,8 @@ export const ko: typeof en = {
   takesOver: "변경 없이 저장하면 이 설정을 인계받습니다. 이후 작업은 내 권한으로 실행됩니다.",
   switchedOff: (setting, source) => `관리자가 이 기능을 껐습니다(${setting}, 출처: ${source}).`,
   versioning: "버전 관리",
+  mfaDelete:
+    "MFA 삭제가 켜져 있습니다. 버전을 삭제하거나 버전 관리를 변경하려면 S3 클라이언트와 루트 사용자의 일회용 코드가 필요합니다.",
   versioningText: "덮어쓰거나 삭제한 파일을 복원할 수 있도록 보관합니다.",
   suspended: "일시 중지됨",
   versioningOn: "변경할 때마다 버전이 생기며, 직접 또는 수명 주기 규칙으로 삭제할 때까지 공간을 차지합니다.",

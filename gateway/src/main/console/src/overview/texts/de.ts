@@ -75,6 +75,8 @@ export const de: typeof en = {
     UPGRADE_UNFINISHED: "Upgrade nicht abgeschlossen",
   },
   open: {
+    security: "Zu den Anträgen",
+    audit: "Zum Audit-Protokoll",
     host: "Host öffnen",
     buckets: "Zu den Buckets",
     timeline: "Zeitleiste öffnen",

@@ -74,6 +74,8 @@ export const en = {
     UPGRADE_UNFINISHED: "Upgrade unfinished",
   },
   open: {
+    security: "Go to Security",
+    audit: "Go to Audit log",
     host: "Open the host",
     buckets: "Go to Buckets",
     timeline: "Open the timeline",

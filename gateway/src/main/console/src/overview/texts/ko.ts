@@ -74,6 +74,8 @@ export const ko: typeof en = {
     UPGRADE_UNFINISHED: "업그레이드 미완료",
   },
   open: {
+    security: "보안으로 이동",
+    audit: "감사 로그로 이동",
     host: "호스트 열기",
     buckets: "버킷 보기",
     timeline: "타임라인 열기",

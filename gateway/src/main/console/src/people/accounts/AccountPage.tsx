@@ -6,6 +6,7 @@ import { KeyList } from "../../keys/KeyList";
 import { KeyReport } from "../../keys/KeyReport";
 import { LimitCards } from "../../limits/LimitCards";
 import { LevelProfile } from "../../profiles/LevelProfile";
+import { SecondFactor } from "../../security/SecondFactor";
 import { useSession } from "../../session/useSession";
 import { useDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
@@ -68,6 +69,7 @@ export function AccountPage() {
             <Usage of={{ account }} />
             <KeyList account={account} />
             {may("ReportAccessKeys") && <KeyReport account={account} />}
+            <SecondFactor account={account} />
             <LevelProfile level={{ kind: "account", name: account }} />
           </>
         )}

@@ -2,6 +2,7 @@ import { Menu, SimpleGrid } from "@mantine/core";
 import { useAdmin } from "../../api/admin";
 import { KeyList } from "../../keys/KeyList";
 import { LimitCards } from "../../limits/LimitCards";
+import { SecondFactor } from "../../security/SecondFactor";
 import { useSession } from "../../session/useSession";
 import { DataTable } from "../../ui/DataTable";
 import { useDialog } from "../../ui/Dialog";
@@ -55,6 +56,7 @@ export function UserPage() {
             </SimpleGrid>
             <Permissions holder={user} shown={shown} open={open} />
             <KeyList account={user.account} user={user.name} />
+            <SecondFactor account={user.account} user={user.name} />
             <SshKeys user={user} arn={shown.arn} open={open} />
             <LimitCards {...user} />
           </>

@@ -116,4 +116,8 @@ export const de: typeof en = {
   undelete: "Bucket zurückholen",
   undeleteText: (name) =>
     `Das holt ${name} mit den Einstellungen und Dateien zurück, die er direkt vor dem Löschen hatte. Gingen Dateien schon früher verloren, stellen Sie stattdessen einen Zeitpunkt aus der Zeitleiste wieder her.`,
+  purge: "Vorzeitig leeren",
+  purgeText:
+    "Versionen, die vor Ihrem Antrag gelöscht oder überschrieben wurden, gehen endgültig verloren. Aktuelle Dateien bleiben. Dafür ist eine Freigabe nötig, und Freigaben müssen schon so lange eingeschaltet sein, wie das Fenster dauert.",
+  purged: (time: string) => `Die bis ${time} entfernten Versionen werden endgültig gelöscht.`,
 };

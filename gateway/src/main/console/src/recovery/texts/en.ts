@@ -110,4 +110,8 @@ export const en = {
   undelete: "Bring the bucket back",
   undeleteText: (name: string) =>
     `This brings ${name} back with the settings and files that it had just before its deletion. If files were lost earlier, restore a moment from the timeline instead.`,
+  purge: "Purge early",
+  purgeText:
+    "The versions that were deleted or overwritten before your request are lost permanently. Current files stay. This needs an approval, and approvals must have been on for the length of the window.",
+  purged: (time: string) => `The versions that were removed until ${time} are being released.`,
 };

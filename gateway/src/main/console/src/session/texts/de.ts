@@ -23,6 +23,11 @@ export const de: typeof en = {
   passwordRule: "8 bis 128 Zeichen",
   passwordsDiffer: "Die beiden Passwörter stimmen nicht überein.",
   passwordSaved: "Das Passwort wurde gespeichert.",
+  code: "Einmalcode",
+  codeHint: "Sechs Ziffern aus Ihrer Authenticator-App oder ein Wiederherstellungscode. Jeder Code gilt einmal.",
+  lostDevice: "Ich habe mein Gerät und meine Wiederherstellungscodes verloren",
+  lostDeviceText:
+    "Bitten Sie einen Administrator, das Gerät zu ersetzen. Sind Sie Betreiber und Freigaben eingeschaltet, beantragt die Anmeldung jetzt seine Entfernung.",
   setPasswordText: (account: string) =>
     `Danach können Sie sich mit dem Konto „${account}“, leerem Benutzer und diesem Passwort anmelden.`,
   changePasswordText:

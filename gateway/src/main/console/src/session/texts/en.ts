@@ -21,6 +21,11 @@ export const en = {
   passwordRule: "8 to 128 characters",
   passwordsDiffer: "The two passwords differ.",
   passwordSaved: "The password was saved.",
+  code: "One-time code",
+  codeHint: "Six digits from your authenticator app, or a recovery code. Each works once.",
+  lostDevice: "I have lost my device and my recovery codes",
+  lostDeviceText:
+    "Ask an administrator to replace the device. If you are an operator and approvals are on, signing in now requests its removal.",
   setPasswordText: (account: string) =>
     `You can then sign in with the account “${account}”, an empty user and this password.`,
   changePasswordText: "Other sessions that began with the old password end. Your keys keep working.",
