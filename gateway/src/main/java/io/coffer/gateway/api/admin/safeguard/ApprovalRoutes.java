@@ -58,7 +58,7 @@ public final class ApprovalRoutes {
             @Meaning("Whether the caller may veto it now.") boolean mayVeto) {}
 
     /** The caller of a route. */
-    private record Viewer(Actor actor, OperatorRole role) {
+    private record Viewer(Actor actor, OperatorRole role, boolean readsOnly) {
 
         boolean sees(Approvals.Listed one) {
             return role.isOfCluster() || hasAsked(one);
@@ -97,7 +97,7 @@ public final class ApprovalRoutes {
                             && actor.counts()
                             && !hasAsked(one)
                             && request.approvers().stream().noneMatch(actor::is),
-                    one.state().isOpen() && mayVeto(one));
+                    one.state().isOpen() && !readsOnly && mayVeto(one));
         }
     }
 
@@ -172,6 +172,7 @@ public final class ApprovalRoutes {
     private Viewer viewer(AdminRequest request) throws RequestException {
         return new Viewer(
                 Actor.of(request.caller().identity(), safeguards.rule()),
-                request.caller().operator());
+                request.caller().operator(),
+                safeguards.lacksSecondFactor(request.caller().identity()));
     }
 }
