@@ -1,12 +1,12 @@
 import { Anchor, Box, Group, Stack, Text } from "@mantine/core";
 import { Link } from "react-router";
 import { type Schema, useAdmin } from "../api/admin";
+import { accountPage } from "../people/entity";
 import { useSession } from "../session/useSession";
 import { t as sections } from "../shell/texts";
 import { AsCommand } from "../ui/Command";
 import { Loaded } from "../ui/Loaded";
 import { type Destination, Section } from "../ui/Page";
-import { address } from "../ui/useParameter";
 import { State } from "../ui/values";
 import { t } from "./texts";
 
@@ -21,7 +21,7 @@ const placesFor = (account: string): Record<string, Destination> => ({
   backups: { title: sections.backups, to: "/backups" },
   "recovery-windows": { title: sections.buckets, to: "/buckets?view=all" },
   "new-buckets": { title: sections.profiles, to: "/profiles" },
-  "operator-keys": { title: sections.people, to: address("/people/account", { account }) },
+  "operator-keys": { title: sections.people, to: accountPage(account) },
   "key-rights": { title: sections.people, to: "/people/accounts" },
 });
 

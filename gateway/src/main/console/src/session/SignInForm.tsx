@@ -48,7 +48,12 @@ export function SignInForm({ method, previous, onDone }: Props) {
   });
   const field = (value: string, set: (typed: string) => void) => ({
     value,
-    onChange: (event: ChangeEvent<HTMLInputElement>) => set(event.target.value),
+    onChange: (event: ChangeEvent<HTMLInputElement>) => {
+      set(event.target.value);
+      // The next person may have no device.
+      setCode(undefined);
+      setLostDevice(false);
+    },
     required: true,
     withAsterisk: false,
   });
@@ -86,7 +91,7 @@ export function SignInForm({ method, previous, onDone }: Props) {
         )}
         {code !== undefined && (
           <>
-            <CodeField value={code} onChange={setCode} required={false} disabled={lostDevice} autoFocus />
+            <CodeField value={code} onChange={setCode} disabled={lostDevice} autoFocus />
             <Checkbox
               label={t.lostDevice}
               description={lostDevice && t.lostDeviceText}

@@ -72,7 +72,7 @@ export const de: typeof en = {
   },
   ruleText: {
     secondFactor:
-      "Ohne Code erlauben Schlüssel und Passwort eines Betreibers nur das Lesen. Melden Sie sich zuerst selbst mit einem Code an.",
+      "Ohne Code erlauben Schlüssel und Passwort eines Betreibers nur das Lesen, auch in Sicherungsprogrammen. Melden Sie sich zuerst selbst mit einem Code an.",
     approvals: "Eine geschützte Änderung braucht zwei Betreiber oder die Wartezeit ohne Ablehnung.",
     waitingTime:
       "Zum Beispiel 12h oder 3d, höchstens 30d. Bei „never“ müssen drei Benutzer Betreiber mit allen Rechten sein.",
@@ -117,7 +117,7 @@ export const de: typeof en = {
   newCodesText: "Alle bisherigen Wiederherstellungscodes werden ungültig.",
   removeDevice: "Gerät entfernen",
   removeText:
-    "Das Gerät und seine Wiederherstellungscodes werden ungültig, und die Anmeldung verlangt keinen Code mehr.",
+    "Das Gerät und seine Wiederherstellungscodes werden ungültig, und die Anmeldung verlangt keinen Code mehr. Offene Sitzungen laufen weiter; widerrufen Sie sie nach einem Diebstahl.",
   readOnly: "Diese Sitzung kann nur lesen",
   readOnlyText: "Betreiber brauchen für jede Änderung einen Einmalcode.",
   noDeviceText:

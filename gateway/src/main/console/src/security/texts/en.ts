@@ -69,7 +69,8 @@ export const en = {
     alarms: "Alarms",
   },
   ruleText: {
-    secondFactor: "Without a code, an operator's key or password can only read. First sign in with a code yourself.",
+    secondFactor:
+      "Without a code, an operator's key or password can only read, also in backup programs. First sign in with a code yourself.",
     approvals: "A protected change needs two operators, or the waiting time without a veto.",
     waitingTime: "For example 12h or 3d, up to 30d. With “never”, three users must be full operators.",
     alarms: "Every protected change raises an alarm. The other two safeguards include this.",
@@ -111,7 +112,8 @@ export const en = {
   newCodes: "New recovery codes",
   newCodesText: "All earlier recovery codes stop working.",
   removeDevice: "Remove the device",
-  removeText: "The device and its recovery codes stop working, and signing in no longer takes a code.",
+  removeText:
+    "The device and its recovery codes stop working, and signing in no longer takes a code. Open sessions continue, so revoke them after a theft.",
   readOnly: "This session can only read",
   readOnlyText: "Operators need a one-time code to change anything.",
   noDeviceText:

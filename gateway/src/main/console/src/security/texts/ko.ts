@@ -70,7 +70,8 @@ export const ko: typeof en = {
     alarms: "경보",
   },
   ruleText: {
-    secondFactor: "코드가 없으면 운영자의 키나 비밀번호로는 읽기만 가능합니다. 먼저 본인이 코드로 로그인하세요.",
+    secondFactor:
+      "코드가 없으면 운영자의 키나 비밀번호로는 백업 프로그램에서도 읽기만 가능합니다. 먼저 본인이 코드로 로그인하세요.",
     approvals: "보호되는 변경에는 운영자 두 명이 동의하거나 거부 없이 대기 시간이 지나야 합니다.",
     waitingTime: "예: 12h, 3d(최대 30d). “never”로 설정하려면 전체 권한 운영자가 세 명 필요합니다.",
     alarms: "보호되는 변경마다 경보가 발생합니다. 다른 두 안전장치에는 이 기능이 포함됩니다.",
@@ -112,7 +113,8 @@ export const ko: typeof en = {
   newCodes: "새 복구 코드",
   newCodesText: "이전 복구 코드는 모두 사용할 수 없게 됩니다.",
   removeDevice: "기기 제거",
-  removeText: "기기와 복구 코드를 사용할 수 없게 되며, 로그인할 때 코드를 묻지 않습니다.",
+  removeText:
+    "기기와 복구 코드를 사용할 수 없게 되며, 로그인할 때 코드를 묻지 않습니다. 열려 있는 세션은 유지되므로 도난당한 경우에는 세션도 취소하세요.",
   readOnly: "이 세션은 읽기만 가능합니다",
   readOnlyText: "운영자가 변경하려면 일회용 코드가 필요합니다.",
   noDeviceText:
