@@ -130,6 +130,11 @@ public final class BrowserSessions {
                         session.terms().with(facts));
     }
 
+    /** Continues a session whose tokens a new password has ended. It keeps its id, because the open pages accept no other. */
+    public SignedIn resume(SignedIn ended, Lineage lineage, Session.Terms terms) throws RequestException {
+        return issue(ended.id(), clock.millis(), lineage, terms);
+    }
+
     /** Ends a session with all its tokens. */
     public void end(SignedIn current) throws RefusedException, RequestException {
         Session session = current.session();

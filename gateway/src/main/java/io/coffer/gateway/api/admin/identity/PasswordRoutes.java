@@ -112,7 +112,8 @@ record PasswordRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions b
     /** The change has ended the caller's session together with all others. */
     private void staySignedIn(AdminRequest request, Lineage lineage) throws RequestException {
         if (request.browser().session().isPresent()) {
-            SignedIn next = browsers.begin(
+            SignedIn next = browsers.resume(
+                    request.browser().session().orElseThrow(),
                     lineage,
                     Session.Terms.NONE.with(FactorFacts.in(
                             request.caller().identity().principal().context())));
