@@ -48,6 +48,14 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             *         POST session/renew
             *         DELETE session
             *         PUT password {}
+            *         POST session/second-factor {}
+            FORTALPS  GET second-factor?account=lab&user=ann
+            FTALPS    POST second-factor?account=lab&user=ann
+            FTA       POST second-factor?account=lab
+            F         POST second-factor?account=root&user=retired
+            FTALPS    POST second-factor/enable?account=lab&user=ann {}
+            FTALPS    POST second-factor/recovery-codes?account=lab&user=ann {'oneTimeCode':1}
+            FTALPS    DELETE second-factor?account=lab&user=ann
             FTA       PUT accounts/lab/password {'password':'short'}
             FTA       DELETE accounts/lab/password
             F         PUT accounts/root/password {'password':'short'}

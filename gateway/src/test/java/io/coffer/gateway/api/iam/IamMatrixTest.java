@@ -8,13 +8,16 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.gateway.access.factor.Seed;
 import io.coffer.gateway.api.iam.query.QueryClient.Key;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -96,7 +99,12 @@ class IamMatrixTest extends IamFixture {
             GetAccountAuthorizationDetails *
             ListAccountAliases *
             ListInstanceProfiles *
+            CreateVirtualMFADevice mfa/p/phone VirtualMFADeviceName=phone Path=/p/
+            EnableMFADevice user/p/x UserName=x SerialNumber=$ARNmfa/p/phone AuthenticationCode1=$CODE0 AuthenticationCode2=$CODE1
+            ResyncMFADevice user/p/x UserName=x SerialNumber=$ARNmfa/p/phone AuthenticationCode1=$CODE2 AuthenticationCode2=$CODE3
             ListVirtualMFADevices *
+            DeactivateMFADevice user/p/x UserName=x SerialNumber=$ARNmfa/p/phone
+            DeleteVirtualMFADevice mfa/p/phone SerialNumber=$ARNmfa/p/phone
             ListInstanceProfilesForRole role/p/x RoleName=x
             List{SSHPublicKeys,MFADevices,SigningCertificates,ServiceSpecificCredentials} user/p/x UserName=x
             Delete{User,Group,Role} {kind}/p/x {Kind}Name=x
@@ -105,13 +113,19 @@ class IamMatrixTest extends IamFixture {
             """;
 
     private static final Pattern CHOICE = Pattern.compile("\\{([A-Za-z]+(?:,[A-Za-z]+)+)}");
-    private static final Set<String> CREATIONS =
-            Set.of("CreatePolicy", "CreateUser", "CreateGroup", "CreateRole", "CreateOpenIDConnectProvider");
+    private static final Set<String> CREATIONS = Set.of(
+            "CreatePolicy",
+            "CreateVirtualMFADevice",
+            "CreateUser",
+            "CreateGroup",
+            "CreateRole",
+            "CreateOpenIDConnectProvider");
 
     private String madeKey = "";
+    private Seed seed = new Seed("");
 
     IamMatrixTest() {
-        for (int version = KnownVersions.IDENTITIES + 1; version <= KnownVersions.RELEASE_0_3; version++) {
+        for (int version = KnownVersions.IDENTITIES + 1; version <= KnownVersions.RELEASE_0_4; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));
             group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
         }
@@ -155,6 +169,9 @@ class IamMatrixTest extends IamFixture {
                                 "$SSH",
                                 "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIP2z7Xetty+CSSwqojVxqXcA2LVyhStM8rmObDE4AtQ1")
                         .replace("$KEY", madeKey))
+                .map(pair -> Pattern.compile("\\$CODE(.)")
+                        .matcher(pair)
+                        .replaceAll(step -> seed.code(now / Seed.STEP_MILLIS + Integer.parseInt(step.group(1)))))
                 .flatMap(pair -> Stream.of(pair.split("=", 2)))
                 .toArray(String[]::new);
     }
@@ -200,6 +217,9 @@ class IamMatrixTest extends IamFixture {
                     .isEqualTo(reads ? List.of() : List.of(call.resource()));
             if (call.action().equals("CreateAccessKey")) {
                 madeKey = first(answer, "AccessKeyId");
+            } else if (call.action().equals("CreateVirtualMFADevice")) {
+                seed = new Seed(new String(
+                        Base64.getDecoder().decode(first(answer, "Base32StringSeed")), StandardCharsets.US_ASCII));
             }
         }
     }

@@ -171,7 +171,7 @@ final class AssumeRoleTest {
         sts.assertRefused(assume(key, arn, "Policy", "{"), malformed, "");
         sts.assertRefused(assume(key, arn, "PolicyArns.member.1.arn", foreign.arn()), malformed, "PolicyArns");
         sts.assertRefused(assume(key, arn, "PolicyArns.member.1", READ_ONLY), INVALID, "arn");
-        sts.assertRefused(assume(key, arn, "SerialNumber", "device", "TokenCode", "123456"), INVALID, "not supported");
+        sts.assertRefused(assume(key, arn, "SerialNumber", "device"), INVALID, "okenCode");
         sts.assertRefused(sts.call(key, "AssumeRole", "RoleArn", arn), INVALID, "roleSessionName");
         sts.assertRefused(sts.call(key, "AssumeRole", "RoleArn", arn, "RoleSessionName", "a/b"), INVALID, "pattern");
         for (String mistyped : List.of("", "reader", "arn:aws:iam::2:role/reader", " " + arn, ann.arn())) {
