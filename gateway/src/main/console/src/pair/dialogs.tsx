@@ -12,6 +12,7 @@ export function StartPair({ onClose }: { onClose: () => void }) {
     admin: "",
     accessKey: "",
     secretKey: "",
+    remoteCode: "",
     address: "",
     ca: "",
     addressCa: "",
@@ -33,6 +34,7 @@ export function StartPair({ onClose }: { onClose: () => void }) {
         form.endpoint,
         ["--remote-admin", form.admin],
         ["--remote-key", form.accessKey],
+        form.remoteCode !== "" && ["--remote-code", "CODE"],
         ["--address", form.address],
         form.ca !== "" && ["--remote-ca", "other.pem"],
         form.addressCa !== "" && ["--address-ca", "this.pem"],
@@ -46,6 +48,7 @@ export function StartPair({ onClose }: { onClose: () => void }) {
         <TextInput label={t.accessKey} autoComplete="off" required {...field("accessKey")} />
         <PasswordInput label={t.secretKey} autoComplete="new-password" required {...field("secretKey")} />
       </SimpleGrid>
+      <TextInput label={t.remoteCode} autoComplete="off" {...field("remoteCode")} />
       <TextInput label={t.address} description={t.addressHint} required {...field("address")} />
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
         <Textarea label={t.ca} rows={2} {...field("ca")} />

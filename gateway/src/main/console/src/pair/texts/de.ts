@@ -21,6 +21,7 @@ export const de: typeof en = {
   addressHint: "Der andere Cluster muss sie erreichen können.",
   accessKey: "Zugriffsschlüssel eines Betreibers dort",
   secretKey: "Geheimer Schlüssel",
+  remoteCode: "Einmalcode, falls der andere Standort einen verlangt",
   ca: "Zertifikate des anderen Clusters (PEM)",
   addressCa: "Zertifikate dieses Clusters (PEM)",
   merge: "Mandanten und Buckets zusammenführen, die beide Cluster haben",

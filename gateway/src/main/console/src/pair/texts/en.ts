@@ -18,6 +18,7 @@ export const en = {
   addressHint: "The other cluster must be able to reach it.",
   accessKey: "Access key of an operator there",
   secretKey: "Secret key",
+  remoteCode: "One-time code, if the other site requires one",
   ca: "Certificates of the other cluster (PEM)",
   addressCa: "Certificates of this cluster (PEM)",
   merge: "Join tenants and buckets that both clusters have",

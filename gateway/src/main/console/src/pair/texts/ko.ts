@@ -21,6 +21,7 @@ export const ko: typeof en = {
   addressHint: "다른 클러스터에서 접근할 수 있어야 합니다.",
   accessKey: "그쪽 운영자의 액세스 키",
   secretKey: "시크릿 키",
+  remoteCode: "일회용 코드(상대 사이트에서 요구하는 경우)",
   ca: "다른 클러스터의 인증서(PEM)",
   addressCa: "이 클러스터의 인증서(PEM)",
   merge: "두 클러스터에 모두 있는 테넌트와 버킷 병합",

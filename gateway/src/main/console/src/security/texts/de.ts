@@ -45,6 +45,7 @@ export const de: typeof en = {
     LIFT_HOLD: "Hold aufheben",
     WEAKEN_DEFAULT_RETENTION: "Standardaufbewahrung lockern",
     BYPASS_GOVERNANCE: "Governance-Aufbewahrung umgehen",
+    DISABLE_MFA_DELETE: "MFA Delete ausschalten",
     DISABLE_MASTER_KEY: "Hauptschlüssel zurückziehen",
     GIVE_UP_DATA: "Gespeicherte Daten aufgeben",
     CHANGE_BACKUPS: "Sicherungen der Metadaten anfordern oder ändern",

@@ -43,6 +43,7 @@ export const en = {
     LIFT_HOLD: "Lift a hold",
     WEAKEN_DEFAULT_RETENTION: "Weaken a default retention",
     BYPASS_GOVERNANCE: "Bypass a governance retention",
+    DISABLE_MFA_DELETE: "Switch MFA delete off",
     DISABLE_MASTER_KEY: "Withdraw a master key",
     GIVE_UP_DATA: "Give up stored data",
     CHANGE_BACKUPS: "Order or change metadata backups",

@@ -44,6 +44,7 @@ export const ko: typeof en = {
     LIFT_HOLD: "보존 조치 해제",
     WEAKEN_DEFAULT_RETENTION: "기본 보존 완화",
     BYPASS_GOVERNANCE: "거버넌스 보존 우회",
+    DISABLE_MFA_DELETE: "MFA 삭제 끄기",
     DISABLE_MASTER_KEY: "마스터 키 사용 중지",
     GIVE_UP_DATA: "저장된 데이터 포기",
     CHANGE_BACKUPS: "메타데이터 백업 실행 또는 변경",

@@ -8,6 +8,7 @@ import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.access.auth.Authorizer;
 import io.coffer.gateway.access.auth.PublicAccess;
 import io.coffer.gateway.access.identity.KeyUses;
+import io.coffer.gateway.access.identity.MfaDelete;
 import io.coffer.gateway.access.meter.Metering;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.request.RequestObserver;
@@ -208,6 +209,7 @@ final class ApiLayer {
                 new ReplicaReceiver(features.replications.site(), false),
                 features.searches,
                 new S3Acts(access.safeguards),
+                new MfaDelete(access.identities.factors()),
                 parts.random()));
         return catalog.operations();
     }

@@ -302,6 +302,8 @@ final class FeatureLayer implements Measured {
                 parts.sealer(),
                 access.profiles,
                 new ReplicatedObjects(replications, logs),
+                access.identities.safeguards(),
+                access.identities.factors().devices(),
                 settings.locks().longestWindow(),
                 clock,
                 parts.secrets())));

@@ -3,6 +3,7 @@ package io.coffer.gateway;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.grants.KnownAccounts;
+import io.coffer.gateway.access.identity.MfaDelete;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.PublicBlocks;
 import io.coffer.gateway.access.safeguard.S3Acts;
@@ -126,6 +127,7 @@ public final class OperationCatalog {
             ReplicaReceiver receiver,
             Searches searches,
             S3Acts acts,
+            MfaDelete mfa,
             Supplier<RandomGenerator> random) {}
 
     /** @param limits the parts of the operation that are not offered; empty if all are */
@@ -164,7 +166,7 @@ public final class OperationCatalog {
         offer(new DeleteBucket(buckets, parts.buckets()), "");
         offer(new GetBucketLocation(buckets), "");
         offer(new GetBucketVersioning(buckets, parts.buckets()), "");
-        offer(new PutBucketVersioning(buckets, parts.buckets(), parts.documents()), "no MFA delete");
+        offer(new PutBucketVersioning(buckets, parts.buckets(), parts.documents(), parts.mfa(), parts.acts()), "");
         offerAccess(parts, buckets, accounts, lists);
         offer(new ListObjects(metadata, buckets, objects), "");
         offer(new ListObjectsV2(metadata, buckets, objects, parts.access()), "");
@@ -184,8 +186,8 @@ public final class OperationCatalog {
                 new CopyObject(objects, buckets, lists, sources, encryption, parts.classes(), expiry),
                 WRITE_LIMITS + "; the copy of a multipart object keeps its ETag unless a checksum has to be computed");
         offer(new RestoreObject(objects, buckets), "no queries; the retrieval tier is ignored");
-        offer(new DeleteObject(objects, buckets, overrides), "no MFA delete");
-        offer(new DeleteObjects(overrides, buckets, parts.access()), "no MFA delete");
+        offer(new DeleteObject(objects, buckets, overrides, parts.mfa()), "");
+        offer(new DeleteObjects(overrides, buckets, parts.access(), parts.mfa()), "");
 
         offer(new GetObjectRetention(objects, buckets), "");
         offer(new PutObjectRetention(overrides, buckets, parts.access()), "");

@@ -26,6 +26,7 @@ public final class CatalogFixture {
             null,
             null,
             null,
+            null,
             null));
 
     private CatalogFixture() {}

@@ -59,7 +59,7 @@ public final class SdkDecisions {
             new Ignored(
                     "x-amz-confirm-remove-self-bucket-access",
                     "the root of the owning account can always change the policy"),
-            new Ignored("x-amz-mfa", "no bucket can have MFA delete"),
+            new Ignored("x-amz-mfa", "it counts only for a bucket that has or gets MFA delete"),
             new Ignored("x-amz-object-annotation-directive", "no object has annotations"),
             new Ignored("x-amz-request-payer", "the bucket's owner always pays"),
             new Ignored("x-amz-server-side-encryption-customer-algorithm", NO_KEY, List.of("ListParts")),

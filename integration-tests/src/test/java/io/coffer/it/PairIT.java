@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -137,6 +138,58 @@ class PairIT {
             assertThat(admin(east, "pair", "stop").path("error").asString()).isEmpty();
             assertUnpaired(east, west);
         }
+    }
+
+    @Test
+    void twoHardenedSitesArePairedWithACodeAndAnApprovalAtEach(@TempDir Path directory) throws Exception {
+        try (StoreProcess first = StoreProcess.start(List.of(directory.resolve("east")));
+                StoreProcess second = StoreProcess.start(List.of(directory.resolve("west")));
+                Store east = root(first);
+                Store west = root(second)) {
+            String bucket = east.newBucket();
+            east.s3().putObject(put -> put.bucket(bucket).key("key"), RequestBody.fromString("content"));
+            EnrolledDevice here = EnrolledDevice.of(east);
+            EnrolledDevice there = EnrolledDevice.of(west);
+            Map<String, Object> rule = Map.of("secondFactor", true, "approvals", true, "waitingTime", "1s");
+            Map<String, String> terms = new HashMap<>(Map.of(
+                    "endpoint",
+                    west.endpoint().toString(),
+                    "admin",
+                    west.adminEndpoint().toString(),
+                    "accessKey",
+                    west.accessKey(),
+                    "secretKey",
+                    west.secretKey(),
+                    "address",
+                    east.endpoint().toString()));
+            assertThat(here.admin("PATCH", "/v1/safeguards", rule).status()).isEqualTo(200);
+            awaitApproval(east, here.admin("PUT", "/v1/pair", terms));
+            assertThat(here.admin("PUT", "/v1/pair", terms).text()).contains("has weaker safeguards");
+
+            assertThat(there.admin("PATCH", "/v1/safeguards", rule).status()).isEqualTo(200);
+            assertThat(here.admin("PUT", "/v1/pair", terms).text()).contains("--remote-code");
+            terms.put("remoteCode", there.code());
+            awaitApproval(west, here.admin("PUT", "/v1/pair", terms));
+            assertThat(here.admin("PUT", "/v1/pair", terms).text()).contains("InvalidAuthenticationCode");
+            assertUnpaired(east, west);
+            terms.put("remoteCode", there.code());
+            assertThat(here.admin("PUT", "/v1/pair", terms).text()).isEmpty();
+            awaitCurrent(east);
+            assertThat(west.request("GET", "/" + bucket + "/key").send().text()).isEqualTo("content");
+            admin(east, "pair", "verify");
+
+            awaitApproval(east, here.admin("DELETE", "/v1/pair", Map.of()));
+            assertThat(here.admin("DELETE", "/v1/pair", Map.of()).status()).isEqualTo(200);
+            assertUnpaired(east, west);
+        }
+    }
+
+    private static void awaitApproval(Store site, RawResponse refusal) {
+        assertThat(refusal.text()).contains("ApprovalRequired", "coffer admin approval approve");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(
+                                site.admin("GET", "/v1/approvals").send().text())
+                        .containsIgnoringCase("\"approved\""));
     }
 
     private static Store root(StoreProcess site) {

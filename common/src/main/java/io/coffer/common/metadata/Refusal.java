@@ -87,6 +87,8 @@ public enum Refusal {
     OUTSIDE_WINDOW,
     /** A view shows only objects and their versions, and nothing can change it. */
     READ_ONLY_VIEW,
+    /** The bucket has MFA delete, and the command comes without a one-time code. */
+    MFA_REQUIRED,
     /** The disk that holds the metadata is nearly full. */
     NO_SPACE;
 

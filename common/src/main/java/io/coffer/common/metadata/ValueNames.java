@@ -49,6 +49,7 @@ public final class ValueNames {
     public static final String WEAKENINGS = listed("weakenings");
     public static final String SECOND_FACTOR = listed("second-factor/");
     public static final String VIRTUAL_DEVICES = listed("virtual-devices/");
+    public static final String PAIR_SAFEGUARDS = listed("pair-safeguards");
     public static final String LOST_AFTER = listed("lost-after");
     public static final String EVENT_TARGETS = listed("event-targets");
     public static final String ACCOUNT_EVENT_TARGETS = listed("account-event-targets/");

@@ -113,7 +113,7 @@ class PutBucketVersioningIT {
         "<VersioningConfiguration><Status>Enabled</Status><Status>Enabled</Status></VersioningConfiguration>, 400, MalformedXML",
         "<VersioningConfiguration><Status>Enabled</Status><Other/></VersioningConfiguration>, 400, MalformedXML",
         "<VersioningConfiguration><Status>Enabled</Status><MfaDelete>Maybe</MfaDelete></VersioningConfiguration>, 400, MalformedXML",
-        "<VersioningConfiguration><Status>Enabled</Status><MfaDelete>Enabled</MfaDelete></VersioningConfiguration>, 501, NotImplemented",
+        "<VersioningConfiguration><Status>Enabled</Status><MfaDelete>Enabled</MfaDelete></VersioningConfiguration>, 403, AccessDenied",
         "<Versioning><Status>Enabled</Status></Versioning>, 400, MalformedXML",
         "<VersioningConfiguration><Status>Enabled</Status>, 400, MalformedXML",
         "'', 400, MissingRequestBodyError",
@@ -131,8 +131,8 @@ class PutBucketVersioningIT {
                 .isEqualTo(200);
         assertThat(status()).isEqualTo(BucketVersioningStatus.ENABLED);
         assertRefused(
-                501,
-                "NotImplemented",
+                400,
+                "InvalidRequest",
                 () -> store.s3()
                         .putBucketVersioning(put -> put.bucket(bucket)
                                 .mfa("serial 123456")

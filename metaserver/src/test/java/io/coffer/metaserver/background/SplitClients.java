@@ -134,7 +134,8 @@ final class SplitClients {
                     window.isOn() ? 3 : 4,
                     PolicyChange.NONE,
                     List.of(),
-                    window);
+                    window,
+                    false);
             bucket.partitions()
                     .forEach(partition -> metadata.tell(
                             partition.group(),

@@ -108,6 +108,13 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
                     CommandMessages.SetBucketSetting.newBuilder().setBucket(bucket.value());
             switch (setting) {
                 case BucketSetting.Versions(Versioning versioning) -> m.setVersioning(versioning.toMessage());
+                case BucketSetting.MfaVersions(Versioning versioning, boolean mfaDelete) -> {
+                    if (mfaDelete) {
+                        m.setWithMfaDelete(versioning.toMessage());
+                    } else {
+                        m.setWithoutMfaDelete(versioning.toMessage());
+                    }
+                }
                 case BucketSetting.Locks(ObjectLock lock) -> m.setLock(lock.toMessage());
                 case BucketSetting.OwnershipControls(ObjectOwnership ownership) ->
                     m.setOwnership(ObjectOwnership.toMessage(ownership));
@@ -135,6 +142,10 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
                     new BucketId(m.getBucket()),
                     switch (m.getSettingCase()) {
                         case VERSIONING -> new BucketSetting.Versions(Versioning.fromMessage(m.getVersioning()));
+                        case WITH_MFA_DELETE ->
+                            new BucketSetting.MfaVersions(Versioning.fromMessage(m.getWithMfaDelete()), true);
+                        case WITHOUT_MFA_DELETE ->
+                            new BucketSetting.MfaVersions(Versioning.fromMessage(m.getWithoutMfaDelete()), false);
                         case LOCK -> new BucketSetting.Locks(ObjectLock.fromMessage(m.getLock()));
                         case OWNERSHIP ->
                             new BucketSetting.OwnershipControls(ObjectOwnership.fromMessage(m.getOwnership()));

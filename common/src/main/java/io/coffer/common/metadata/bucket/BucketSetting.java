@@ -8,6 +8,9 @@ public sealed interface BucketSetting {
     /** Never {@link Versioning#UNVERSIONED}. */
     record Versions(Versioning versioning) implements BucketSetting {}
 
+    /** Versioning together with MFA delete. The gateway has checked a one-time code of the owner's root. */
+    record MfaVersions(Versioning versioning, boolean mfaDelete) implements BucketSetting {}
+
     /** Never off: what may be locked stays so. */
     record Locks(ObjectLock lock) implements BucketSetting {}
 

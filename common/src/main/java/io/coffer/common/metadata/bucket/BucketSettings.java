@@ -78,6 +78,15 @@ public record BucketSettings(
         long next = revision + 1;
         return switch (setting) {
             case BucketSetting.Versions(Versioning versioning) -> withPartition(versioning, partition.lock(), next);
+            case BucketSetting.MfaVersions(Versioning versioning, boolean mfaDelete) ->
+                withPartition(new PartitionSettings(
+                        versioning,
+                        partition.lock(),
+                        next,
+                        partition.policyChange(),
+                        partition.quotas(),
+                        partition.window(),
+                        mfaDelete));
             case BucketSetting.Locks(ObjectLock lock) -> withPartition(partition.versioning(), lock, next);
             case BucketSetting.OwnershipControls(ObjectOwnership changed) ->
                 new BucketSettings(
@@ -114,7 +123,8 @@ public record BucketSettings(
                 revision + 1,
                 change,
                 partition.quotas(),
-                partition.window()));
+                partition.window(),
+                partition.mfaDelete()));
     }
 
     /** Returns these settings themselves if they have these quotas already. */
@@ -127,7 +137,8 @@ public record BucketSettings(
                         revision + 1,
                         partition.policyChange(),
                         quotas,
-                        partition.window()));
+                        partition.window(),
+                        partition.mfaDelete()));
     }
 
     /** Returns these settings themselves if they have this window already. */
@@ -140,12 +151,19 @@ public record BucketSettings(
                         revision + 1,
                         partition.policyChange(),
                         partition.quotas(),
-                        window));
+                        window,
+                        partition.mfaDelete()));
     }
 
     private BucketSettings withPartition(Versioning versioning, ObjectLock lock, long next) {
         return withPartition(new PartitionSettings(
-                versioning, lock, next, partition.policyChange(), partition.quotas(), partition.window()));
+                versioning,
+                lock,
+                next,
+                partition.policyChange(),
+                partition.quotas(),
+                partition.window(),
+                partition.mfaDelete()));
     }
 
     private BucketSettings withPartition(PartitionSettings next) {
@@ -224,6 +242,7 @@ public record BucketSettings(
                 .setConvertedMillis(partition.policyChange().millis())
                 .setConverting(partition.policyChange().converting())
                 .addAllQuotas(partition.quotas())
+                .setMfaDelete(partition.mfaDelete())
                 .setOwnership(ObjectOwnership.toMessage(ownership))
                 .setAccelerationSuspended(accelerationSuspended);
         if (!partition.lock().equals(ObjectLock.OFF)) {
@@ -259,7 +278,8 @@ public record BucketSettings(
                         m.getPartitionRevision(),
                         new PolicyChange(m.getConvertedMillis(), m.getConverting()),
                         m.getQuotasList(),
-                        RecoveryWindow.fromMessage(m.getWindow())),
+                        RecoveryWindow.fromMessage(m.getWindow()),
+                        m.getMfaDelete()),
                 ObjectOwnership.fromMessage(m.getOwnership()),
                 m.hasPublicAccessBlock() ? PublicAccessBlock.fromMessage(m.getPublicAccessBlock()) : null,
                 m.getAccelerationSuspended(),

@@ -10,6 +10,7 @@ import java.util.List;
  * @param revision the bucket's revision that brought them; 0 where nobody has told a partition yet, which then goes by what commands
  *     say
  * @param quotas the ids of the quotas that the bucket counts towards
+ * @param mfaDelete whether the removal of a version needs a one-time code
  */
 public record PartitionSettings(
         Versioning versioning,
@@ -17,7 +18,8 @@ public record PartitionSettings(
         long revision,
         PolicyChange policyChange,
         List<Long> quotas,
-        RecoveryWindow window) {
+        RecoveryWindow window,
+        boolean mfaDelete) {
     /** The settings of a partition that has never received any. */
     public static final PartitionSettings UNTOLD = new PartitionSettings(Versioning.UNVERSIONED, ObjectLock.OFF, 0);
 
@@ -26,7 +28,7 @@ public record PartitionSettings(
     }
 
     public PartitionSettings(Versioning versioning, ObjectLock lock, long revision) {
-        this(versioning, lock, revision, PolicyChange.NONE, List.of(), RecoveryWindow.NONE);
+        this(versioning, lock, revision, PolicyChange.NONE, List.of(), RecoveryWindow.NONE, false);
     }
 
     /**
@@ -43,7 +45,8 @@ public record PartitionSettings(
                 .setRevision(revision)
                 .setConvertedMillis(policyChange.millis())
                 .setConverting(policyChange.converting())
-                .addAllQuotas(quotas);
+                .addAllQuotas(quotas)
+                .setMfaDelete(mfaDelete);
         if (!lock.equals(ObjectLock.OFF)) {
             m.setLock(lock.toMessage());
         }
@@ -60,6 +63,7 @@ public record PartitionSettings(
                 m.getRevision(),
                 new PolicyChange(m.getConvertedMillis(), m.getConverting()),
                 m.getQuotasList(),
-                RecoveryWindow.fromMessage(m.getWindow()));
+                RecoveryWindow.fromMessage(m.getWindow()),
+                m.getMfaDelete());
     }
 }

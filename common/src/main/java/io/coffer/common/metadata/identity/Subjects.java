@@ -15,9 +15,10 @@ public final class Subjects {
 
     public static final char NAMED_BUCKET = 'n';
 
-    // These two are in the log only while the cluster is paired.
+    // These are in the log only while the cluster is paired.
     public static final char PROFILES = 'p';
     public static final char MASTER_KEYS = 'm';
+    public static final char SAFEGUARDS = 's';
 
     private Subjects() {}
 
@@ -63,6 +64,9 @@ public final class Subjects {
         }
         if (name.equals(ValueNames.KEY_STORE) || name.equals(ValueNames.KEY_USERS)) {
             return Optional.of(String.valueOf(MASTER_KEYS));
+        }
+        if (name.equals(ValueNames.SAFEGUARDS)) {
+            return Optional.of(String.valueOf(SAFEGUARDS));
         }
         return name.equals(ValueNames.PROFILES) ? Optional.of(String.valueOf(PROFILES)) : Optional.empty();
     }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param bypassGovernance whether the caller may get round retentions of that mode, and asks to
  * @param ifLatest which must be the key's newest version; null for no condition
  * @param unlessLatest which must not be it; null for no condition
+ * @param mfa whether the caller has shown the one-time code that MFA delete asks for
  */
 public record DeleteTarget(
         String key,
@@ -22,7 +23,8 @@ public record DeleteTarget(
         long ifMatchModifiedSeconds,
         boolean bypassGovernance,
         @Nullable VersionId ifLatest,
-        @Nullable VersionId unlessLatest) {
+        @Nullable VersionId unlessLatest,
+        boolean mfa) {
     /** Whatever the newest version is. */
     public DeleteTarget(
             String key,
@@ -31,35 +33,48 @@ public record DeleteTarget(
             long ifMatchSize,
             long ifMatchModifiedSeconds,
             boolean bypassGovernance) {
-        this(key, version, condition, ifMatchSize, ifMatchModifiedSeconds, bypassGovernance, null, null);
+        this(key, version, condition, ifMatchSize, ifMatchModifiedSeconds, bypassGovernance, null, null, false);
     }
 
     /** The newest version, as a delete that names none, if it is still this one. */
     public static DeleteTarget newest(String key, VersionId version) {
-        return new DeleteTarget(key, null, WriteCondition.NONE, -1, -1, false, version, null);
+        return new DeleteTarget(key, null, WriteCondition.NONE, -1, -1, false, version, null, false);
     }
 
     /** A version, if it is still the newest. */
     public static DeleteTarget onlyNewest(String key, VersionId version) {
         return new DeleteTarget(
-                key, new VersionSelector.Exact(version), WriteCondition.NONE, -1, -1, false, version, null);
+                key, new VersionSelector.Exact(version), WriteCondition.NONE, -1, -1, false, version, null, false);
     }
 
     /** An older version, if the key's newest version is still this one. */
     public static DeleteTarget behind(String key, VersionId version, VersionId newest) {
         return new DeleteTarget(
-                key, new VersionSelector.Exact(version), WriteCondition.NONE, -1, -1, false, newest, null);
+                key, new VersionSelector.Exact(version), WriteCondition.NONE, -1, -1, false, newest, null, false);
     }
 
     /** A version, if it is still not the newest. */
     public static DeleteTarget notNewest(String key, VersionId version) {
         return new DeleteTarget(
-                key, new VersionSelector.Exact(version), WriteCondition.NONE, -1, -1, false, null, version);
+                key, new VersionSelector.Exact(version), WriteCondition.NONE, -1, -1, false, null, version, false);
     }
 
     public DeleteTarget withoutBypass() {
         return new DeleteTarget(
-                key, version, condition, ifMatchSize, ifMatchModifiedSeconds, false, ifLatest, unlessLatest);
+                key, version, condition, ifMatchSize, ifMatchModifiedSeconds, false, ifLatest, unlessLatest, mfa);
+    }
+
+    public DeleteTarget withMfa() {
+        return new DeleteTarget(
+                key,
+                version,
+                condition,
+                ifMatchSize,
+                ifMatchModifiedSeconds,
+                bypassGovernance,
+                ifLatest,
+                unlessLatest,
+                true);
     }
 
     /** Only lifecycle rules delete under a condition on the newest version, and they always do. */
@@ -70,6 +85,7 @@ public record DeleteTarget(
     public CommandMessages.DeleteTarget toMessage() {
         CommandMessages.DeleteTarget.Builder m = CommandMessages.DeleteTarget.newBuilder()
                 .setKey(key)
+                .setMfa(mfa)
                 .setBypassGovernance(bypassGovernance)
                 .setCondition(condition.toMessage());
         if (version != null) {
@@ -99,6 +115,7 @@ public record DeleteTarget(
                 m.hasIfMatchModifiedSeconds() ? m.getIfMatchModifiedSeconds() : -1,
                 m.getBypassGovernance(),
                 m.getIfLatest() == 0 ? null : new VersionId(m.getIfLatest()),
-                m.getUnlessLatest() == 0 ? null : new VersionId(m.getUnlessLatest()));
+                m.getUnlessLatest() == 0 ? null : new VersionId(m.getUnlessLatest()),
+                m.getMfa());
     }
 }

@@ -41,6 +41,13 @@ final class PairCommand extends Noun {
                                     "The key of a FULL operator there. The secret key is read from the terminal or standard input. Neither is stored.")
                     String accessKey,
             @Option(
+                            names = "--remote-code",
+                            paramLabel = "CODE",
+                            defaultValue = "",
+                            description =
+                                    "A one-time code of that key's owner, if the other cluster requires the second factor.")
+                    String remoteCode,
+            @Option(
                             names = "--remote-admin",
                             paramLabel = "URL",
                             required = true,
@@ -76,6 +83,8 @@ final class PairCommand extends Noun {
                 remoteAdmin,
                 "accessKey",
                 accessKey,
+                "remoteCode",
+                remoteCode,
                 "address",
                 address,
                 "ca",

@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -130,6 +131,16 @@ public final class Devices {
                     : none.with(
                             Slot.ACTIVE,
                             now != null && now.id().equals(after.id()) ? now.withRecovery(after.recovery()) : after);
+        });
+    }
+
+    /** Takes over the active device of a pair's other site. ConcurrentModification unless the stored one is exactly {@code before}. */
+    public void adopt(String holder, @Nullable Device before, Device after) throws RequestException {
+        value(holder).update(held -> {
+            if (!Objects.equals(held.devices.get(Slot.ACTIVE), before)) {
+                throw new RequestException(RequestError.CONCURRENT_MODIFICATION);
+            }
+            return (idOf(before).equals(after.id()) ? held : new Held(new TreeMap<>())).with(Slot.ACTIVE, after);
         });
     }
 

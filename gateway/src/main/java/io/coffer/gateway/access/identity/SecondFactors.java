@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.identity;
 
+import io.coffer.gateway.store.object.BucketService;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.factor.Device;
@@ -205,12 +206,25 @@ public final class SecondFactors {
                 throw proof == null ? new RequestException(RequestError.SECOND_FACTOR_REQUIRED) : codeNeeded();
             }
         }
-        if (owner.isOperator()) {
+        boolean guardsVersions =
+                owner.user == null && BucketService.hasMfaDelete(virtual.metadata(), owner.account.id());
+        if (guardsVersions
+                && before != null
+                && !safeguards.rule().approvals()
+                && !safeguards.isRescueKey(caller.identity())) {
+            throw new RequestException(
+                    RequestError.ACCESS_DENIED,
+                    "A bucket of the account has MFA delete, so its root must give a code to change this device. A lost one needs approvals or locks.rescue-key.");
+        }
+        if (owner.isOperator() || guardsVersions) {
             access.acts()
                     .protect(
                             caller,
                             Act.CHANGE_CREDENTIALS,
-                            "the second factor of " + (owner.user == null ? "the root" : owner.user.arn()),
+                            "the second factor of "
+                                    + (owner.user == null
+                                            ? "the root" + (owner.account.root() ? "" : " of " + owner.account.name())
+                                            : owner.user.arn()),
                             owner.id(),
                             Devices.idOf(before),
                             Devices.idOf(after));

@@ -9,6 +9,7 @@ public enum Act {
     LIFT_HOLD("lift a hold"),
     WEAKEN_DEFAULT_RETENTION("weaken a default retention"),
     BYPASS_GOVERNANCE("bypass a governance retention"),
+    DISABLE_MFA_DELETE("switch MFA delete off"),
     DISABLE_MASTER_KEY("withdraw a master key"),
     GIVE_UP_DATA("give up stored data"),
     CHANGE_BACKUPS("order or change metadata backups"),

@@ -96,6 +96,11 @@ public final class ActCheck {
         return freshCode;
     }
 
+    /** Keeps the alarms of the acts so far, even if the call is refused later. */
+    public void keepAlarms() {
+        entered.clear();
+    }
+
     /** Gives the approval of a failed call back. The alarm stays if the status allows that something was changed. */
     public void failed(int status) {
         try {

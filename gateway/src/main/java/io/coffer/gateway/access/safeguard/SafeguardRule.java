@@ -27,4 +27,25 @@ public record SafeguardRule(boolean alarms, boolean secondFactor, boolean approv
                 || (other.secondFactor && !secondFactor)
                 || (other.approvals && (!approvals || sooner));
     }
+
+    /** The weakest rule that is weaker than neither. The order of the two does not matter. */
+    public SafeguardRule strictest(SafeguardRule other) {
+        long longer = waitMillis == 0 || other.waitMillis == 0 ? 0 : Math.max(waitMillis, other.waitMillis);
+        return new SafeguardRule(
+                alarms || other.alarms,
+                secondFactor || other.secondFactor,
+                approvals || other.approvals,
+                approvals == other.approvals ? longer : (approvals ? this : other).waitMillis);
+    }
+
+    /** The protection that both rules give. */
+    public SafeguardRule sharedWith(SafeguardRule other) {
+        return new SafeguardRule(
+                alarms && other.alarms,
+                secondFactor && other.secondFactor,
+                approvals && other.approvals,
+                waitMillis == 0 || other.waitMillis == 0
+                        ? Math.max(waitMillis, other.waitMillis)
+                        : Math.min(waitMillis, other.waitMillis));
+    }
 }

@@ -118,10 +118,15 @@ public record PairService(
                         == Verdict.Outcome.EXPLICIT_DENY) {
             throw new RequestException(RequestError.ACCESS_DENIED, "Pairing takes the key of a FULL operator.");
         }
-        if (!atAdminAddress && PairAnswers.startsPairing(label)) {
+        if (!atAdminAddress && (PairAnswers.startsPairing(label) || PairAnswers.asksForSession(label))) {
             throw new RequestException(
                     RequestError.ACCESS_DENIED,
                     "A pairing is started at the admin address, and this is the S3 address.");
+        }
+        if (PairAnswers.startsPairing(label) && identities.safeguards().lacksSecondFactor(who)) {
+            throw new RequestException(
+                    RequestError.SECOND_FACTOR_REQUIRED,
+                    "Give a one-time code of the key's owner, with --remote-code.");
         }
         if (!request.query().contains(PairedPeer.VERSION)) {
             throw new PairException("the two sites run releases that cannot be paired");
@@ -139,8 +144,14 @@ public record PairService(
             piece.get(bytes);
             all.write(bytes);
         }
-        return answers.answer(
-                label, who.accessKey(), RemoteClient.cipher(authenticator.secretOf(request)), all.toByteArray());
+        PairSigner signer = new PairSigner(identities, request, who);
+        try {
+            return answers.answer(
+                    label, signer, RemoteClient.cipher(authenticator.secretOf(request)), all.toByteArray());
+        } catch (PairException | RefusedException | RequestException e) {
+            signer.failed();
+            throw e;
+        }
     }
 
     private void refuse(

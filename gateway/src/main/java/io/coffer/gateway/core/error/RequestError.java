@@ -154,6 +154,9 @@ public enum RequestError {
     METADATA_TOO_LARGE("MetadataTooLarge", 400, "Your metadata headers exceed the maximum allowed metadata size"),
     PASSWORD_REQUIRED("PasswordRequired", 401, "This link needs its password."),
     NOT_SIGNED_IN("NotSignedIn", 401, "There is no session, or it has ended. Sign in again."),
+    NOT_DEVICE_OWNER(
+            "NotDeviceOwnerError", 400, "The device that generated the token is not owned by the authenticated user."),
+    TOKEN_CODE_INVALID("TokenCodeInvalidError", 400, "The serial number and/or token code you provided is not valid."),
     APPROVAL_REQUIRED("ApprovalRequired", 403, "This call needs approval."),
     NO_SUCH_APPROVAL("NoSuchApproval", 404, "There is no such request. 'coffer admin approval list' shows them."),
     APPROVAL_ENDED("ApprovalEnded", 409, "The request has ended."),

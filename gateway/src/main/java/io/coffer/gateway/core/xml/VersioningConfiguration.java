@@ -5,13 +5,16 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.nio.ByteBuffer;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a bucket's versions are kept.
  *
  * @param versioning {@link Versioning#UNVERSIONED} only in answers: it can't be asked for
+ * @param mfaDelete null if the document does not mention it
  */
-public record VersioningConfiguration(Versioning versioning) {
+public record VersioningConfiguration(
+        Versioning versioning, @Nullable Boolean mfaDelete) {
     private static final String ROOT = "VersioningConfiguration";
     private static final String STATUS = "Status";
     private static final String MFA_DELETE = "MfaDelete";
@@ -19,13 +22,12 @@ public record VersioningConfiguration(Versioning versioning) {
 
     public static VersioningConfiguration parse(ByteBuffer document) throws RequestException {
         XmlElement root = XmlElement.parse(document, ROOT).only(ELEMENTS);
-        String mfaDelete = root.textOf(MFA_DELETE);
-        switch (mfaDelete == null ? "Disabled" : mfaDelete) {
-            case "Disabled" -> {}
-            case "Enabled" ->
-                throw new RequestException(RequestError.NOT_IMPLEMENTED, "MFA delete is not offered by this server");
+        Boolean mfaDelete = switch (root.textOf(MFA_DELETE)) {
+            case null -> null;
+            case "Disabled" -> false;
+            case "Enabled" -> true;
             default -> throw XmlElement.malformed();
-        }
+        };
         String status = root.textOf(STATUS);
         if (status == null) {
             throw new RequestException(RequestError.ILLEGAL_VERSIONING_CONFIGURATION);
@@ -35,7 +37,8 @@ public record VersioningConfiguration(Versioning versioning) {
                     case "Enabled" -> Versioning.ENABLED;
                     case "Suspended" -> Versioning.SUSPENDED;
                     default -> throw XmlElement.malformed();
-                });
+                },
+                mfaDelete);
     }
 
     /** A bucket that never had versions says nothing. */
@@ -47,7 +50,11 @@ public record VersioningConfiguration(Versioning versioning) {
         };
     }
 
-    private static ByteBuffer withStatus(String status) {
-        return new XmlWriter().root(ROOT).element(STATUS, status).close(ROOT).document();
+    private ByteBuffer withStatus(String status) {
+        XmlWriter xml = new XmlWriter().root(ROOT).element(STATUS, status);
+        if (Boolean.TRUE.equals(mfaDelete)) {
+            xml.element(MFA_DELETE, "Enabled");
+        }
+        return xml.close(ROOT).document();
     }
 }

@@ -33,6 +33,8 @@ public final class Refusals {
                 new RequestException(
                         RequestError.INVALID_REQUEST,
                         "The recovery window of the bucket does not reach back to this moment.");
+            case MFA_REQUIRED ->
+                new RequestException(RequestError.ACCESS_DENIED, "Mfa Authentication must be used for this request");
             case READ_ONLY_VIEW -> readOnlyView();
             case PRECONDITION_FAILED -> new RequestException(RequestError.PRECONDITION_FAILED);
             case DELETED_MEANWHILE -> new RequestException(RequestError.CONDITIONAL_REQUEST_CONFLICT);
@@ -62,7 +64,10 @@ public final class Refusals {
                     SEAL_TOO_OLD,
                     VERSION_TOO_LOW,
                     NO_SUCH_VOLUME -> new RequestException(RequestError.SERVICE_UNAVAILABLE);
-            case INVALID_BUCKET_STATE -> new RequestException(RequestError.INVALID_BUCKET_STATE);
+            case INVALID_BUCKET_STATE ->
+                refused.detail().isEmpty()
+                        ? new RequestException(RequestError.INVALID_BUCKET_STATE)
+                        : new RequestException(RequestError.INVALID_BUCKET_STATE, refused.detail());
             case INVALID_ARGUMENT -> new RequestException(RequestError.INVALID_ARGUMENT, refused.detail());
             case NO_SUCH_POLICY ->
                 new RequestException(

@@ -405,4 +405,21 @@ public final class BucketService {
             throw Refusals.toS3(e);
         }
     }
+
+    /** Whether any bucket of the account has MFA delete. */
+    public static boolean hasMfaDelete(MetadataService metadata, AccountId account) throws RequestException {
+        try {
+            for (String after = ""; ; ) {
+                BucketsReply page = metadata.query(new BucketQuery.ListBuckets(account, "", after, "", Query.MAX_PAGE));
+                boolean found = page.buckets().stream()
+                        .anyMatch(bucket -> bucket.settings().partition().mfaDelete());
+                if (found || !page.truncated()) {
+                    return found;
+                }
+                after = page.buckets().getLast().qualifiedName();
+            }
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
 }

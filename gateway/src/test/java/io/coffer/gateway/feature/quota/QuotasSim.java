@@ -262,7 +262,7 @@ final class QuotasSim {
                     key,
                     partition -> new ObjectCommand.DeleteObject(
                             partition,
-                            new DeleteTarget(key, null, WriteCondition.NONE, -1, -1, false, null, null),
+                            new DeleteTarget(key, null, WriteCondition.NONE, -1, -1, false, null, null, false),
                             Versioning.UNVERSIONED,
                             bucket.owner()));
         }

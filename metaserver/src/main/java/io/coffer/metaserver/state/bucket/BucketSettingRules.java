@@ -30,14 +30,14 @@ final class BucketSettingRules {
     static Reply set(Transaction tx, Stamp stamp, SetBucketSetting c) throws RefusedException {
         StoredBucket stored = BucketRules.require(tx, c.bucket());
         BucketSettings settings = stored.bucket().settings();
-        check(settings.partition(), c.setting());
+        check(settings, c.setting());
         WindowRules.noteChange(tx, stamp, stored.bucket(), nameOf(c.setting()));
         return put(tx, stored, settings.with(c.setting()));
     }
 
     private static String nameOf(BucketSetting setting) {
         return switch (setting) {
-            case BucketSetting.Versions _ -> "versioning";
+            case BucketSetting.Versions _, BucketSetting.MfaVersions _ -> "versioning";
             case BucketSetting.Locks _ -> "object-lock";
             case BucketSetting.OwnershipControls _ -> "ownership";
             case BucketSetting.PublicAccess _ -> "public-access-block";
@@ -54,14 +54,21 @@ final class BucketSettingRules {
         };
     }
 
-    private static void check(PartitionSettings settings, BucketSetting setting) throws RefusedException {
+    private static void check(BucketSettings all, BucketSetting setting) throws RefusedException {
+        PartitionSettings settings = all.partition();
         switch (setting) {
             case BucketSetting.Versions(Versioning versioning) -> {
-                if (versioning == Versioning.UNVERSIONED) {
-                    throw new RefusedException(Refusal.INVALID_ARGUMENT, "a bucket never becomes unversioned again");
+                checkVersioning(settings, versioning);
+                if (settings.mfaDelete() && versioning != Versioning.ENABLED) {
+                    throw new RefusedException(Refusal.MFA_REQUIRED);
                 }
-                if (versioning != Versioning.ENABLED && settings.lock().enabled()) {
-                    throw new RefusedException(Refusal.INVALID_BUCKET_STATE);
+            }
+            case BucketSetting.MfaVersions(Versioning versioning, boolean mfaDelete) -> {
+                checkVersioning(settings, versioning);
+                if (mfaDelete && all.revisionOf(DocumentKind.LIFECYCLE) != 0) {
+                    throw new RefusedException(
+                            Refusal.INVALID_BUCKET_STATE,
+                            "Mfa Authentication is not supported on a bucket with lifecycle configuration. Delete lifecycle configuration before enabling Mfa Authentication.");
                 }
             }
             case BucketSetting.Locks(ObjectLock lock) -> {
@@ -76,6 +83,15 @@ final class BucketSettingRules {
                     BucketSetting.PublicAccess _,
                     BucketSetting.AccelerationSuspended(),
                     BucketSetting.Encrypted _ -> {}
+        }
+    }
+
+    private static void checkVersioning(PartitionSettings settings, Versioning versioning) throws RefusedException {
+        if (versioning == Versioning.UNVERSIONED) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "a bucket never becomes unversioned again");
+        }
+        if (versioning != Versioning.ENABLED && settings.lock().enabled()) {
+            throw new RefusedException(Refusal.INVALID_BUCKET_STATE);
         }
     }
 
@@ -97,6 +113,11 @@ final class BucketSettingRules {
         if (c.content().remaining() > StateLimits.MAX_BUCKET_DOCUMENT_BYTES) {
             throw new RefusedException(
                     Refusal.INVALID_ARGUMENT, "a document of " + c.content().remaining() + " bytes");
+        }
+        if (c.kind() == DocumentKind.LIFECYCLE && settings.partition().mfaDelete()) {
+            throw new RefusedException(
+                    Refusal.INVALID_BUCKET_STATE,
+                    "Cannot put lifecycle configuration on a bucket that has MFA enabled");
         }
         BucketSettings changed = settings.withDocument(c.kind(), true);
         tx.put(BucketRows.BUCKET_DOCUMENTS, row, new BucketDocumentReply(changed.revision(), c.content()));

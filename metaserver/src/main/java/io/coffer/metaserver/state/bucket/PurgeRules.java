@@ -23,6 +23,11 @@ final class PurgeRules {
         if (stored.bucket().state() == Bucket.State.CREATING) {
             throw new RefusedException(Refusal.NO_SUCH_BUCKET);
         }
+        if (stored.bucket().settings().partition().mfaDelete()) {
+            throw new RefusedException(
+                    Refusal.INVALID_BUCKET_STATE,
+                    "The bucket has MFA delete. The root of its account must switch that off first.");
+        }
         if (!isUnderWay(tx, c.bucket())) {
             BucketRules.markDeleting(tx, stored);
             WindowRules.failRollback(tx, stamp, c.bucket());

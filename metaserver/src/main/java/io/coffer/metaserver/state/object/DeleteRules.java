@@ -66,6 +66,9 @@ final class DeleteRules {
         requireStanding(versions, target);
         VersionSelector selector = target.version();
         if (selector != null && !(selector instanceof VersionSelector.Latest)) {
+            if (scope.partition().settings().mfaDelete() && !target.mfa()) {
+                throw new RefusedException(Refusal.MFA_REQUIRED);
+            }
             return deleteVersion(versions, target, selector);
         }
         Conditions.check(target, versions.current());
@@ -123,7 +126,7 @@ final class DeleteRules {
         if (version == null) {
             return NOTHING;
         }
-        versions.remove(version, target.bypassGovernance());
+        versions.removeDespiteMfaDelete(version, target.bypassGovernance());
         return new DeleteReply(null, version.id(), version.nullVersion(), version.deleteMarker());
     }
 }

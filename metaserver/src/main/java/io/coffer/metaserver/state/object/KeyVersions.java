@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.object;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.Provenance;
@@ -175,6 +176,7 @@ public final class KeyVersions {
         endTenure(newest);
         if (version.nullVersion()) {
             if (current != null && current.nullVersion()) {
+                requireNoMfaDelete(current);
                 LockRules.requireUnlocked(scope, current, false);
                 removeCurrent(current);
                 current = null;
@@ -298,6 +300,18 @@ public final class KeyVersions {
      * @param bypassing whether to bypass a retention in governance mode
      */
     void remove(StoredVersion version, boolean bypassing) throws RefusedException {
+        requireNoMfaDelete(version);
+        removeDespiteMfaDelete(version, bypassing);
+    }
+
+    private void requireNoMfaDelete(StoredVersion version) throws RefusedException {
+        if (scope.partition().settings().mfaDelete() && !version.deleteMarker()) {
+            throw new RefusedException(Refusal.MFA_REQUIRED);
+        }
+    }
+
+    /** The same as {@link #remove}, for a caller that has checked MFA delete itself, or that removes no bytes. */
+    void removeDespiteMfaDelete(StoredVersion version, boolean bypassing) throws RefusedException {
         LockRules.requireUnlocked(scope, version, bypassing);
         log(ObjectChange.Kind.VERSION_DELETED, version);
         StoredVersion current = current();
@@ -329,6 +343,7 @@ public final class KeyVersions {
     private void removeOtherNull() throws RefusedException {
         StoredVersion other = hasOthers() ? reader.otherNull() : null;
         if (other != null) {
+            requireNoMfaDelete(other);
             LockRules.requireUnlocked(scope, other, false);
             removeOther(other);
         }

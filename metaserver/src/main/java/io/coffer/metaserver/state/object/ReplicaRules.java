@@ -279,7 +279,8 @@ public final class ReplicaRules {
         KeyVersions versions = dropping(scope, c.key());
         StoredVersion version = versions.find(new VersionSelector.Exact(c.version()));
         if (version != null && version.provenance().absent()) {
-            versions.remove(version.withAttributes(version.attributes().withLock(VersionLock.NONE)), false);
+            versions.removeDespiteMfaDelete(
+                    version.withAttributes(version.attributes().withLock(VersionLock.NONE)), false);
             forget(scope, c.key(), version);
         }
     }

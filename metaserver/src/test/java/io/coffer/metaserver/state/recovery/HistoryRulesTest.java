@@ -229,7 +229,13 @@ final class HistoryRulesTest {
                 BUCKET,
                 PARTITION.partition(),
                 new PartitionSettings(
-                        Versioning.ENABLED, new ObjectLock(true, null), 9, PolicyChange.NONE, List.of(), running)));
+                        Versioning.ENABLED,
+                        new ObjectLock(true, null),
+                        9,
+                        PolicyChange.NONE,
+                        List.of(),
+                        running,
+                        false)));
         group.tell(TestValues.changeVersion(PARTITION, "key", VersionSelector.NULL, new VersionChange.LegalHold(true)));
 
         group.tell(new RollBackKeys(PARTITION, 1, moment, OWNER, false, windowed.differences(moment, "")));

@@ -50,7 +50,8 @@ public final class WindowedGroup {
         group.tell(new PartitionCommand.ApplySettings(
                 BUCKET,
                 PARTITION.partition(),
-                new PartitionSettings(versioning, ObjectLock.OFF, ++revision, PolicyChange.NONE, List.of(), window)));
+                new PartitionSettings(
+                        versioning, ObjectLock.OFF, ++revision, PolicyChange.NONE, List.of(), window, false)));
     }
 
     HistoryReply history() throws RefusedException {

@@ -8,6 +8,7 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.text.SavedText;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
@@ -120,6 +121,9 @@ public final class PairRoutes {
                                 Field.name("accessKey", "The key of a FULL operator there. It is not stored.")
                                         .needed(),
                                 Field.text("secretKey", "Its secret key.").needed(),
+                                Field.code(
+                                        "remoteCode",
+                                        "A one-time code of its owner, if that cluster requires the second factor."),
                                 Field.text(
                                         "ca",
                                         "The certificates to trust for both of its addresses, in PEM. Default: the public authorities."),
@@ -140,7 +144,8 @@ public final class PairRoutes {
                 route("StopPair", "DELETE pair", FULL, "Ends the pairing. Both sites keep all that they have.")
                         .answers(
                                 StoppedPair.class,
-                                _ -> new StoppedPair(operations.pairs.stop().orElse(""))));
+                                request -> new StoppedPair(
+                                        operations.pairs.stop(request.check()).orElse(""))));
     }
 
     private PairStatus status() throws RefusedException, RequestException {
@@ -191,8 +196,13 @@ public final class PairRoutes {
         } catch (IllegalArgumentException e) {
             throw AdminException.invalid(String.valueOf(e.getMessage()));
         }
+        Pairs.Terms terms = new Pairs.Terms(
+                peer, admin, self.endpoint(), self.ca(), request.flag("merge"), request.optional("remoteCode"));
+        request.protect(Act.CHANGE_PAIR, "the pair with " + peer.endpoint());
+        // The other side may read all secrets, and then report a clash.
+        request.check().keepAlarms();
         try {
-            pairs.start(new Pairs.Terms(peer, admin, self.endpoint(), self.ca(), request.flag("merge")));
+            pairs.start(terms);
         } catch (PairException e) {
             throw refused(e);
         } catch (RemoteException e) {

@@ -92,6 +92,7 @@ public final class AdminException extends Exception {
                     QUOTA_PROTECTED,
                     OUTSIDE_WINDOW,
                     READ_ONLY_VIEW,
+                    MFA_REQUIRED,
                     NO_ALLOWANCE -> {
                 RequestException why = Refusals.toS3(refused);
                 yield new AdminException(why.error().status(), why.error().code(), String.valueOf(why.getMessage()));

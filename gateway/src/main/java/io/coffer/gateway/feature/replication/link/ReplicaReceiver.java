@@ -20,6 +20,7 @@ import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.access.share.DocumentMemory;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.RequestPlaces;
@@ -48,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the replicas that another Coffer, or another bucket of this one, sends. Thread-safe; blocks.
  *
- * @param ofPair whether they come from the other site of a pair, which has checked their protected acts
+ * @param ofPair whether they come from the other site of a pair, whose replicas do not tell under which safeguards they were changed
  */
 public record ReplicaReceiver(Site site, boolean ofPair) {
     /** The parameter that selects these requests. */
@@ -169,7 +170,7 @@ public record ReplicaReceiver(Site site, boolean ofPair) {
     /** A replica can weaken the lock of an existing version in one way, which is a later state of its event hold. */
     private boolean offer(Bucket bucket, ObjectVersion version, @Nullable Request sender) throws RequestException {
         Replicas replicas = site.objects().replicas();
-        if (ofPair || !shortensHold(bucket, version)) {
+        if (!shortensHold(bucket, version)) {
             return replicas.offer(bucket, version);
         }
         if (sender != null) {
@@ -182,10 +183,11 @@ public record ReplicaReceiver(Site site, boolean ofPair) {
                 return replicas.offer(bucket, version);
             });
         }
-        if (site.acts().safeguards().rule().approvals()) {
+        SafeguardRule rule = site.acts().safeguards().rule();
+        if (rule.approvals() || (ofPair && rule.secondFactor())) {
             throw new RequestException(
                     RequestError.INVALID_REQUEST,
-                    "Approval is needed to lift the event hold of the replica. Lift it in the destination bucket too.");
+                    "The safeguards protect the event hold of the replica. Lift it in the destination bucket too.");
         }
         return replicas.offer(bucket, version);
     }

@@ -45,7 +45,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     private static final String LOCK = "lock";
     private static final String RETENTION = "retention";
     private static final String EVENT_HOLD = "event-hold";
-    private static final String WINDOW = "window";
+    static final String WINDOW = "window";
     private static final String SIGNING_KEY = "signing-key/";
     private static final String LINK = "link/";
     private static final int DAYS_OF_A_YEAR = 365;

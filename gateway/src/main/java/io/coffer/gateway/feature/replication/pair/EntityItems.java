@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The users, groups, roles, managed policies or identity providers of all accounts. Each policy and each membership is a separate field. */
@@ -52,12 +53,25 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
     public List<String> ids() throws RefusedException, RequestException {
         List<String> ids = new ArrayList<>();
         for (Account account : AccountItems.all(metadata)) {
-            ids.addAll(list(account.id(), kind, ""));
+            ids.addAll(list(metadata, account.id(), kind, ""));
         }
         return ids;
     }
 
-    private List<String> list(AccountId account, EntityKind listed, String linkedTo)
+    static String nameOf(EntityKind kind, String id) {
+        return kind.word() + ':' + id;
+    }
+
+    /** The items of the groups and policies that the fields name. */
+    static List<String> links(ItemFields fields) {
+        return Stream.concat(
+                        fields.flagsUnder(GROUP).stream().map(id -> nameOf(EntityKind.GROUP, id)),
+                        Stream.concat(fields.flagsUnder(ATTACHED).stream(), Stream.ofNullable(fields.find("boundary")))
+                                .map(id -> nameOf(EntityKind.POLICY, id)))
+                .toList();
+    }
+
+    static List<String> list(MetadataService metadata, AccountId account, EntityKind listed, String linkedTo)
             throws RefusedException, RequestException {
         return Pages.all(after -> {
             EntitiesReply page = metadata.query(
@@ -257,7 +271,7 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
         }
         if (kind == EntityKind.GROUP || kind == EntityKind.POLICY) {
             for (EntityKind holders : List.of(EntityKind.USER, EntityKind.GROUP, EntityKind.ROLE)) {
-                for (String linked : list(stored.account(), holders, id)) {
+                for (String linked : list(metadata, stored.account(), holders, id)) {
                     if (find(linked) instanceof PolicyHolder holder
                             && !holder.permissions().boundary().equals(id)) {
                         PolicyHolder detached =

@@ -97,7 +97,11 @@ final class ItemFields {
     }
 
     <T> T parse(String name, Class<T> type) {
-        return JsonMapper.shared().readValue(get(name), type);
+        return fromJson(get(name), type);
+    }
+
+    static <T> T fromJson(String value, Class<T> type) {
+        return JsonMapper.shared().readValue(value, type);
     }
 
     /** A stored document with one character for each byte, so that any bytes survive. */

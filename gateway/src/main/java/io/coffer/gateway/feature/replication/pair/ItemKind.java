@@ -16,6 +16,11 @@ interface ItemKind {
     @Nullable
     ItemFields read(String id) throws PairException, RefusedException, RequestException;
 
+    /** The result of two concurrent edits of a field, whatever their order; null if that of the preferred site wins. */
+    default @Nullable String combine(String field, String ours, String theirs) {
+        return null;
+    }
+
     /** Creates or changes an item. Writing the same change again does no harm. */
     void write(String id, ItemChange change) throws PairException, RefusedException, RequestException;
 

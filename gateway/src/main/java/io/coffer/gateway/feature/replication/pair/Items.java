@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.replication.pair;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Subjects;
+import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ final class Items {
     private final List<String> order;
 
     final BucketItems buckets;
+    final RuleItems rules;
 
     /** A step on one item. */
     @FunctionalInterface
@@ -30,16 +32,26 @@ final class Items {
     Items(Pairs.Parts parts) {
         NamedFields values = new NamedFields(parts.metadata());
         buckets = new BucketItems(parts, values);
+        rules = new RuleItems(parts.metadata(), parts.safeguards());
         List<ItemKind> all = new ArrayList<>(List.of(
+                rules,
                 new ProfileItems(values),
                 new TenantItems(parts.metadata(), values),
                 new AccountItems(parts.metadata(), values)));
         Stream.of(EntityKind.POLICY, EntityKind.PROVIDER, EntityKind.GROUP, EntityKind.ROLE, EntityKind.USER)
                 .forEach(kind -> all.add(new EntityItems(kind, parts.metadata(), parts.clock())));
         all.addAll(List.of(
-                new KeyItems(parts.metadata(), parts.sealer()), new MasterKeyItems(parts.masterKeys()), buckets));
+                new DeviceItems(parts.metadata(), parts.devices()),
+                new KeyItems(parts.metadata(), parts.sealer()),
+                new MasterKeyItems(parts.masterKeys()),
+                buckets));
         all.forEach(kind -> kinds.put(kind.name(), kind));
         order = List.copyOf(kinds.keySet());
+    }
+
+    /** Whether a site needs cluster version 7 to know the item. */
+    static boolean isOfSafeguards(String name) {
+        return name.equals(RuleItems.NAME) || name.startsWith(DeviceItems.KIND + ':');
     }
 
     int rank(String name) {
@@ -55,6 +67,41 @@ final class Items {
         return names;
     }
 
+    List<String> names(boolean withSafeguards) throws RefusedException, RequestException {
+        return names().stream()
+                .filter(name -> withSafeguards || !isOfSafeguards(name))
+                .toList();
+    }
+
+    PairCalls.@Nullable Claim claim(boolean withOperators) throws PairException, RefusedException, RequestException {
+        if (!rules.isOffered()) {
+            return null;
+        }
+        SafeguardRule rule = rules.vouched().read().value();
+        return new PairCalls.Claim(rule, withOperators && PairGuard.binds(rule) ? operators() : List.of());
+    }
+
+    PairCalls.@Nullable Protection protection(boolean unpaired)
+            throws PairException, RefusedException, RequestException {
+        return !rules.isOffered()
+                ? null
+                : new PairCalls.Protection(
+                        rules.safeguards().rule(),
+                        unpaired
+                                && !(operators().isEmpty()
+                                        && Objects.requireNonNull(kinds.get(EntityKind.PROVIDER.word()))
+                                                .ids()
+                                                .isEmpty()));
+    }
+
+    private List<Item> operators() throws PairException, RefusedException, RequestException {
+        return new OperatorItems(
+                        rules.metadata(), this, Pairs.root(rules.metadata()).id())
+                .all().entrySet().stream()
+                        .map(one -> Item.of(one.getKey(), one.getValue()))
+                        .toList();
+    }
+
     private static List<String> namesOf(ItemKind kind) throws RefusedException, RequestException {
         return kind.ids().stream().map(id -> kind.name() + ':' + id).toList();
     }
@@ -62,11 +109,17 @@ final class Items {
     /** The items that a subject in the log of identity changes stands for. */
     List<String> namesOf(String subject) throws RefusedException, RequestException {
         String id = subject.substring(1);
+        boolean ofRoot = subject.charAt(0) == Subjects.ACCOUNT;
+        if ((ofRoot || (subject.charAt(0) == Subjects.ENTITY && DeviceItems.isOfUser(id))) && rules.isOffered()) {
+            return List.of(
+                    (ofRoot ? AccountItems.KIND : EntityKind.USER.word()) + ':' + id, DeviceItems.KIND + ':' + id);
+        }
         return switch (subject.charAt(0)) {
             case Subjects.KEY -> List.of(KeyItems.KIND + ':' + id);
             case Subjects.ACCOUNT -> List.of(AccountItems.KIND + ':' + id);
             case Subjects.TENANT -> List.of(TenantItems.KIND + ':' + id);
             case Subjects.NAMED_BUCKET -> List.of(BucketItems.KIND + ':' + id);
+            case Subjects.SAFEGUARDS -> List.of(RuleItems.NAME);
             case Subjects.PROFILES -> List.of(ProfileItems.KIND + ':');
             case Subjects.MASTER_KEYS -> namesOf(Objects.requireNonNull(kinds.get(MasterKeyItems.KIND)));
             case Subjects.ENTITY ->

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record KeyItems(MetadataService metadata, SecretSealer sealer) implements ItemKind {
     static final String KIND = "key";
 
-    private static final String SECRET = "secret";
+    static final String SECRET = "secret";
 
     /** The owner and the secrets are one field, so that no merge gives the secret of one owner to another. The secrets are in Base64. */
     record Signing(

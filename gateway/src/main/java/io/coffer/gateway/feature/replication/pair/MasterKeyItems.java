@@ -105,4 +105,11 @@ record MasterKeyItems(KeyStore keys) implements ItemKind {
                 .map(key -> "the master key " + key.alias())
                 .findFirst();
     }
+
+    /** Whether an account may lose the use of the key. */
+    static boolean withdraws(ItemFields before, ItemFields wanted) {
+        return (wanted.has("disabled") && !before.has("disabled"))
+                || !wanted.get("scope").equals(before.get("scope"))
+                || !wanted.flagsUnder(USER).containsAll(before.flagsUnder(USER));
+    }
 }

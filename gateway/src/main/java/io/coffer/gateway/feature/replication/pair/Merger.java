@@ -35,6 +35,7 @@ final class Merger {
             "retention",
             "event-hold",
             "window",
+            RuleItems.FIELD,
             "encryption");
 
     private final Items items;
@@ -109,7 +110,7 @@ final class Merger {
     }
 
     /** Deletions come first, because they free names, and in the reverse order of creations. */
-    List<Outcome> accept(List<Item> offered) throws RefusedException, RequestException {
+    List<Outcome> accept(List<Item> offered, PairGuard guard) throws RefusedException, RequestException {
         Map<String, Outcome> outcomes = new HashMap<>();
         for (List<Item> group :
                 groups(offered, Item::name, item -> (item.fields() == null ? -1 : 1) * (items.rank(item.name()) + 2))) {
@@ -118,7 +119,7 @@ final class Merger {
                     for (Item item : group) {
                         outcomes.merge(
                                 item.name(),
-                                accept(page, item),
+                                accept(page, item, guard),
                                 (first, again) -> new Outcome(
                                         again.refusal(), again.exists(), first.changed() || again.changed()));
                     }
@@ -133,13 +134,20 @@ final class Merger {
                 .toList();
     }
 
-    private Outcome accept(Ledger.Page page, Item theirs) throws RequestException {
+    private Outcome accept(Ledger.Page page, Item theirs, PairGuard guard) throws RequestException {
         String name = theirs.name();
         try {
             ItemFields before = items.read(name);
             Item ours = page.observe(name, before);
-            Item merged = merge(ours, theirs);
+            Item merged = items.with(name, (kind, _) -> guard.endingLostSessions(ours, merge(kind, ours, theirs)));
             ItemFields reached = merged.fields();
+            try {
+                if (differ(before, reached)) {
+                    guard.admit(ours, theirs, merged);
+                }
+            } catch (PairException e) {
+                return new Outcome(String.valueOf(e.getMessage()), before != null, false);
+            }
             String refusal = "";
             try {
                 write(name, before, reached, !merged.part(Item.LIFE).equals(ours.part(Item.LIFE)));
@@ -179,7 +187,7 @@ final class Merger {
                 : !one.differences(other).isEmpty();
     }
 
-    private Item merge(Item ours, Item theirs) {
+    private Item merge(ItemKind kind, Item ours, Item theirs) {
         int order = Long.compare(
                 ours.part(Item.LIFE).version(), theirs.part(Item.LIFE).version());
         if (order != 0) {
@@ -187,9 +195,18 @@ final class Merger {
         }
         Map<String, Item.Part> parts = new HashMap<>(ours.parts());
         theirs.parts()
-                .forEach((field, part) ->
-                        parts.merge(field, part, (our, their) -> prevails(field, our, their) ? our : their));
+                .forEach((field, part) -> parts.merge(field, part, (our, their) -> merge(kind, field, our, their)));
         return new Item(ours.name(), parts);
+    }
+
+    private Item.Part merge(ItemKind kind, String field, Item.Part ours, Item.Part theirs) {
+        String both = ours.version() == theirs.version()
+                        && ours.value() != null
+                        && theirs.value() != null
+                        && !ours.equals(theirs)
+                ? kind.combine(field, ours.value(), theirs.value())
+                : null;
+        return both != null ? new Item.Part(ours.version(), both, 0) : prevails(field, ours, theirs) ? ours : theirs;
     }
 
     private boolean prevails(String field, Item.Part ours, Item.Part theirs) {

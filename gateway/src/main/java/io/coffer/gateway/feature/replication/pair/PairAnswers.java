@@ -7,6 +7,7 @@ import io.coffer.gateway.core.error.RequestException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -15,13 +16,34 @@ import org.jspecify.annotations.Nullable;
 /** Answers the calls of the other site. The caller has checked that a FULL operator has signed them. Thread-safe. */
 public final class PairAnswers {
     private final Pairs pairs;
+    private final Pairs.Parts parts;
     private final Items items;
 
     /** @param changed the items that the call has changed; null if it is not audited */
     public record Answer(ByteBuffer body, @Nullable List<String> changed) {}
 
-    PairAnswers(Pairs pairs, Items items) {
+    /** The operator who has signed a call. */
+    public interface Signer {
+        String accessKey();
+
+        /** Uses up one of its one-time codes. */
+        SessionKey session(String code) throws RequestException;
+
+        /** Returns if it may start a pairing on these terms. */
+        void protect(Map<String, String> terms) throws RequestException;
+    }
+
+    /** A session that has passed the second factor. */
+    public record SessionKey(String accessKey, String secretKey, String token) {
+        @Override
+        public String toString() {
+            return "SessionKey[" + accessKey + "]";
+        }
+    }
+
+    PairAnswers(Pairs pairs, Pairs.Parts parts, Items items) {
         this.pairs = pairs;
+        this.parts = parts;
         this.items = items;
     }
 
@@ -29,11 +51,11 @@ public final class PairAnswers {
      * @param label the value of {@link PairedPeer#HEADER}
      * @param cipher that of the secret which has signed the request
      */
-    public Answer answer(String label, String accessKey, Sealer cipher, byte[] body)
+    public Answer answer(String label, Signer signer, Sealer cipher, byte[] body)
             throws PairException, RefusedException, RequestException {
         String name = label.substring(0, Math.max(0, label.indexOf(' ')));
         PairCalls.Question question = PairCalls.open(cipher, "question " + label, body, PairCalls.Question.class);
-        Object answer = answer(name, accessKey, question);
+        Object answer = answer(name, signer, question);
         List<String> changed = new ArrayList<>();
         if (answer instanceof PairCalls.Outcomes offered) {
             for (int i = 0; i < offered.outcomes().size(); i++) {
@@ -42,7 +64,10 @@ public final class PairAnswers {
                 }
             }
         }
-        boolean audited = !changed.isEmpty() || name.equals(PairCalls.JOIN) || name.equals(PairCalls.LEAVE);
+        boolean audited = !changed.isEmpty()
+                || asksForSession(label)
+                || name.equals(PairCalls.JOIN)
+                || name.equals(PairCalls.LEAVE);
         return new Answer(ByteBuffer.wrap(PairCalls.seal(cipher, "answer " + label, answer)), audited ? changed : null);
     }
 
@@ -51,14 +76,21 @@ public final class PairAnswers {
         return label.startsWith(PairCalls.JOIN + ' ') || label.startsWith(PairCalls.CHECK + ' ');
     }
 
-    Object answer(String name, String accessKey, PairCalls.Question question)
+    public static boolean asksForSession(String label) {
+        return label.startsWith(PairCalls.SESSION + ' ');
+    }
+
+    Object answer(String name, Signer signer, PairCalls.Question question)
             throws PairException, RefusedException, RequestException {
         PairMember self = pairs.self();
         List<Item> theirs = question.items().stream()
                 .map(item -> self.adopt(item, question.from()))
                 .toList();
         if (name.equals(PairCalls.JOIN)) {
-            return pairs.join(question);
+            return pairs.join(question, signer);
+        }
+        if (name.equals(PairCalls.SESSION)) {
+            return signer.session(Objects.requireNonNullElse(question.code(), ""));
         }
         if (name.equals(PairCalls.CHECK)) {
             return clashes(theirs, question.merges());
@@ -70,7 +102,7 @@ public final class PairAnswers {
         Pairing pairing = stored.value()
                 .filter(known -> known.id().equals(question.pairing())
                         && known.peer().equals(question.from())
-                        && known.accessKey().equals(accessKey))
+                        && known.accessKey().equals(signer.accessKey()))
                 .orElseThrow(() -> new PairException("the cluster " + self.cluster()
                         + " is not paired with the cluster " + question.from().cluster()));
         return switch (name) {
@@ -78,10 +110,12 @@ public final class PairAnswers {
             case PairCalls.STATUS -> pairs.unsent(pairing);
             case PairCalls.OFFER ->
                 new PairCalls.Outcomes(
-                        Pairs.epoch(stored), pairs.merger(pairing).accept(theirs));
+                        Pairs.epoch(stored),
+                        pairs.merger(pairing).accept(theirs, new PairGuard(parts, items, self, question)));
             case PairCalls.COMPARE -> differences(theirs);
-            case PairCalls.NAMES -> new PairCalls.Texts(items.names());
+            case PairCalls.NAMES -> new PairCalls.Texts(items.names(question.claim() != null));
             case PairCalls.LEAVE -> {
+                new PairGuard(parts, items, self, question).admitLeaving();
                 pairs.leave();
                 yield new PairCalls.Texts(List.of());
             }

@@ -1,8 +1,10 @@
 package io.coffer.gateway.feature.replication.pair;
 
 import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.link.PairedPeer;
+import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.io.ByteArrayInputStream;
@@ -19,6 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class PairCalls {
     static final String HELLO = "hello";
     static final String STATUS = "status";
+    static final String SESSION = "session";
     static final String CHECK = "check";
     static final String JOIN = "join";
     static final String OFFER = "offer";
@@ -37,11 +40,27 @@ final class PairCalls {
             String pairing,
             List<Item> items,
             boolean merges,
-            @Nullable Way way) {
+            @Nullable Way way,
+            @Nullable Claim claim,
+            @Nullable String code) {
         Question(PairMember from, String pairing, List<Item> items) {
-            this(from, pairing, items, false, null);
+            this(from, pairing, items, false, null, null, null);
+        }
+
+        Question with(@Nullable Claim made) {
+            return new Question(from, pairing, items, merges, way, made, code);
         }
     }
+
+    /**
+     * Tells under which safeguards the sender has made its changes. A site before cluster version 7 sends none.
+     *
+     * @param operators its {@link OperatorItems}, if the receiver may need them
+     */
+    record Claim(SafeguardRule rule, List<Item> operators) {}
+
+    /** @param hasOperators whether the site has {@link OperatorItems} or identity providers; told only before a pairing */
+    record Protection(SafeguardRule rule, boolean hasOperators) {}
 
     /** How a site is reached, with the key that it has made for the other one. */
     record Way(String endpoint, String region, String ca, String accessKey, String secretKey) {
@@ -55,8 +74,14 @@ final class PairCalls {
      * @param pairing empty if the site is not paired
      * @param peer the id of the cluster that it is paired with
      * @param epoch changes when its metadata are restored
+     * @param protection null before cluster version 7
      */
-    record Hello(PairMember site, String pairing, String peer, long epoch) {}
+    record Hello(
+            PairMember site,
+            String pairing,
+            String peer,
+            long epoch,
+            @Nullable Protection protection) {}
 
     /** @param epoch as in {@link Hello} */
     record Outcomes(long epoch, List<Merger.Outcome> outcomes) {}
@@ -65,7 +90,43 @@ final class PairCalls {
 
     private PairCalls() {}
 
+    /** Exchanges the one-time code for a session at the other site, with which the new line signs. */
+    static Line inSession(Line line, PairMember self, Pairs.Terms terms, Pairs.Parts parts)
+            throws RemoteException, RequestException {
+        PairAnswers.SessionKey key = line.call(
+                SESSION,
+                new Question(self, "", List.of(), false, null, null, terms.code()),
+                PairAnswers.SessionKey.class);
+        Remote admin = terms.admin();
+        Remote signed = parts.remotes()
+                .sealed(
+                        new Remote(
+                                admin.name(),
+                                admin.endpoint(),
+                                admin.region(),
+                                false,
+                                admin.ca(),
+                                List.of(),
+                                0,
+                                key.accessKey(),
+                                ""),
+                        key.secretKey());
+        return new Line() {
+            @Override
+            public <A> A call(String name, Question question, Class<A> answer)
+                    throws RemoteException, RequestException {
+                try (RemoteClient client = parts.remotes().open(signed)) {
+                    return over(client, parts.secrets(), key.token()).call(name, question, answer);
+                }
+            }
+        };
+    }
+
     static Line over(RemoteClient client, SecureRandom random) {
+        return over(client, random, "");
+    }
+
+    private static Line over(RemoteClient client, SecureRandom random, String token) {
         return new Line() {
             @Override
             public <A> A call(String name, Question question, Class<A> answer) throws RemoteException {
@@ -76,7 +137,9 @@ final class PairCalls {
                 byte[] reply = client.post(new RemoteClient.Post(
                         PairedPeer.PATH,
                         PairedPeer.VERSION,
-                        Map.of(PairedPeer.HEADER, label),
+                        token.isEmpty()
+                                ? Map.of(PairedPeer.HEADER, label)
+                                : Map.of(PairedPeer.HEADER, label, "x-amz-security-token", token),
                         body.length,
                         () -> new ByteArrayInputStream(body)));
                 try {

@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 
 /** One of the two clusters, with the ids of its root account. */
 record PairMember(String cluster, String root, String canonicalId) {
-    private static final List<String> NAMED_BY_ACCOUNT = List.of(AccountItems.KIND + ':', BucketItems.KIND + ':');
+    private static final List<String> NAMED_BY_ACCOUNT =
+            List.of(AccountItems.KIND + ':', BucketItems.KIND + ':', DeviceItems.KIND + ':');
 
     /**
      * Translates an item of the other site. The two root accounts stand for each other, so their ids are swapped wherever

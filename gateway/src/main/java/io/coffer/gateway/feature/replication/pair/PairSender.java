@@ -4,6 +4,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.IdentityChangesReply;
 import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.time.Duration;
@@ -38,6 +39,7 @@ final class PairSender {
     private final PairCalls.Line line;
     private final Pairing pairing;
     private final PairMember self;
+    private final Vouching vouching;
 
     /** Fresh changes go before the backlog, so that a revocation does not wait for a long pass. */
     private final Set<String> fresh = new LinkedHashSet<>();
@@ -51,6 +53,7 @@ final class PairSender {
     private long retriedMillis;
     private boolean advanced;
     private boolean reachable;
+    private boolean peerLacksSafeguards;
     private String error = "";
     private volatile PairProgress progress;
     private volatile String stopped = "";
@@ -63,6 +66,7 @@ final class PairSender {
         this.line = line;
         this.pairing = pairing;
         this.self = self;
+        vouching = new Vouching(items.rules);
         PairProgress stored = PairProgress.stored(parts.metadata()).read().value();
         progress = stored.pairing().equals(pairing.id()) ? stored : PairProgress.NONE;
     }
@@ -81,18 +85,22 @@ final class PairSender {
     }
 
     /** Returns whether more is waiting. */
-    boolean step() throws RefusedException, RemoteException, RequestException {
+    boolean step() throws PairException, RefusedException, RemoteException, RequestException {
+
         follow();
         try {
             // Versions rise only while the other site answers, so that changes during a cut count as concurrent.
             if (!reachable || isOlder(greetedMillis, GREET_EVERY)) {
-                noteEpoch(line.call(
-                                PairCalls.HELLO,
-                                new PairCalls.Question(self, pairing.id(), List.of()),
-                                PairCalls.Hello.class)
-                        .epoch());
+                PairCalls.Hello hello = line.call(
+                        PairCalls.HELLO, new PairCalls.Question(self, pairing.id(), List.of()), PairCalls.Hello.class);
+                noteEpoch(hello.epoch());
+                if (peerLacksSafeguards && hello.protection() != null) {
+                    merger.names().stream().filter(Items::isOfSafeguards).forEach(fresh::add);
+                }
+                peerLacksSafeguards = hello.protection() == null;
             }
             send();
+            vouch();
         } catch (RemoteException e) {
             reachable = false;
             error = String.valueOf(e.getMessage());
@@ -103,6 +111,17 @@ final class PairSender {
         return !fresh.isEmpty() || !backlog.isEmpty();
     }
 
+    private void vouch() throws RefusedException, RequestException {
+        if (vouching.isDue()) {
+            SafeguardRule rule = parts.safeguards().rule();
+            follow();
+            if (vouching.raiseTo(rule)) {
+                fresh.add(RuleItems.NAME);
+                backlog.addAll(refused.keySet());
+            }
+        }
+    }
+
     private boolean isOlder(long millis, Duration age) {
         return Math.abs(parts.clock().millis() - millis) >= age.toMillis();
     }
@@ -110,11 +129,18 @@ final class PairSender {
     private void follow() throws RefusedException, RequestException {
         IdentityChangesReply changes = parts.metadata().query(new IdentityQuery.GetIdentityChanges(revision));
         if (!changes.complete()) {
-            backlog.addAll(merger.names());
+            List<String> all = merger.names();
+            backlog.addAll(all);
+            vouching.changedAtAnyTime(all);
         }
+        Map<String, List<String>> named = new HashMap<>();
         for (String subject : new LinkedHashSet<>(changes.subjects())) {
-            fresh.addAll(items.namesOf(subject));
+            List<String> names = items.namesOf(subject);
+            named.put(subject, names);
+            fresh.addAll(names);
         }
+        changes.subjects()
+                .forEach(subject -> named.getOrDefault(subject, List.of()).forEach(vouching::changed));
         revision = changes.revision();
     }
 
@@ -129,7 +155,7 @@ final class PairSender {
         error = "";
     }
 
-    private void send() throws RefusedException, RemoteException, RequestException {
+    private void send() throws PairException, RefusedException, RemoteException, RequestException {
         if (backlog.isEmpty() && isOlder(retriedMillis, advanced ? RETRY_AFTER_CHANGE : GREET_EVERY)) {
             backlog.addAll(refused.keySet());
             retriedMillis = parts.clock().millis();
@@ -146,9 +172,25 @@ final class PairSender {
         Map<String, PairProgress.Problem> failed = new HashMap<>();
         observed.unreadable().forEach((name, reason) -> failed.put(name, new PairProgress.Problem(name, reason)));
         long epoch = peerEpoch;
-        for (List<Item> batch : batches(observed.items())) {
+        List<Item> offered = new ArrayList<>();
+        for (Item item : observed.items()) {
+            if (peerLacksSafeguards && Items.isOfSafeguards(item.name())) {
+                if (RuleItems.of(item.fields()).alarms()) {
+                    failed.put(
+                            item.name(),
+                            new PairProgress.Problem(
+                                    item.name(), "the other site is unprotected until its upgrade is finished"));
+                }
+            } else if (!vouching.withholds(item)) {
+                offered.add(item);
+            }
+        }
+        for (List<Item> batch : batches(offered)) {
+            PairCalls.Claim claim = items.claim(batch.stream().anyMatch(item -> PairGuard.mayBeOfOperator(item, self)));
             PairCalls.Outcomes answer = line.call(
-                    PairCalls.OFFER, new PairCalls.Question(self, pairing.id(), batch), PairCalls.Outcomes.class);
+                    PairCalls.OFFER,
+                    new PairCalls.Question(self, pairing.id(), batch).with(claim),
+                    PairCalls.Outcomes.class);
             epoch = answer.epoch();
             for (int i = 0; i < batch.size(); i++) {
                 Item item = batch.get(i);
@@ -162,10 +204,11 @@ final class PairSender {
             fresh.remove(name);
             backlog.remove(name);
             refused.remove(name);
+            vouching.offered(name, failed.get(name));
         }
         refused.putAll(failed);
         advanced |= failed.size() < names.size();
-        if (!observed.items().isEmpty()) {
+        if (!offered.isEmpty()) {
             noteEpoch(epoch);
         }
     }
@@ -189,6 +232,9 @@ final class PairSender {
     private String finish(Item item, Merger.Outcome outcome, long epoch) throws RequestException {
         try {
             items.with(item.name(), (kind, id) -> {
+                if (kind instanceof RuleItems rules && outcome.refusal().isEmpty()) {
+                    rules.vouchAtMost(RuleItems.of(item.fields()));
+                }
                 Bucket bucket = kind instanceof BucketItems buckets && outcome.exists() ? buckets.find(id) : null;
                 if (bucket != null && bucket.state() == Bucket.State.ACTIVE) {
                     items.buckets.keepVersions(bucket, false);
@@ -200,7 +246,7 @@ final class PairSender {
             });
             return outcome.refusal();
         } catch (PairException e) {
-            return NO_FLOW + e.getMessage();
+            return outcome.refusal().startsWith(PairGuard.REFUSED) ? outcome.refusal() : NO_FLOW + e.getMessage();
         }
     }
 

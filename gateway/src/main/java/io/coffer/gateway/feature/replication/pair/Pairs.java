@@ -19,7 +19,12 @@ import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.access.factor.Devices;
 import io.coffer.gateway.access.identity.AccountKeys;
+import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.ActCheck;
+import io.coffer.gateway.access.safeguard.SafeguardRule;
+import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Regions;
 import io.coffer.gateway.core.switches.SwitchSource;
@@ -41,6 +46,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
@@ -92,6 +98,8 @@ public final class Pairs implements Measured {
             SecretSealer sealer,
             SwitchSource switches,
             ObjectFlow objects,
+            Safeguards safeguards,
+            Devices devices,
             Duration longestWindow,
             InstantSource clock,
             SecureRandom secrets) {}
@@ -104,8 +112,9 @@ public final class Pairs implements Measured {
      * @param address the S3 address at which the other site reaches this one
      * @param ca the certificates that the other site trusts for this address; empty for the public authorities
      * @param merges whether buckets with the same name and owner, and tenants with the same name, are joined
+     * @param code a one-time code of the owner of the other site's key; empty for none
      */
-    public record Terms(Remote peer, Remote admin, String address, String ca, boolean merges) {}
+    public record Terms(Remote peer, Remote admin, String address, String ca, boolean merges, String code) {}
 
     /** All that one site has not yet sent to the other. */
     public record Unsent(PairProgress items, ObjectFlow.Backlog objects) {}
@@ -126,7 +135,7 @@ public final class Pairs implements Measured {
         this.parts = parts;
         stored = Pairing.stored(parts.metadata());
         items = new Items(parts);
-        answers = new PairAnswers(this, items);
+        answers = new PairAnswers(this, parts, items);
         gauge(
                 "coffer.pair.waiting.items",
                 "Identities and buckets whose changes are not yet sent to the other site",
@@ -240,12 +249,13 @@ public final class Pairs implements Measured {
                 root.canonicalId());
     }
 
-    PairCalls.Hello hello() throws RefusedException, RequestException {
+    PairCalls.Hello hello() throws PairException, RefusedException, RequestException {
         NamedValue.Stored<Optional<Pairing>> known = stored.read();
         Pairing pairing = known.value().orElse(null);
+        PairCalls.Protection protection = items.protection(pairing == null);
         return pairing == null
-                ? new PairCalls.Hello(self(), "", "", epoch(known))
-                : new PairCalls.Hello(self(), pairing.id(), pairing.peer().cluster(), epoch(known));
+                ? new PairCalls.Hello(self(), "", "", epoch(known), protection)
+                : new PairCalls.Hello(self(), pairing.id(), pairing.peer().cluster(), epoch(known), protection);
     }
 
     /** A restore makes the revision leap. A renewal raises it by one, which rarely changes the epoch. */
@@ -296,8 +306,14 @@ public final class Pairs implements Measured {
             requireFree(own, peer.site());
             requireFree(peer, self);
             boolean renews = !own.pairing().isEmpty() && own.pairing().equals(peer.pairing());
+
             if (!renews) {
-                requireNoClashes(line, self, terms.merges());
+                PairGuard.requireAcceptable(own, peer);
+                PairGuard.requireAcceptable(peer, own);
+            }
+            PairCalls.Line passed = terms.code().isEmpty() ? line : PairCalls.inSession(line, self, terms, parts);
+            if (!renews) {
+                requireNoClashes(passed, self, terms.merges());
             }
             String id = renews
                     ? own.pairing()
@@ -305,8 +321,10 @@ public final class Pairs implements Measured {
             PairCalls.Way here = newWay(terms.address(), terms.ca());
             boolean paired = false;
             try {
-                PairCalls.Way there = line.call(
-                        PairCalls.JOIN, new PairCalls.Question(self, id, List.of(), false, here), PairCalls.Way.class);
+                PairCalls.Way there = passed.call(
+                        PairCalls.JOIN,
+                        new PairCalls.Question(self, id, List.of(), false, here, null, null),
+                        PairCalls.Way.class);
                 store(
                         id,
                         peer.site(),
@@ -342,10 +360,10 @@ public final class Pairs implements Measured {
             throws PairException, RefusedException, RemoteException, RequestException {
         List<String> clashes = new ArrayList<>();
         forAll(
-                items.names(),
+                items.names(false),
                 batch -> clashes.addAll(line.call(
                                 PairCalls.CHECK,
-                                new PairCalls.Question(self, "", batch, merges, null),
+                                new PairCalls.Question(self, "", batch, merges, null, null, null),
                                 PairCalls.Texts.class)
                         .texts()));
         if (!clashes.isEmpty()) {
@@ -382,13 +400,15 @@ public final class Pairs implements Measured {
     }
 
     /** The other site's half of {@link #start}. It changes nothing unless the way back works. */
-    PairCalls.Way join(PairCalls.Question question) throws PairException, RefusedException, RequestException {
+    PairCalls.Way join(PairCalls.Question question, PairAnswers.Signer signer)
+            throws PairException, RefusedException, RequestException {
         PairCalls.Way way = question.way();
         if (way == null || !question.pairing().matches("[0-9a-f]{16}")) {
             throw new PairException("the call is incomplete");
         }
         requireFree(hello(), question.from());
         Remote remote = remote(way);
+        signer.protect(Map.of("cluster", question.from().cluster(), "address", way.endpoint(), "addressCa", way.ca()));
         try (RemoteClient client = parts.remotes().open(remote)) {
             PairCalls.Hello reached = PairCalls.over(client, parts.secrets())
                     .call(PairCalls.HELLO, new PairCalls.Question(self(), "", List.of()), PairCalls.Hello.class);
@@ -449,6 +469,10 @@ public final class Pairs implements Measured {
         parts.secrets().nextBytes(salt);
         String sealed = ItemFields.text(
                 Base64.getEncoder().encode(parts.sealer().sealer().seal(ValueNames.PAIR, salt)));
+        if (stored.read().value().filter(known -> known.id().equals(id)).isEmpty()) {
+            SafeguardRule rule = parts.safeguards().rule();
+            items.rules.vouched().update(_ -> rule);
+        }
         long revision = stored.read().revision();
         stored.update(before -> before.filter(known -> known.id().equals(id))
                 .map(known -> new Pairing(
@@ -468,17 +492,21 @@ public final class Pairs implements Measured {
     }
 
     /** Ends the pairing here, and at the other site if it answers. Returns why it did not; empty if it did, or if there was no pairing. */
-    public Optional<String> stop() throws RefusedException, RequestException {
+    public Optional<String> stop(ActCheck check) throws RefusedException, RequestException {
         Optional<Pairing> pairing = stored.read().value();
         Optional<String> failure = Optional.empty();
         if (pairing.isPresent()) {
+            check.protect(
+                    Act.CHANGE_PAIR,
+                    "the pair with the cluster " + pairing.get().peer().cluster(),
+                    pairing.get().id());
             try {
                 unlessRestored(pairing.get(), line())
                         .call(
                                 PairCalls.LEAVE,
-                                new PairCalls.Question(self(), pairing.get().id(), List.of()),
+                                new PairCalls.Question(self(), pairing.get().id(), List.of()).with(items.claim(false)),
                                 PairCalls.Texts.class);
-            } catch (RemoteException e) {
+            } catch (PairException | RemoteException e) {
                 failure = Optional.of(String.valueOf(e.getMessage()));
             }
         }
@@ -534,7 +562,9 @@ public final class Pairs implements Measured {
     Comparison compare(PairCalls.Line line) throws PairException, RefusedException, RemoteException, RequestException {
         Pairing pairing = stored.read().value().orElseThrow(() -> new PairException("this cluster is not paired"));
         PairMember self = self();
-        List<String> names = items.names();
+        PairCalls.Question greeting = new PairCalls.Question(self, pairing.id(), List.of()).with(items.claim(false));
+        List<String> names = items.names(
+                line.call(PairCalls.HELLO, greeting, PairCalls.Hello.class).protection() != null);
         List<PairProgress.Problem> differences = new ArrayList<>();
         forAll(names, batch -> {
             List<String> found = line.call(
@@ -553,9 +583,8 @@ public final class Pairs implements Measured {
             }
         }
         Set<String> all = new HashSet<>(names);
-        for (String name : line.call(
-                        PairCalls.NAMES, new PairCalls.Question(self, pairing.id(), List.of()), PairCalls.Texts.class)
-                .texts()) {
+        for (String name :
+                line.call(PairCalls.NAMES, greeting, PairCalls.Texts.class).texts()) {
             String own = self.adopt(name, pairing.peer());
             if (all.add(own)) {
                 differences.add(new PairProgress.Problem(own, "is missing at this site"));

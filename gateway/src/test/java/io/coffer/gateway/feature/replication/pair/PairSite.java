@@ -26,8 +26,11 @@ import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.access.factor.Devices;
 import io.coffer.gateway.access.identity.AccountKeys;
+import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.access.settings.Profiles;
+import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
@@ -67,6 +70,8 @@ final class PairSite implements AutoCloseable, ObjectFlow {
     final AccountKeys accounts;
     final KeyStore masterKeys;
     final Pairs pairs;
+    final Safeguards safeguards;
+    final Devices devices;
 
     /** The mark with which the objects of each bucket flow. */
     final Map<String, String> flows = new HashMap<>();
@@ -103,6 +108,9 @@ final class PairSite implements AutoCloseable, ObjectFlow {
                 "us-east-1",
                 clock,
                 new SecureRandom());
+        safeguards = new Safeguards(
+                new Safeguards.Parts(metadata, sealer.sealer(), AuditLog.NONE, "", clock, new SecureRandom()));
+        devices = new Devices(metadata, sealer.sealer(), clock, new SecureRandom());
         pairs = new Pairs(new Pairs.Parts(
                 metadata,
                 buckets,
@@ -113,9 +121,24 @@ final class PairSite implements AutoCloseable, ObjectFlow {
                 new Profiles(
                         metadata, new BucketDocuments(metadata, new BucketCache(metadata, clock)), Layer.EMPTY, clock),
                 this,
+                safeguards,
+                devices,
                 Duration.ofDays(90),
                 clock,
                 new SecureRandom()));
+    }
+
+    /** The key of a pairing, which starts no other. */
+    record PairKey(String accessKey) implements PairAnswers.Signer {
+        @Override
+        public PairAnswers.SessionKey session(String code) {
+            throw new AssertionError();
+        }
+
+        @Override
+        public void protect(Map<String, String> terms) {
+            throw new AssertionError();
+        }
     }
 
     /** Pairs with another site, and is the preferred one. */
@@ -151,7 +174,7 @@ final class PairSite implements AutoCloseable, ObjectFlow {
                             .answers()
                             .answer(
                                     name + " 1",
-                                    "",
+                                    new PairKey(""),
                                     cipher,
                                     PairCalls.seal(cipher, "question " + name + " 1", question))
                             .body();

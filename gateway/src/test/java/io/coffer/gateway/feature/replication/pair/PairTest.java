@@ -32,6 +32,7 @@ import io.coffer.common.metadata.identity.SshKey;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.feature.delivery.link.LinkBook;
 import io.coffer.gateway.feature.delivery.link.SigningKey;
 import io.coffer.gateway.store.metadata.BucketCache;
@@ -252,7 +253,10 @@ class PairTest {
 
             assertThatThrownBy(trial::send).hasMessageContaining("repeat 'coffer admin pair start'");
             assertThat(trial.pairs.status().orElseThrow().error()).contains("restored from a backup");
-            assertThat(trial.pairs.stop().orElseThrow()).contains("restored from a backup");
+            assertThat(trial.pairs
+                            .stop(trial.safeguards.beginUnapprovable(Identity.ANONYMOUS))
+                            .orElseThrow())
+                    .contains("restored from a backup");
             assertThat(b.key("ALICE")).isNotNull();
         }
     }
@@ -486,14 +490,16 @@ class PairTest {
     void onlyThePairedSiteMayOfferItems() throws Exception {
         PairCalls.Question right = new PairCalls.Question(a.pairs.self(), "first", List.of());
         PairAnswers answers = b.pairs.answers();
-        assertThatThrownBy(() -> answers.answer(PairCalls.OFFER, "ANOTHER", right))
+        assertThatThrownBy(() -> answers.answer(PairCalls.OFFER, new PairSite.PairKey("ANOTHER"), right))
                 .hasMessageContaining("is not paired");
         assertThatThrownBy(() -> answers.answer(
-                        PairCalls.LEAVE, "", new PairCalls.Question(a.pairs.self(), "earlier", List.of())))
+                        PairCalls.LEAVE,
+                        new PairSite.PairKey(""),
+                        new PairCalls.Question(a.pairs.self(), "earlier", List.of())))
                 .hasMessageContaining("is not paired");
         assertThatThrownBy(() -> answers.answer(
                         "offer 1",
-                        "",
+                        new PairSite.PairKey(""),
                         RemoteClient.cipher("secret"),
                         PairCalls.seal(RemoteClient.cipher("other"), "question offer 1", right)))
                 .hasMessageContaining("not an encrypted message");

@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.identity.MfaDelete;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.Operation;
@@ -39,6 +40,7 @@ public final class GetBucketVersioning implements Operation {
     public S3Response handle(Request request) throws RequestException {
         Bucket bucket = buckets.of(request);
         changes.settle(bucket);
-        return S3Response.xml(200, Headers.EMPTY, new VersioningConfiguration(bucket.versioning()).toXml());
+        return S3Response.xml(
+                200, Headers.EMPTY, new VersioningConfiguration(bucket.versioning(), MfaDelete.isOn(bucket)).toXml());
     }
 }

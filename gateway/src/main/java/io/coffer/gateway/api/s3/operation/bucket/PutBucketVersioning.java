@@ -1,9 +1,14 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.gateway.access.identity.MfaDelete;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
@@ -19,6 +24,7 @@ import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Set;
 
 /** Switches a bucket's versioning on, or suspends it; once it was on, a bucket never becomes unversioned again. */
@@ -32,11 +38,16 @@ public final class PutBucketVersioning implements Operation {
     private final Buckets buckets;
     private final BucketService changes;
     private final BucketDocuments documents;
+    private final MfaDelete mfa;
+    private final S3Acts acts;
 
-    public PutBucketVersioning(Buckets buckets, BucketService changes, BucketDocuments documents) {
+    public PutBucketVersioning(
+            Buckets buckets, BucketService changes, BucketDocuments documents, MfaDelete mfa, S3Acts acts) {
         this.documents = documents;
         this.buckets = buckets;
         this.changes = changes;
+        this.mfa = mfa;
+        this.acts = acts;
     }
 
     @Override
@@ -47,8 +58,9 @@ public final class PutBucketVersioning implements Operation {
     @Override
     public S3Response handle(Request request) throws RequestException, IOException {
         VersioningConfiguration asked = VersioningConfiguration.parse(Documents.readRequired(request));
+        Bucket bucket = buckets.of(request);
         if (asked.versioning() != Versioning.ENABLED
-                && !Subscriptions.of(documents, buckets.of(request))
+                && !Subscriptions.of(documents, bucket)
                         .replication()
                         .configured()
                         .isEmpty()) {
@@ -56,15 +68,25 @@ public final class PutBucketVersioning implements Operation {
                     RequestError.INVALID_BUCKET_STATE,
                     "A replication configuration is present on this bucket, so you cannot change the versioning state.");
         }
-        try {
-            changes.set(buckets.of(request), new BucketSetting.Versions(asked.versioning()));
-        } catch (RequestException e) {
-            throw e.error() == RequestError.INVALID_BUCKET_STATE
-                    ? new RequestException(
-                            RequestError.INVALID_BUCKET_STATE,
-                            "An Object Lock configuration is present on this bucket, so the versioning state cannot be"
-                                    + " changed.")
-                    : e;
+        if (asked.versioning() != Versioning.ENABLED
+                && bucket.settings().partition().lock().enabled()) {
+            throw new RequestException(
+                    RequestError.INVALID_BUCKET_STATE,
+                    "An Object Lock configuration is present on this bucket, so the versioning state cannot be changed.");
+        }
+        boolean wanted = Objects.requireNonNullElse(asked.mfaDelete(), MfaDelete.isOn(bucket));
+        if (wanted || MfaDelete.isOn(bucket)) {
+            changes.requireVersion(KnownVersions.RELEASE_0_4, "Buckets with MFA delete");
+            mfa.require(request, bucket);
+            acts.run(SPEC.name(), request, check -> {
+                if (!wanted) {
+                    check.protect(Act.DISABLE_MFA_DELETE, bucket);
+                }
+                changes.set(bucket, new BucketSetting.MfaVersions(asked.versioning(), wanted));
+                return bucket;
+            });
+        } else {
+            changes.set(bucket, new BucketSetting.Versions(asked.versioning()));
         }
         return S3Response.empty(200, Headers.EMPTY);
     }

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.gateway.access.identity.MfaDelete;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.DeleteConditions;
@@ -31,12 +32,14 @@ public final class DeleteObject implements Operation {
 
     private final ObjectService objects;
     private final Buckets buckets;
+    private final MfaDelete mfa;
     private final LockOverrides overrides;
 
-    public DeleteObject(ObjectService objects, Buckets buckets, LockOverrides overrides) {
+    public DeleteObject(ObjectService objects, Buckets buckets, LockOverrides overrides, MfaDelete mfa) {
         this.overrides = overrides;
         this.objects = objects;
         this.buckets = buckets;
+        this.mfa = mfa;
     }
 
     @Override
@@ -56,7 +59,7 @@ public final class DeleteObject implements Operation {
         if (version == null && Boolean.parseBoolean(request.headers().first(PURGE))) {
             refusePurge(bucket, key);
         }
-        DeleteReply reply = overrides.delete(request, bucket, target);
+        DeleteReply reply = overrides.delete(request, bucket, mfa.admit(request, bucket, target));
         Headers.Builder response = new Headers.Builder();
         if (reply.deleteMarker()) {
             response.add("x-amz-delete-marker", "true");

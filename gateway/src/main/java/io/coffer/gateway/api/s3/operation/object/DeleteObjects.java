@@ -5,6 +5,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.gateway.access.identity.MfaDelete;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Documents;
@@ -53,11 +54,13 @@ public final class DeleteObjects implements Operation {
 
     private final LockOverrides overrides;
     private final Buckets buckets;
+    private final MfaDelete mfa;
     private final AccessCheck access;
 
-    public DeleteObjects(LockOverrides overrides, Buckets buckets, AccessCheck access) {
+    public DeleteObjects(LockOverrides overrides, Buckets buckets, AccessCheck access, MfaDelete mfa) {
         this.overrides = overrides;
         this.buckets = buckets;
+        this.mfa = mfa;
         this.access = access;
     }
 
@@ -96,7 +99,9 @@ public final class DeleteObjects implements Operation {
             request.notes().chargeDeferred();
         }
         List<DeleteReply> replies = overrides.deleteAll(
-                request, bucket, plan.stream().map(Planned::target).toList());
+                request,
+                bucket,
+                mfa.admit(request, bucket, plan.stream().map(Planned::target).toList()));
         for (int i = 0; i < plan.size(); i++) {
             outcomes[plan.get(i).index()] = outcome(plan.get(i), replies.get(i));
         }
