@@ -60,6 +60,11 @@ public final class BackupOptions {
 
     /** The place that an operator names: a path is one on this host. */
     public BackupPlace at(String location) throws IOException {
+        return at(location, System.getenv());
+    }
+
+    /** The same with other variables of AWS. */
+    public BackupPlace at(String location, Map<String, String> environment) throws IOException {
         if (unencrypted == (keyFile != null)) {
             throw new ParameterException(command.commandLine(), "Give --key-file, or --unencrypted");
         }
@@ -71,7 +76,7 @@ public final class BackupOptions {
         return new BackupPlace(
                 bucket ? location : new File(location).getAbsolutePath(),
                 keyFile == null ? "" : read(keyFile),
-                bucket ? access(System.getenv()) : BackupPlace.Access.NONE);
+                bucket ? access(environment) : BackupPlace.Access.NONE);
     }
 
     BackupPlace.Access access(Map<String, String> environment) throws IOException {

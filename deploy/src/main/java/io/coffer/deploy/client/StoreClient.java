@@ -36,23 +36,39 @@ public final class StoreClient implements AutoCloseable {
     /** It includes the TLS handshake, which takes a new JVM seconds on a busy host. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
+    private static final String MINIO_PATH = "/minio/admin/v3/";
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final int NOT_IMPLEMENTED = 501;
+
+    /** An ended session, the permanent key, and a new session. */
+    private static final int MAX_SIGNERS = 3;
 
     /** Refusals that are about the key, the clock or the region. */
     private static final Set<String> FATAL = Set.of(
             "InvalidAccessKeyId", "SignatureDoesNotMatch", "RequestTimeTooSkewed", "AuthorizationHeaderMalformed");
 
     private final Target target;
-    private final RequestSigner s3Signer;
-    private final RequestSigner adminSigner;
-    private final RequestSigner apiSigner;
+
     private final SecureRandom random = new SecureRandom();
     private final PooledClient http;
     private Duration timeout = Duration.ofSeconds(60);
 
     /** Derived at its first use, because that is slow. */
     private @Nullable BodyKey bodyKey;
+
+    /** The target with the key or session that signs now. */
+    private Target signing;
+
+    private enum Protocol {
+        S3,
+        MINIO,
+        API
+    }
+
+    @FunctionalInterface
+    private interface Call {
+        Answer send() throws IOException;
+    }
 
     /**
      * An address of a store, and the key that signs for it.
@@ -68,13 +84,30 @@ public final class StoreClient implements AutoCloseable {
             String secretKey,
             String sessionToken,
             Trust trust,
-            InstantSource clock) {
+            InstantSource clock,
+            SessionSource sessions) {
+
+        public Target(
+                URI address,
+                String region,
+                String accessKey,
+                String secretKey,
+                String sessionToken,
+                Trust trust,
+                InstantSource clock) {
+            this(address, region, accessKey, secretKey, sessionToken, trust, clock, SessionSource.NONE);
+        }
+
+        public Target with(SessionSource source) {
+            return new Target(address, region, accessKey, secretKey, sessionToken, trust, clock, source);
+        }
+
         public Target withKey(String otherKey, String otherSecret) {
             return new Target(address, region, otherKey, otherSecret, "", trust, clock);
         }
 
         public Target at(URI other) {
-            return new Target(other, region, accessKey, secretKey, sessionToken, trust, clock);
+            return new Target(other, region, accessKey, secretKey, sessionToken, trust, clock, sessions);
         }
 
         @Override
@@ -97,10 +130,7 @@ public final class StoreClient implements AutoCloseable {
 
     public StoreClient(Target target) {
         this.target = target;
-        Secret secret = Secret.of(target.secretKey());
-        this.s3Signer = new RequestSigner(target.accessKey(), secret, target.region(), "s3");
-        this.adminSigner = new RequestSigner(target.accessKey(), secret, "", "s3");
-        this.apiSigner = new RequestSigner(target.accessKey(), secret, target.region(), AdminService.SIGNING_SERVICE);
+        this.signing = target;
         this.http = new PooledClient(target.trust(), CONNECT_TIMEOUT);
     }
 
@@ -112,7 +142,7 @@ public final class StoreClient implements AutoCloseable {
     /** @param subresource empty for the bucket itself */
     public Answer bucket(String method, String bucket, String subresource, byte[] body) throws IOException {
         return send(
-                s3Signer,
+                Protocol.S3,
                 method,
                 '/' + bucket,
                 subresource.isEmpty() ? Map.of() : Map.of(subresource, ""),
@@ -121,7 +151,7 @@ public final class StoreClient implements AutoCloseable {
     }
 
     public Answer createBucket(String bucket, Map<String, String> headers) throws IOException {
-        return send(s3Signer, "PUT", '/' + bucket, Map.of(), headers, new byte[0]);
+        return send(Protocol.S3, "PUT", '/' + bucket, Map.of(), headers, new byte[0]);
     }
 
     /**
@@ -133,20 +163,21 @@ public final class StoreClient implements AutoCloseable {
     public Answer api(String method, String path, Map<String, String> query, Map<String, ?> document)
             throws IOException {
         byte[] body = document.isEmpty() ? new byte[0] : JSON.writeValueAsBytes(document);
-        return send(apiSigner, method, "/v1/" + path, query, Map.of(), body);
+        return send(Protocol.API, method, "/v1/" + path, query, Map.of(), body);
     }
 
     /** Calls a route of the admin API, and leaves the response and every failure of {@link PooledClient#send} to the caller. */
     public <T> HttpResponse<T> api(
             String method, String path, Map<String, ?> query, byte[] body, HttpResponse.BodyHandler<T> handler)
             throws IOException {
+        followSession();
         return http.send(
-                signed(apiSigner, method, "/v1/" + path, query, new Headers.Builder(), body), handler, timeout);
+                signed(Protocol.API, method, "/v1/" + path, query, new Headers.Builder(), body), handler, timeout);
     }
 
     /** Asks the admin API for the owner of the key. A refusal of the key is an answer here. */
     public Answer whoAmI() throws IOException {
-        return ask(apiSigner, "GET", "/v1/whoami", Map.of(), Map.of(), new byte[0]);
+        return repeating(() -> ask(Protocol.API, "GET", "/v1/whoami", Map.of(), Map.of(), new byte[0]));
     }
 
     public Answer admin(String method, String call, Map<String, String> query) throws IOException {
@@ -158,14 +189,22 @@ public final class StoreClient implements AutoCloseable {
     }
 
     public Answer sealed(String method, String call, Map<String, String> query, Object document) throws IOException {
-        if (bodyKey == null) {
-            bodyKey = BodyKey.create(BodyKey.Algorithm.PBKDF2_AES, target.secretKey(), random);
-        }
-        return admin(method, call, query, bodyKey.seal(JSON.writeValueAsBytes(document), random));
+        return unlessFatal(repeating(() -> {
+            if (bodyKey == null) {
+                bodyKey = BodyKey.create(BodyKey.Algorithm.PBKDF2_AES, signing.secretKey(), random);
+            }
+            return ask(
+                    Protocol.MINIO,
+                    method,
+                    MINIO_PATH + call,
+                    query,
+                    Map.of(),
+                    bodyKey.seal(JSON.writeValueAsBytes(document), random));
+        }));
     }
 
     private Answer admin(String method, String call, Map<String, String> query, byte[] body) throws IOException {
-        return send(adminSigner, method, "/minio/admin/v3/" + call, query, Map.of(), body);
+        return send(Protocol.MINIO, method, MINIO_PATH + call, query, Map.of(), body);
     }
 
     public JsonNode json(Answer answer) throws IOException {
@@ -173,7 +212,7 @@ public final class StoreClient implements AutoCloseable {
     }
 
     public JsonNode unseal(Answer answer) throws IOException {
-        return json(BodyKey.of(answer.body(), target.secretKey())
+        return json(BodyKey.of(answer.body(), signing.secretKey())
                 .flatMap(key -> key.open(answer.body()))
                 .orElseThrow(() -> new IOException(target + " gave an answer that cannot be unsealed")));
     }
@@ -187,14 +226,40 @@ public final class StoreClient implements AutoCloseable {
     }
 
     private Answer send(
-            RequestSigner signer,
+            Protocol protocol,
             String method,
             String path,
             Map<String, String> parameters,
             Map<String, String> headers,
             byte[] body)
             throws IOException {
-        Answer answer = ask(signer, method, path, parameters, headers, body);
+        return unlessFatal(repeating(() -> ask(protocol, method, path, parameters, headers, body)));
+    }
+
+    private Answer repeating(Call call) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            followSession();
+            Answer answer = call.send();
+            if (!mayRepeat(attempt, answer.code())) {
+                return answer;
+            }
+        }
+    }
+
+    /** Whether a refused call has another signer by now. This may ask for a one-time code. */
+    public boolean mayRepeat(int attempt, String errorCode) throws IOException {
+        return attempt < MAX_SIGNERS && target.sessions().recoverFrom(errorCode);
+    }
+
+    private void followSession() {
+        Target next = target.sessions().signerFor(target);
+        if (!next.accessKey().equals(signing.accessKey())) {
+            signing = next;
+            bodyKey = null;
+        }
+    }
+
+    private Answer unlessFatal(Answer answer) throws IOException {
         if ((answer.status() >= 500 && answer.status() != NOT_IMPLEMENTED) || FATAL.contains(answer.code())) {
             throw new IOException(target + " answered " + answer.reason());
         }
@@ -202,7 +267,7 @@ public final class StoreClient implements AutoCloseable {
     }
 
     private Answer ask(
-            RequestSigner signer,
+            Protocol protocol,
             String method,
             String path,
             Map<String, String> parameters,
@@ -212,12 +277,12 @@ public final class StoreClient implements AutoCloseable {
         Headers.Builder all = new Headers.Builder();
         all.add("Content-MD5", Base64.getEncoder().encodeToString(ChecksumAlgorithm.MD5.digest(body)));
         headers.forEach(all::add);
-        return answer(exchange(signed(signer, method, path, parameters, all, body)), signer.equals(apiSigner));
+        return answer(exchange(signed(protocol, method, path, parameters, all, body)), protocol == Protocol.API);
     }
 
     /** @param parameters a list as a value repeats its parameter */
     private HttpRequest signed(
-            RequestSigner signer,
+            Protocol protocol,
             String method,
             String path,
             Map<String, ?> parameters,
@@ -227,9 +292,14 @@ public final class StoreClient implements AutoCloseable {
                 .flatMap(one -> (one.getValue() instanceof List<?> all ? all : List.of(one.getValue()))
                         .stream().map(value -> new QueryParameters.Parameter(one.getKey(), String.valueOf(value))))
                 .toList());
-        if (!target.sessionToken().isEmpty()) {
-            headers.add("x-amz-security-token", target.sessionToken());
+        if (!signing.sessionToken().isEmpty()) {
+            headers.add("x-amz-security-token", signing.sessionToken());
         }
+        RequestSigner signer = new RequestSigner(
+                signing.accessKey(),
+                Secret.of(signing.secretKey()),
+                protocol == Protocol.MINIO ? "" : target.region(),
+                protocol == Protocol.API ? AdminService.SIGNING_SERVICE : "s3");
         return signer.httpRequest(
                 target.address(),
                 method,

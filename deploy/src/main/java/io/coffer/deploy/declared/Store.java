@@ -207,6 +207,11 @@ public final class Store implements AutoCloseable {
             require(s3(account).sealed(method, call, query, document));
             return;
         }
+        if (account.equals(ownAccount())
+                && findVisible("session").at("/secondFactor/required").asBoolean(false)) {
+            throw new IOException(
+                    "while the second factor is required, only the root applies keys of its own account: run this with a key of the root, or use 'coffer admin key create'");
+        }
         // The account may have room for only one more key.
         deleteKeys();
         try (StoreClient client = new StoreClient(withNewKey(target.at(requireS3()), account, ""))) {

@@ -88,8 +88,19 @@ final class AccountCommand extends Noun {
                     "Set the password with which an account's root signs in to the console. It is read from the terminal or from standard input.")
     int password(
             @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
-            @Option(names = "--remove", description = "Remove the password.") boolean remove)
+            @Option(names = "--remove", description = "Remove the password.") boolean remove,
+            @Option(
+                            names = "--change",
+                            description =
+                                    "Change your own password as the account's root, with the current one and a one-time code if you have a device.")
+                    boolean change)
             throws AdminFailure {
+        if (change) {
+            if (remove || !OwnPassword.isMeant(admin, account, "")) {
+                throw misuse("--change needs a key of that account's root, and excludes --remove");
+            }
+            return OwnPassword.change(admin);
+        }
         return remove
                 ? tell("DELETE", "accounts", account, "password")
                 : send("PUT", Map.of("password", new PasswordPrompt().readNew()), "accounts", account, "password");

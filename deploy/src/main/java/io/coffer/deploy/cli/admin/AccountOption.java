@@ -22,4 +22,8 @@ final class AccountOption {
     String[] path(String... inside) {
         return Stream.concat(Stream.of("accounts", account), Stream.of(inside)).toArray(String[]::new);
     }
+
+    String name() {
+        return account;
+    }
 }

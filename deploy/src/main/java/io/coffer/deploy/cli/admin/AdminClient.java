@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin;
 
 import io.coffer.deploy.client.StoreClient;
+import io.coffer.deploy.config.RootCredentials;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
@@ -43,6 +45,14 @@ public final class AdminClient implements AutoCloseable {
     AdminClient(StoreClient.Target target) {
         this.server = target.address();
         this.store = new StoreClient(target);
+    }
+
+    /** A client that asks for a one-time code at this process's terminal if the store requires one, or takes it from the environment. */
+    public static AdminClient attended(
+            URI server, RootCredentials root, Trust trust, InstantSource clock, Map<String, String> environment) {
+        StoreClient.Target key =
+                new StoreClient.Target(server, REGION, root.accessKey(), root.secretKey(), "", trust, clock);
+        return new AdminClient(key.with(new CodeSessions(key, environment, new ProcessTerminal())));
     }
 
     public JsonNode get(String... path) throws AdminFailure {
@@ -82,6 +92,13 @@ public final class AdminClient implements AutoCloseable {
     /** A call with a body that may answer something; null when it doesn't. */
     public @Nullable JsonNode send(String method, Map<String, ?> document, String... path) throws AdminFailure {
         return call(method, path, Map.of(), JSON.writeValueAsString(document).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** A call with parameters and a body. The result is a missing node if it answers nothing. */
+    JsonNode sendWith(String method, Map<String, ?> parameters, Map<String, ?> document, String... path)
+            throws AdminFailure {
+        return Objects.requireNonNullElse(
+                call(method, path, parameters, JSON.writeValueAsBytes(document)), JSON.missingNode());
     }
 
     /** All items of a list. */
@@ -124,35 +141,64 @@ public final class AdminClient implements AutoCloseable {
 
     private @Nullable JsonNode call(String method, String[] path, Map<String, ?> query, byte[] body)
             throws AdminFailure {
-        HttpResponse<byte[]> response = exchange(method, path, query, body, HttpResponse.BodyHandlers.ofByteArray());
-        return answer(response.statusCode(), response.body());
+        return repeating(() -> {
+            HttpResponse<byte[]> response =
+                    exchange(method, path, query, body, HttpResponse.BodyHandlers.ofByteArray());
+            return answer(response.statusCode(), response.body());
+        });
+    }
+
+    @FunctionalInterface
+    private interface Call<T extends @Nullable Object> {
+        T send() throws AdminFailure;
+    }
+
+    private <T extends @Nullable Object> T repeating(Call<T> call) throws AdminFailure {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return call.send();
+            } catch (AdminFailure refusal) {
+                try {
+                    if (!store.mayRepeat(attempt, refusal.code())) {
+                        throw refusal;
+                    }
+                } catch (IOException e) {
+                    throw new AdminFailure(String.valueOf(e.getMessage()), refusal.code());
+                }
+            }
+        }
     }
 
     /** The answer of a route that exports a table. */
     String csv(Map<String, ?> parameters, String... path) throws AdminFailure {
-        HttpResponse<byte[]> response =
-                exchange("GET", path, parameters, NO_BODY, HttpResponse.BodyHandlers.ofByteArray());
-        if (!response.headers().firstValue("Content-Type").orElse("").startsWith("text/csv")) {
-            answer(response.statusCode(), response.body());
-            throw strange("an answer that isn't CSV");
-        }
-        return new String(response.body(), StandardCharsets.UTF_8);
+        return repeating(() -> {
+            HttpResponse<byte[]> response =
+                    exchange("GET", path, parameters, NO_BODY, HttpResponse.BodyHandlers.ofByteArray());
+            if (!response.headers().firstValue("Content-Type").orElse("").startsWith("text/csv")) {
+                answer(response.statusCode(), response.body());
+                throw strange("an answer that isn't CSV");
+            }
+            return new String(response.body(), StandardCharsets.UTF_8);
+        });
     }
 
     /** Streams the answer of a route that sends bytes into a file. */
     void download(Map<String, ?> parameters, SavedFile target, String... path) throws AdminFailure {
-        HttpResponse<InputStream> response =
-                exchange("GET", path, parameters, NO_BODY, HttpResponse.BodyHandlers.ofInputStream());
-        try (InputStream body = response.body()) {
-            if (response.statusCode() == 200) {
-                target.save(body);
-            } else {
-                answer(response.statusCode(), body.readAllBytes());
-                throw strange("status " + response.statusCode());
+        var _ = repeating(() -> {
+            HttpResponse<InputStream> response =
+                    exchange("GET", path, parameters, NO_BODY, HttpResponse.BodyHandlers.ofInputStream());
+            try (InputStream body = response.body()) {
+                if (response.statusCode() == 200) {
+                    target.save(body);
+                } else {
+                    answer(response.statusCode(), body.readAllBytes());
+                    throw strange("status " + response.statusCode());
+                }
+            } catch (IOException e) {
+                throw new AdminFailure(target.file() + " was not saved: " + e.getMessage());
             }
-        } catch (IOException e) {
-            throw new AdminFailure(target.file() + " was not saved: " + e.getMessage());
-        }
+            return target;
+        });
     }
 
     private @Nullable JsonNode answer(int status, byte[] body) throws AdminFailure {

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -107,7 +109,12 @@ public final class AdminCommand implements Callable<Integer> {
                     VerificationCommand.class,
                     VolumeCommand.class,
                     OrphanCommand.class),
-            CommandGroup.of("Guard against stolen keys", SafeguardsCommand.class, ApprovalCommand.class),
+            CommandGroup.of(
+                    "Guard against stolen keys",
+                    HardenCommand.class,
+                    SecondFactorCommand.class,
+                    SafeguardsCommand.class,
+                    ApprovalCommand.class),
             CommandGroup.of(
                     "Work with other stores",
                     RemoteCommand.class,
@@ -171,6 +178,10 @@ public final class AdminCommand implements Callable<Integer> {
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON.")
     private boolean json;
 
+    @Mixin
+    private CodeOption code = new CodeOption();
+
+    private @Nullable CodeSessions sessions;
     private @Nullable Progress progress;
     private Terminal terminal = Terminal.NONE;
 
@@ -323,6 +334,69 @@ public final class AdminCommand implements Callable<Integer> {
 
     /** The admin address with the caller's key. */
     StoreClient.Target target(String region) throws AdminFailure {
+        StoreClient.Target key = ownKey(region);
+        return key.with(sessions(key));
+    }
+
+    CodeSessions sessions() throws AdminFailure {
+        return sessions(ownKey(AdminClient.REGION));
+    }
+
+    private CodeSessions sessions(StoreClient.Target key) {
+        if (sessions == null) {
+            sessions = new CodeSessions(key, code.over(environment), new Terminal() {
+                @Override
+                public boolean isPresent() {
+                    return terminal.isPresent();
+                }
+
+                @Override
+                public String ask(String prompt) {
+                    progress("");
+                    return terminal.ask(prompt);
+                }
+            });
+        }
+        return sessions;
+    }
+
+    /** A new command with further variables, which shares the terminal and the session of this one. */
+    public AdminCommand next(Map<String, String> variables) {
+        Map<String, String> all = new HashMap<>(environment);
+        all.putAll(variables);
+        AdminCommand other = new AdminCommand(all, working, configuration);
+        other.terminal = terminal;
+        other.sessions = sessions;
+        return other;
+    }
+
+    /** Runs another command with the same address, key and session. */
+    void run(Map<String, String> variables, List<String> words) throws AdminFailure {
+        StoreClient.Target key = ownKey(AdminClient.REGION);
+        AdminCommand other = next(variables);
+        String[] arguments = words.toArray(String[]::new);
+        try {
+            CommandLine.ParseResult parsed = other.commandLine(arguments)
+                    .setExpandAtFiles(false)
+                    .setOut(spec.commandLine().getOut())
+                    .setErr(spec.commandLine().getErr())
+                    .parseArgs(arguments);
+            other.server = server;
+            other.ca = ca;
+            other.accessKey = key.accessKey();
+            other.secretKey = key.secretKey();
+            other.sessionToken = key.sessionToken();
+            execute(parsed);
+        } catch (CommandLine.PicocliException e) {
+            throw e.getCause() instanceof AdminFailure failure
+                    ? failure
+                    : new AdminFailure(String.valueOf(
+                            Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+        }
+    }
+
+    /** The same as {@link #target} without a session of the second factor. */
+    StoreClient.Target ownKey(String region) throws AdminFailure {
         URI address = address();
         AdminCredentials key = requireKey(address);
         return new StoreClient.Target(
@@ -441,6 +515,12 @@ public final class AdminCommand implements Callable<Integer> {
 
     private AdminFailure unreadableCertificates(Exception cause) {
         return new AdminFailure("can't read certificates from " + trustedFile() + ": " + cause.getMessage());
+    }
+
+    /** Lets a command that runs inside another one ask at the terminal of this process. */
+    public AdminCommand attended() {
+        askAt(new ProcessTerminal());
+        return this;
     }
 
     void askAt(Terminal terminal) {

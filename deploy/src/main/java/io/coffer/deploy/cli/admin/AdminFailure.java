@@ -1,5 +1,7 @@
 package io.coffer.deploy.cli.admin;
 
+import io.coffer.gateway.core.error.RequestError;
+
 /** A command that failed, and why in one line for the person who gave it. Carries no stack trace. */
 public final class AdminFailure extends Exception {
     private static final long serialVersionUID = 1L;
@@ -14,6 +16,10 @@ public final class AdminFailure extends Exception {
     AdminFailure(String message, String code) {
         super(message, null, false, false);
         this.code = code;
+    }
+
+    public boolean is(RequestError error) {
+        return code.equals(error.code());
     }
 
     /** The admin interface's error code; empty if the failure did not come from there. */

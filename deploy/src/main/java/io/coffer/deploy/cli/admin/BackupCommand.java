@@ -88,7 +88,7 @@ final class BackupCommand extends Noun {
                                     "Continue the backups that the store made before a restore. No other store may still write to the target.")
                     boolean takeOver)
             throws AdminFailure, IOException, InterruptedException {
-        Map<String, Object> order = order(options.at(location), writer);
+        Map<String, Object> order = order(options.at(location, admin.environment()), writer);
         order.put("takeOver", takeOver);
         try (AdminClient client = admin.client()) {
             admin.print(await(client, client.post(order, "backup")));
@@ -128,7 +128,7 @@ final class BackupCommand extends Noun {
             if (sets) {
                 ExpiryRule rule = keep.rule();
                 requireInterval(every);
-                Map<String, Object> order = order(options.at(location), writer);
+                Map<String, Object> order = order(options.at(location, admin.environment()), writer);
                 if (order.containsKey("sessionToken")) {
                     throw new AdminFailure(
                             "a schedule outlasts temporary keys: give permanent ones, without AWS_SESSION_TOKEN");

@@ -44,10 +44,14 @@ public final class Confirmation {
     }
 
     static void requireYes(Terminal terminal, String question) throws AdminFailure {
-        // Tenants choose the names in a question.
-        String answer = terminal.ask(question.replaceAll("[\\p{Cc}&&[^\\n]]", "?") + " [y/N] ");
-        if (!answer.strip().matches("(?i)y(es)?")) {
+        if (!agrees(terminal, question)) {
             throw new AdminFailure("nothing was changed");
         }
+    }
+
+    static boolean agrees(Terminal terminal, String question) {
+        // Tenants choose the names in a question.
+        String answer = terminal.ask(question.replaceAll("[\\p{Cc}&&[^\\n]]", "?") + " [y/N] ");
+        return answer.strip().matches("(?i)y(es)?");
     }
 }

@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin;
 
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.deploy.cli.minio.ImportReport;
 import io.coffer.deploy.cli.minio.MinioExport;
 import io.coffer.deploy.cli.minio.MinioImport;
@@ -8,7 +9,6 @@ import io.coffer.deploy.client.StoreClient;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,15 +69,7 @@ final class ImportCommand extends Noun {
         ImportReport report = new ImportReport(admin::progress);
         try (AdminClient client = admin.client()) {
             deleteOwnKeys(client, account);
-            JsonNode key = client.post(Map.of("account", account, "description", KEY_DESCRIPTION), "keys");
-            StoreClient.Target target = new StoreClient.Target(
-                    address,
-                    region,
-                    key.path("accessKey").asString(),
-                    key.path("secretKey").asString(),
-                    "",
-                    admin.trust(),
-                    InstantSource.system());
+            StoreClient.Target target = keyFor(client, account, region).at(address);
             String failure = run(exports, target, minioRoot, report);
             print(report);
             try {
@@ -90,6 +82,27 @@ final class ImportCommand extends Noun {
             }
         }
         return report.notTaken().isEmpty() ? 0 : 1;
+    }
+
+    /** Under the safeguards, a new key of the root would raise an alarm, wait for approval, or only read. So the root uses its own. */
+    private StoreClient.Target keyFor(AdminClient client, String account, String region) throws AdminFailure {
+        JsonNode caller = client.get("whoami");
+        if (List.of(
+                        caller.path("account").asString(""),
+                        caller.path("accountId").asString(""))
+                .contains(account)) {
+            if (caller.path("user").asString("").isEmpty()
+                    && caller.path("operator").asString("").equals(OperatorRole.FULL.name())) {
+                return admin.target(region);
+            }
+            if (client.get("session").at("/secondFactor/required").asBoolean(false)) {
+                throw new AdminFailure(
+                        "while the second factor is required, only the root imports into its own account: run this with a key of the root, or give another --account");
+            }
+        }
+        JsonNode key = client.post(Map.of("account", account, "description", KEY_DESCRIPTION), "keys");
+        return admin.target(region)
+                .withKey(key.path("accessKey").asString(), key.path("secretKey").asString());
     }
 
     /** Returns why it broke off; empty if it did not. */

@@ -89,6 +89,9 @@ final class UserCommand extends Noun {
         if (remove) {
             return tell("DELETE", account.path("users", name, "password"));
         }
+        if (change && OwnPassword.isMeant(admin, account.name(), name)) {
+            return OwnPassword.change(admin);
+        }
         PasswordPrompt prompt = new PasswordPrompt();
         String old = change ? prompt.read("Present password") : "";
         return send(

@@ -26,8 +26,8 @@ final class Membership implements AutoCloseable {
 
     /** @param asked a process that runs and has the admin interface */
     Membership(ClusterNode asked, RootCredentials root) {
-        this.client = new AdminClient(
-                URI.create(asked.adminUrl()), root.accessKey(), root.secretKey(), Trust.SYSTEM, WallClock.SYSTEM::now);
+        this.client = AdminClient.attended(
+                URI.create(asked.adminUrl()), root, Trust.SYSTEM, WallClock.SYSTEM::now, System.getenv());
     }
 
     /** A token with which a node joins. */

@@ -129,7 +129,7 @@ sealed interface ClusterDisks extends AutoCloseable {
     }
 
     private static AdminClient client(Machine machine, String address, RootCredentials key, Trust trust) {
-        return new AdminClient(URI.create(address), key.accessKey(), key.secretKey(), trust, machine.clock()::now);
+        return AdminClient.attended(URI.create(address), key, trust, machine.clock()::now, machine.environment());
     }
 
     /** @param node the id of this host's dataserver; empty in a single-node deployment */

@@ -47,6 +47,15 @@ final class Dialogue {
         }
     }
 
+    /** False if no person is asked, or the input has ended. */
+    boolean agrees(String question) {
+        return questions
+                .map(person -> person.ask(question + " [y/N]: "))
+                .orElse("")
+                .strip()
+                .matches("(?i)y(es)?");
+    }
+
     /** Whether a person answers the questions. */
     boolean asks() {
         return questions.isPresent();
@@ -108,6 +117,10 @@ final class Dialogue {
 
     boolean hasChanged() {
         return document.path("changed").asBoolean();
+    }
+
+    PrintWriter out() {
+        return out;
     }
 
     ObjectNode document() {

@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.setup;
 
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.io.FileSystem;
+import io.coffer.deploy.cli.admin.CodeOption;
 import io.coffer.deploy.config.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -68,6 +70,9 @@ final class DiskAddCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON document, and ask nothing.")
     private boolean json;
 
+    @Mixin
+    private CodeOption code = new CodeOption();
+
     DiskAddCommand() {
         this(Machine.local());
     }
@@ -101,7 +106,7 @@ final class DiskAddCommand implements Callable<Integer> {
     private void run(Dialogue dialogue, boolean lists)
             throws SetupException, StartException, ConfigException, IOException, GeneralSecurityException,
                     InterruptedException {
-        DiskUnit unit = DiskUnit.find(machine);
+        DiskUnit unit = DiskUnit.find(machine.with(code));
         try (ClusterDisks cluster = ClusterDisks.open(unit)) {
             DiskChange change = new DiskChange(unit, cluster, dialogue, force);
             DiskChange.Plan plan = change.plan(directories, format, wipe, replace);

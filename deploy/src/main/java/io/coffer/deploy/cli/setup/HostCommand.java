@@ -247,8 +247,12 @@ abstract class HostCommand implements Callable<Integer> {
         conclude(config, answers, authority, dialogue);
         if (authority.isPresent()) {
             files.writeAuthority(authority.get());
+            afterFirstRun(dialogue);
         }
     }
+
+    /** Runs once the host is complete, so an interruption here leaves nothing unfinished. */
+    void afterFirstRun(Dialogue dialogue) {}
 
     static String gatewayUrl(CombinedConfig config, HostPort bound) {
         String host = config.gateway().advertise();

@@ -1,6 +1,9 @@
 package io.coffer.deploy.cli.setup;
 
 import io.coffer.common.time.WallClock;
+import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.deploy.cli.admin.CodeOption;
+import io.coffer.deploy.cli.admin.HostDefaults;
 import java.io.BufferedInputStream;
 import java.io.Console;
 import java.io.IOException;
@@ -12,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +74,28 @@ record Machine(
             }
         }
         return all;
+    }
+
+    /** Leaves out the variables whose names begin with the prefix. */
+    Machine without(String prefix) {
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.keySet().removeIf(name -> name.startsWith(prefix));
+        return new Machine(root, programs, addresses, clock, variables, terminal);
+    }
+
+    Machine with(CodeOption code) {
+        return new Machine(root, programs, addresses, clock, code.over(environment), terminal);
+    }
+
+    /** {@code coffer admin} with the key of this host. */
+    AdminCommand admin() {
+        // A key for S3 in root's shell would displace the key of the host.
+
+        AdminCommand admin = new AdminCommand(
+                without("AWS_").environment,
+                root.toFile(),
+                path(HostDefaults.DIRECTORY).toFile());
+        return terminal.isPresent() ? admin.attended() : admin;
     }
 
     Path path(String absolute) {

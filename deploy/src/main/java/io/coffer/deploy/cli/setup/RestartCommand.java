@@ -3,21 +3,24 @@ package io.coffer.deploy.cli.setup;
 import io.coffer.common.config.ConfigException;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.admin.AdminFailure;
+import io.coffer.deploy.cli.admin.CodeOption;
 import io.coffer.deploy.cli.admin.HostDefaults;
 import io.coffer.deploy.config.CombinedConfig;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -51,6 +54,12 @@ public final class RestartCommand implements Callable<Integer> {
 
     @Option(names = "--json", description = "Print one JSON document.")
     private boolean json;
+
+    @Mixin
+    private CodeOption code = new CodeOption();
+
+    /** The last command, which passes the session of a one-time code on to the next. */
+    private @Nullable AdminCommand admin;
 
     public RestartCommand() {
         this(Machine.local());
@@ -112,7 +121,9 @@ public final class RestartCommand implements Callable<Integer> {
                 return false;
             }
             Answer begun = admin("host", "maintain", node, "--for", RESERVATION);
-            if (begun.succeeded() || attempt == MAX_ATTEMPTS) {
+            if (begun.succeeded()
+                    || attempt == MAX_ATTEMPTS
+                    || begun.code().equals(RequestError.SECOND_FACTOR_REQUIRED.code())) {
                 return require(begun).succeeded();
             }
             // Another host was quicker, perhaps after some nodes of this one had been marked.
@@ -146,16 +157,9 @@ public final class RestartCommand implements Callable<Integer> {
     private record Answer(boolean succeeded, String code, String text) {}
 
     private Answer admin(String... words) {
-        // A key for S3 in root's shell would displace the key of the host.
-        Map<String, String> environment = new HashMap<>(machine.environment());
-        environment.keySet().removeIf(name -> name.startsWith("AWS_"));
+        admin = admin == null ? machine.with(code).admin() : admin.next(Map.of());
         StringWriter output = new StringWriter();
-        CommandLine command = new AdminCommand(
-                        environment,
-                        machine.root().toFile(),
-                        machine.path(HostDefaults.DIRECTORY).toFile())
-                .commandLine(words)
-                .setOut(new PrintWriter(output));
+        CommandLine command = admin.commandLine(words).setOut(new PrintWriter(output));
         try {
             int exitCode = AdminCommand.execute(command.parseArgs(words));
             return new Answer(exitCode == ExitCode.OK, "", output.toString().strip());

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -190,6 +191,7 @@ public final class SetupCommand extends HostCommand {
         }
         dialogue.fact("rootKeyFile", "Root key", files.rootKey().toString());
         dialogue.say("\n" + MANAGING);
+        dialogue.say("When all hosts have joined, 'coffer admin harden' protects the store against a stolen key.");
         if (authority.isEmpty()) {
             dialogue.say("\n'" + NEW_LINE + "' prints a line for further hosts.");
             return;
@@ -213,6 +215,25 @@ public final class SetupCommand extends HostCommand {
         } catch (AdminFailure e) {
             throw new SetupException(
                     "the cluster is founded, but gave no join line: " + e.getMessage() + ". Run this command again");
+        }
+    }
+
+    @Override
+    void afterFirstRun(Dialogue dialogue) {
+        if (dialogue.agrees("\nRun 'coffer admin harden' now? Further hosts can join meanwhile.")) {
+            // The variables might name another store than the one that was just founded.
+            machine.without("COFFER_")
+                    .admin()
+                    .commandLine("harden")
+                    .setOut(dialogue.out())
+                    .setExecutionExceptionHandler((failure, _, _) -> {
+                        dialogue.say("The cluster is founded, but 'coffer admin harden' has failed: "
+                                + failure.getMessage());
+                        return CommandLine.ExitCode.SOFTWARE;
+                    })
+                    .execute("harden");
+            dialogue.say("\nThe line for further hosts is still:\n\n"
+                    + dialogue.document().path("joinLine").asString());
         }
     }
 }

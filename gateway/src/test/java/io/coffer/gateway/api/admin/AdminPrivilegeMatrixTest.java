@@ -268,6 +268,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET status
             FOR       GET health
             FOR       GET hardening
+            *         POST second-factor/session {}
             FOR       GET history
             FOR       GET certificates
             F         POST certificates/renew {'name':'s3.example.org'}

@@ -47,7 +47,12 @@ final class SecondFactorGateTest extends FactorFixture {
                                 .contains(NEEDED))
                 .map(Route::name)
                 .containsExactlyInAnyOrder(
-                        "SignIn", "SignOut", "PassSecondFactor", "ChangeOwnPassword", "EnableSecondFactor");
+                        "SignIn",
+                        "SignOut",
+                        "PassSecondFactor",
+                        "CreateSecondFactorSession",
+                        "ChangeOwnPassword",
+                        "EnableSecondFactor");
         assertThat(call("GET session").at("/secondFactor/required").asBoolean()).isTrue();
     }
 

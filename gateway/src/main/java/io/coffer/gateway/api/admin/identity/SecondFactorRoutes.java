@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin.identity;
 
 import static io.coffer.gateway.api.admin.route.Access.FULL;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
+import static io.coffer.gateway.api.admin.route.Access.SIGNED;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.metadata.account.Account;
@@ -25,6 +26,8 @@ import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.FactorFacts;
 import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.core.sender.Standing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +37,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The routes for the devices of the second factor. Thread-safe. */
 public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions browsers) {
-    private static final Duration FIRST_SESSION = Duration.ofHours(1);
+    private static final Duration SESSION_LIFE = Duration.ofHours(1);
 
     /** The changes that an operator can ask for without a passed session. Apart from the sign-out, each decides for itself. */
     private static final Set<String> OPEN = Set.of(
             "SignOut",
             "PassSecondFactor",
+            "CreateSecondFactorSession",
             "ChangeOwnPassword",
             "CreateSecondFactor",
             "EnableSecondFactor",
@@ -119,6 +123,14 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
                                         .needed(),
                                 proof)
                         .answers(EnabledDevice.class, this::enable),
+                route(
+                                "CreateSecondFactorSession",
+                                "POST second-factor/session",
+                                SIGNED,
+                                "Gives a permanent key a session of one hour that has passed the second factor.")
+                        .body(Field.code("oneTimeCode", "A one-time code or a recovery code.")
+                                .needed())
+                        .answers(PassedSession.class, this::pass),
                 route(
                                 "CreateRecoveryCodes",
                                 "POST second-factor/recovery-codes",
@@ -202,20 +214,35 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
                             .set(
                                     browsers.with(browser, passed).token(),
                                     request.signed().secure()));
-        } else if (owner.is(caller) && !caller.identity().standing().isTemporary()) {
-            Sessions.Issued issued = parts.identities()
-                    .sessions()
-                    .ofKey(caller.identity(), Session.Terms.NONE.with(passed), FIRST_SESSION);
-            Session session = issued.session();
-            request.note("session", session.accessKey());
-            return new EnabledDevice(
-                    codes,
-                    new PassedSession(
-                            session.accessKey(),
-                            session.secret(),
-                            issued.token(),
-                            Times.text(session.expiresMillis())));
+        } else if (owner.is(caller)
+                && !caller.identity().standing().isTemporary()
+                && !parts.identities().safeguards().isRescueKey(caller.identity())) {
+            // A session of the rescue key would lack its exemption.
+
+            return new EnabledDevice(codes, session(request, passed));
         }
         return new EnabledDevice(codes, null);
+    }
+
+    /** STS offers the same, but at the S3 address, which an operator's tools need not know. */
+    private PassedSession pass(AdminRequest request) throws AdminException, RequestException {
+        String code = request.required("oneTimeCode");
+        Identity.Signed who = request.caller().identity();
+        if (who.standing().kind() != Standing.Kind.KEY
+                || request.browser().session().isPresent()) {
+            throw AdminException.denied("sign this call with a permanent key that has no policy or expiry of its own");
+        }
+        factors().devices().consume(who.principal().userId(), code);
+        return session(request, FactorFacts.passedAt(parts.clock().millis()));
+    }
+
+    private PassedSession session(AdminRequest request, Map<String, List<String>> passed) throws RequestException {
+        Sessions.Issued issued = parts.identities()
+                .sessions()
+                .ofKey(request.caller().identity(), Session.Terms.NONE.with(passed), SESSION_LIFE);
+        Session session = issued.session();
+        request.note("session", session.accessKey());
+        return new PassedSession(
+                session.accessKey(), session.secret(), issued.token(), Times.text(session.expiresMillis()));
     }
 }

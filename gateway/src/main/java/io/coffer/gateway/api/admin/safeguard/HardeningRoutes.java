@@ -9,7 +9,9 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.identity.User;
 import io.coffer.common.unit.Durations;
+import io.coffer.gateway.access.identity.SecondFactors;
 import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.api.admin.identity.KeyReview;
 import io.coffer.gateway.api.admin.route.Access;
@@ -140,8 +142,8 @@ public record HardeningRoutes(
         }
         return new Item(
                         "operator-keys",
-                        "No operator's key in programs",
-                        "Give each program its own key with 'coffer admin key create --account root --bucket BUCKET'.")
+                        "Separate keys for programs",
+                        "Give each program its own key with 'coffer admin key create --account root --policy FILE'.")
                 .judge(
                         keys.accessKeys(),
                         "These keys of the root or of operators were last used for S3 or Swift. They cannot write while the second factor is required.",
@@ -153,7 +155,7 @@ public record HardeningRoutes(
         KeyReview keys = KeyReview.ofAll(parts, request);
         return new Item(
                         "key-rights",
-                        "No keys with more rights than they use",
+                        "Keys limited to the rights that they use",
                         "See 'coffer admin key report'. Disable unused keys, and replace the others with keys that are limited to their buckets.")
                 .judge(
                         keys.accessKeys(),
@@ -166,10 +168,32 @@ public record HardeningRoutes(
         Item item = new Item(
                 "second-factor",
                 "A second factor for operators",
-                "Run 'coffer admin second-factor enrol' for each operator, and then 'coffer admin safeguards set --second-factor on'.");
+                "Run 'coffer admin second-factor enrol', also with --user NAME for each operator, and then 'coffer admin safeguards set --second-factor on'.");
+        List<SecondFactors.Owner> people = new ArrayList<>(List.of(new SecondFactors.Owner(root, null)));
+        parts.identities().entities().operators(root.id()).stream()
+                .filter(User::enabled)
+                .forEach(user -> people.add(new SecondFactors.Owner(root, user)));
+        List<String> without = new ArrayList<>();
+        for (SecondFactors.Owner person : people) {
+            if (person.isOperator()
+                    && parts.identities()
+                            .factors()
+                            .devices()
+                            .active(person.id())
+                            .isEmpty()) {
+                without.add(person.label());
+            }
+        }
         return rule.secondFactor()
-                ? item.notChecked("The devices in the account " + root.name() + " were not checked.", List.of())
-                : item.missing("A key or a password alone lets an operator change everything.", List.of());
+                ? item.judge(
+                        without,
+                        "It is required, but these operators have no device, so they cannot veto.",
+                        "",
+                        "It is required, and every operator has a device.")
+                : item.missing(
+                        "It is not required, so an operator's key alone can change everything."
+                                + (without.isEmpty() ? "" : " These operators have no device."),
+                        without);
     }
 
     private static HardeningCheck approvals(SafeguardRule rule) {

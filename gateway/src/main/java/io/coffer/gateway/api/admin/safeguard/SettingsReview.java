@@ -61,7 +61,7 @@ record SettingsReview(SettingsSurvey survey) {
     HardeningCheck rescueKey() {
         return new Item(
                         "rescue-key",
-                        "No rescue key",
+                        "Safeguards for every key",
                         "Remove locks.rescue-key from the configuration of each host, and restart it.")
                 .judge(
                         hostsWhere(value -> !value.isEmpty(), "locks.rescue-key"),

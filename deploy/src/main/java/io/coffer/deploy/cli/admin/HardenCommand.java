@@ -1,0 +1,76 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+
+/** {@code coffer admin harden}. */
+@Command(
+        name = "harden",
+        description =
+                "Show which protections against a stolen key are missing, and offer to set them at a terminal. The exit code is 3 if any is missing.")
+final class HardenCommand extends Noun {
+    private static final int INCOMPLETE = 3;
+    private static final int SHOWN_NAMES = 10;
+
+    @Option(names = "--check", description = "Only show the list, and ask nothing.")
+    private boolean check;
+
+    @Override
+    public Integer call() throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            boolean missing = show(client);
+            if (missing && !check && !admin.printsJson() && admin.terminal().isPresent()) {
+                new HardenDialogue(admin, client).run();
+                admin.print("");
+                missing = show(client);
+            }
+            return missing ? INCOMPLETE : 0;
+        }
+    }
+
+    /** Returns whether anything is missing. */
+    private boolean show(AdminClient client) throws AdminFailure {
+        JsonNode checks = client.list(Map.of(), "hardening");
+        if (admin.printsJson()) {
+            admin.print(checks);
+        } else {
+            checks.forEach(one -> admin.print(describe(one)));
+        }
+        return checks.valueStream().anyMatch(one -> is(one, "MISSING"));
+    }
+
+    static boolean is(JsonNode check, String state) {
+        return check.path("state").asString("").equals(state);
+    }
+
+    static List<String> names(JsonNode check) {
+        return check.path("names").valueStream().map(JsonNode::asString).toList();
+    }
+
+    static String describe(JsonNode check) {
+        int more = check.path("affected").asInt() - SHOWN_NAMES;
+        String heading = "%-13s%s"
+                .formatted(
+                        check.path("state").asString().toLowerCase(Locale.ROOT).replace('_', ' '),
+                        check.path("title").asString());
+        return is(check, "MET")
+                ? heading
+                : Stream.of(
+                                heading,
+                                check.path("finding").asString(),
+                                names(check).stream()
+                                        .limit(SHOWN_NAMES)
+                                        .collect(Collectors.joining(
+                                                ", ", "  ", more > 0 ? " and " + more + " more" : "")),
+                                check.path("remedy").asString())
+                        .filter(line -> !line.isBlank())
+                        .map(line -> line.replaceAll("\\p{Cc}", "?"))
+                        .collect(Collectors.joining("\n" + " ".repeat(13)));
+    }
+}

@@ -1,0 +1,41 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/** The change of the caller's own password. With a fresh one-time code, it needs no approval. */
+final class OwnPassword {
+    private OwnPassword() {}
+
+    /** @param user empty for the account's root */
+    static boolean isMeant(AdminCommand admin, String account, String user) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            JsonNode caller = client.get("whoami");
+            return caller.path("user").asString("").equalsIgnoreCase(user)
+                    && List.of(
+                                    AdminScopeCheck.OWN_ACCOUNT,
+                                    caller.path("account").asString(""),
+                                    caller.path("accountId").asString(""))
+                            .contains(account);
+        }
+    }
+
+    static int change(AdminCommand admin) throws AdminFailure {
+        PasswordPrompt prompt = new PasswordPrompt();
+        Map<String, Object> change =
+                Noun.given("oldPassword", prompt.read("Present password"), "password", prompt.readNew());
+        try (AdminClient client = admin.client()) {
+            boolean enrolled =
+                    client.get("session").at("/secondFactor/enrolled").asBoolean(false);
+            var _ = admin.sessions().untilAccepted(() -> {
+                if (enrolled) {
+                    change.put("oneTimeCode", admin.sessions().code("One-time code"));
+                }
+                return client.sendWith("PUT", Map.of(), change, "password");
+            });
+        }
+        return 0;
+    }
+}
