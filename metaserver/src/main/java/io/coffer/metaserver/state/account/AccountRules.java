@@ -88,8 +88,8 @@ public final class AccountRules {
         TenantRules.leave(tx, stored.account());
         AccountIndexes.remove(tx, stored);
         RateRows.delete(tx, Subjects.ofAccount(c.id()));
-        tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.SECOND_FACTOR + c.id().value()));
-        tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.VIRTUAL_DEVICES + c.id().value()));
+        ClusterRows.deleteDocument(tx, ValueNames.SECOND_FACTOR + c.id().value());
+        ClusterRows.deleteDocument(tx, ValueNames.VIRTUAL_DEVICES + c.id().value());
         Ledgers.delete(tx, new QuotaHolder.OfAccount(c.id()));
         ChangeLog.note(tx, Subjects.ofAccount(c.id()));
         tx.delete(AccountRows.ACCOUNTS, AccountRows.account(c.id()));

@@ -49,7 +49,7 @@ public final class TenantRules {
 
     /** A later tenant of the same name must inherit nothing. Neither value exists before cluster version 7. */
     private static void deleteBranding(Transaction tx, String tenant) {
-        tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.TENANT_BRANDING + tenant));
+        ClusterRows.deleteDocument(tx, ValueNames.TENANT_BRANDING + tenant);
         byte[] key = ClusterRows.document(ValueNames.BRANDED_HOSTS);
         DocumentReply hosts = tx.get(ClusterRows.DOCUMENTS, key);
         if (hosts != null) {

@@ -18,6 +18,7 @@ import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.ScalarRows;
 import io.coffer.metaserver.store.Table;
+import io.coffer.metaserver.store.Transaction;
 import io.coffer.proto.metadata.RowMessages;
 import io.coffer.proto.metadata.ValueMessages;
 import java.nio.ByteBuffer;
@@ -167,5 +168,12 @@ public final class ClusterRows {
                 .putLong(id.getMostSignificantBits())
                 .putLong(id.getLeastSignificantBits())
                 .array();
+    }
+
+    /** Deleting a missing row would count in the hash of an entry's changes, which must equal that of a release without this value. */
+    public static void deleteDocument(Transaction tx, String name) {
+        if (tx.get(DOCUMENTS, document(name)) != null) {
+            tx.delete(DOCUMENTS, document(name));
+        }
     }
 }

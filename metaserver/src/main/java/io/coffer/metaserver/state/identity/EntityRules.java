@@ -98,7 +98,7 @@ final class EntityRules {
         keys.forEach(key -> AccessKeyRules.delete(tx, key));
         reindex(tx, old.id(), entries(old), List.of());
         RateRows.delete(tx, Subjects.ofEntity(old.id()));
-        tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.SECOND_FACTOR + old.id()));
+        ClusterRows.deleteDocument(tx, ValueNames.SECOND_FACTOR + old.id());
         tx.delete(IdentityRows.ENTITIES, IdentityRows.entity(old.id()));
         ChangeLog.note(tx, Subjects.ofEntity(old.id()));
     }
