@@ -45,9 +45,9 @@ public record Identities(
             Safeguards safeguards) {
         IdentityStore store = new IdentityStore(metadata, credentials);
         RandomTexts texts = new RandomTexts(random);
-        IdentityAccess access = new IdentityAccess(store, safeguards);
-        Entities entities = new Entities(store, access, switches, clock, texts);
         Devices devices = new Devices(metadata, sealer.sealer(), clock, random);
+        IdentityAccess access = new IdentityAccess(store, safeguards, devices);
+        Entities entities = new Entities(store, access, switches, clock, texts);
         return new Identities(
                 access,
                 entities,

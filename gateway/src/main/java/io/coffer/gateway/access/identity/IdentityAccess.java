@@ -5,6 +5,7 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.factor.Devices;
 import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -23,9 +24,9 @@ public final class IdentityAccess {
 
     private final IdentityActs acts;
 
-    IdentityAccess(IdentityStore store, Safeguards safeguards) {
+    IdentityAccess(IdentityStore store, Safeguards safeguards, Devices devices) {
         this.store = store;
-        this.acts = new IdentityActs(store, safeguards);
+        this.acts = new IdentityActs(store, safeguards, devices);
     }
 
     IdentityActs acts() {

@@ -12,6 +12,7 @@ import io.coffer.common.metadata.identity.Password;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.SshKey;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.factor.Devices;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.core.error.RequestException;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the protected acts among the changes of identities, for every protocol. They are the changes that could turn one operator into two, or shut an operator out.
  * Thread-safe.
  */
-record IdentityActs(IdentityStore store, Safeguards safeguards) {
+record IdentityActs(IdentityStore store, Safeguards safeguards, Devices devices) {
 
     /** Checks the creation, change or deletion of an entity. */
     void ofEntity(Caller caller, @Nullable Entity before, @Nullable Entity after) throws RequestException {
@@ -93,6 +94,7 @@ record IdentityActs(IdentityStore store, Safeguards safeguards) {
                                                 .map(AccessKey::accessKey)
                                                 .collect(Collectors.joining(", "))),
                 user.id(),
+                Devices.idOf(devices.active(user.id()).orElse(null)),
                 user.origin(),
                 password == null ? "" : password.hash(),
                 user.sshKeys().stream().map(SshKey::id).toList(),
