@@ -1,8 +1,5 @@
 package io.coffer.gateway.feature.replication;
 
-import io.coffer.gateway.core.audit.AuditLog;
-import io.coffer.gateway.access.safeguard.Safeguards;
-import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
