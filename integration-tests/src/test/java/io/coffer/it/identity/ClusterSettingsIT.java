@@ -41,6 +41,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocket;
@@ -245,7 +246,11 @@ class ClusterSettingsIT {
         assertThat(admin("--json audit search")).contains("alarms.email.server").doesNotContain(SECRET, "/second");
 
         admin("config set alarms.webhook url=" + web + "/successor");
-        await().until(() -> received("/alarms", "This destination was changed or removed by arn:"));
+        await().until(() -> {
+            // Each change restarts the job, which must not keep it from sending.
+            admin("config set alarms name=" + UUID.randomUUID());
+            return received("/alarms", "This destination was changed or removed by arn:");
+        });
 
         end(server);
         startServer(own);

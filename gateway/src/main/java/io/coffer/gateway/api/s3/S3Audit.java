@@ -46,8 +46,8 @@ final class S3Audit {
     /** Policies and access control lists are recorded whole. For DeleteObjects, only the first keys are. */
     private static final int MAX_KEYS_BYTES = 4096;
 
-    /** A list of keys fits into one detail, so that no key is split between two records. */
-    private static final int MAX_LIST_CHARS = 3000;
+    /** A list of keys fits into one detail, so that no key is split between two records, and into the 8 KiB that rsyslog takes by default. */
+    private static final int MAX_LIST_CHARS = 2000;
 
     private final AuditLog log;
     private final AuditEvent.Api api;

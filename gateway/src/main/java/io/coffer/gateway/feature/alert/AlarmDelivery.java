@@ -138,16 +138,18 @@ public final class AlarmDelivery implements Measured {
         destination.send(new Message(storeName, peers.self().name(), clock.millis(), List.of(), List.of(), 0));
     }
 
-    /** Empty without destinations. */
+    /** Empty without destinations. Each change of the settings restarts it, so it begins at once and finishes its step. Otherwise frequent changes would silence it. */
     public Optional<Job> job() {
         return channels.isEmpty() && farewells.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        Job.every(JobKind.ALARM_DELIVERY, INTERVAL, this::step).abandonedAfter(Destination.TIMEOUT));
+                : Optional.of(Job.every(JobKind.ALARM_DELIVERY, INTERVAL, this::step)
+                        .firstAfter(Duration.ZERO)
+                        .uninterrupted()
+                        .abandonedAfter(Destination.TIMEOUT));
     }
 
     /** A failing destination does not keep the others from their messages. It fails the job afterwards, which is an alarm too. */
-    void step() throws IOException {
+    synchronized void step() throws IOException {
         ClusterHealth.Latest latest = alarms.get().orElse(null);
         if (latest == null) {
             return;

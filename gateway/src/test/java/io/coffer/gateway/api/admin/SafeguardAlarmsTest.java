@@ -79,7 +79,10 @@ final class SafeguardAlarmsTest extends AdminFixture {
     void switchingTheSafeguardsOffRaisesAnAlarmForADay() throws Exception {
         ok("PATCH", "/v1/safeguards", "{\"alarms\":false}");
         now += 1439 * MINUTE;
-        assertThat(weakened()).singleElement().asString().contains(":root made a call to change the safeguards");
+        assertThat(weakened())
+                .singleElement()
+                .asString()
+                .contains(":root made a call to change the safeguards: alarms off");
         now += MINUTE;
         assertThat(weakened()).isEmpty();
     }

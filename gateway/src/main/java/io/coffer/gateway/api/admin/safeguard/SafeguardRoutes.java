@@ -39,6 +39,14 @@ public final class SafeguardRoutes {
 
             @Meaning("The time after which a request needs no approver, such as 3d, or never.")
             String waitingTime) {
+        String inWords() {
+            return "alarms %s, second factor %s, approvals %s"
+                    .formatted(
+                            alarms ? "on" : "off",
+                            secondFactor ? "on" : "off",
+                            approvals ? "on, waiting time " + waitingTime : "off");
+        }
+
         static SafeguardSettings of(SafeguardRule rule) {
             return new SafeguardSettings(
                     rule.alarms(),
@@ -113,7 +121,8 @@ public final class SafeguardRoutes {
             requireUsable(request.caller(), before, after);
             // A stricter rule is protected too, because it could shut the other operators out.
             if (before.approvals() || after.isWeakerThan(before)) {
-                request.protect(Act.CHANGE_SAFEGUARDS, "the cluster");
+                request.protect(
+                        Act.CHANGE_SAFEGUARDS, SafeguardSettings.of(after).inWords());
             }
             safeguards.replace(
                     before, after, request.caller().identity().principal().arn());
