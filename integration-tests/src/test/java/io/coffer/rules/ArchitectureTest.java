@@ -249,6 +249,7 @@ final class ArchitectureTest {
         assertThat(readers)
                 .containsExactlyInAnyOrder(
                         "JsonReader",
+                        "JsonValue",
                         "AdminClient", // It and the next three read the answers of servers.
                         "StoreClient",
                         "SharedSecret",

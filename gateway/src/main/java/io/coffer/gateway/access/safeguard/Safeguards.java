@@ -4,6 +4,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.seal.Sealer;
+import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestError;
@@ -66,6 +67,14 @@ public final class Safeguards {
         parts.metadata.requireVersion(KnownVersions.RELEASE_0_4, "Safeguards");
         approvals.vetoAll(by);
         if (after.approvals() && !before.approvals()) {
+            // A thief who did this unnoticed could later purge a recovery window at once.
+            weakenings.add(new Weakenings.Weakening(
+                    Work.current().request(),
+                    Act.CHANGE_SAFEGUARDS,
+                    "approvals are now on, which will allow the early purge of recovery windows",
+                    by,
+                    "",
+                    parts.clock.millis()));
             approvals.noteStart();
         }
         try {

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.IdentityCommand;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.metaserver.memory.Interceptor;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The life of a request, shown with the creation of a key for the root. */
@@ -61,6 +63,15 @@ final class ApprovalsTest extends OperatorsFixture {
                 .filteredOn(event -> id.equals(event.details().get("approval")))
                 .extracting(AuditEvent::operation)
                 .containsExactly("RequestApproval", "UseApproval");
+    }
+
+    @Test
+    void switchingApprovalsOnIsAnnouncedBecauseTheyAllowPurges() {
+        call("PATCH safeguards {'alarms':true}");
+        assertThat(call("GET health").toString()).doesNotContain("PROTECTION_WEAKENED");
+        requireApprovals();
+        pass(Duration.ofMinutes(1));
+        assertThat(call("GET health").toString()).contains("PROTECTION_WEAKENED", "approvals are now on");
     }
 
     @Test
@@ -184,6 +195,7 @@ final class ApprovalsTest extends OperatorsFixture {
     }
 
     @Test
+    @Tag(Suite.FEATURES)
     void aFloodDisplacesNoRequestAndLeavesRoomForOthers() {
         requireApprovals();
         String first = ask(ACT);

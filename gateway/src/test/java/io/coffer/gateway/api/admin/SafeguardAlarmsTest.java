@@ -72,7 +72,7 @@ final class SafeguardAlarmsTest extends AdminFixture {
                 .singleElement()
                 .asString()
                 .doesNotContain(id);
-        assertThat(weakened()).isEmpty();
+        assertThat(weakened()).singleElement().asString().contains("approvals are now on");
     }
 
     @Test

@@ -112,8 +112,10 @@ class PairedSafeguardsTest {
         return site.devices.seed(device);
     }
 
+    /** Leaves out the announcement of the approvals themselves. */
     private static List<Act> alarms(PairSite site) throws Exception {
         return site.safeguards.weakenings().all().stream()
+                .filter(one -> !one.subject().startsWith("approvals are now on"))
                 .map(Weakenings.Weakening::act)
                 .toList();
     }
