@@ -29,7 +29,8 @@ class MfaDeleteIT {
                         StoreProcess.start(List.of(directory), Map.of("COFFER_S3_FORWARDED_FROM", "127.0.0.1"));
                 Store root =
                         new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
-                Store owner = root.newAccount()) {
+                Store owner = root.newAccount();
+                Store guest = root.newAccount()) {
             EnrolledDevice device = EnrolledDevice.of(owner);
             owner.s3().createBucket(create -> create.bucket("vault"));
             assertThat(send(owner, "PUT", "?lifecycle", LIFECYCLE, "")).startsWith("200");
@@ -78,8 +79,13 @@ class MfaDeleteIT {
                             .text())
                     .contains("has MFA delete");
             owner.s3().putBucketPolicy(put -> put.bucket("vault").policy("""
-{"Statement": {"Effect": "Allow", "Principal": {"AWS": "%s"}, "Action": "s3:*", "Resource": "arn:aws:s3:::vault/*"}}""".formatted(root.accountId())));
-            assertThat(send(root, "DELETE", version, "", EnrolledDevice.of(root).header()))
+{"Statement": {"Effect": "Allow", "Principal": {"AWS": "%s"}, "Action": "s3:*", "Resource": "arn:aws:s3:::vault/*"}}""".formatted(guest.accountId())));
+            assertThat(send(
+                            guest,
+                            "DELETE",
+                            version,
+                            "",
+                            EnrolledDevice.of(guest).header()))
                     .contains("only be performed by the root");
 
             assertThat(send(owner, "POST", "?delete", batch, device.header())).contains("<Deleted>");
