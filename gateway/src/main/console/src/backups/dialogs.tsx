@@ -49,9 +49,9 @@ export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?
   const [days, setDays] = useState(schedule?.days ?? 30);
   // A schedule that cannot work fails here, and leaves the former one as it is.
   const save = async () => {
-    const order = orderOf(target);
-    await completed(await answer(admin.POST("/v1/backup", { body: order })));
-    await admin.PUT("/v1/backup/schedule", { body: { ...order, every, last, days } });
+    const body = { ...orderOf(target), every, last, days };
+    await completed(await answer(admin.POST("/v1/backup", { body })));
+    await admin.PUT("/v1/backup/schedule", { body });
     showDone(t.scheduled);
   };
   const whole = { allowDecimal: false, allowNegative: false, hideControls: true };

@@ -133,9 +133,9 @@ final class BackupCommand extends Noun {
                     throw new AdminFailure(
                             "a schedule outlasts temporary keys: give permanent ones, without AWS_SESSION_TOKEN");
                 }
+                order.putAll(Map.of("every", every, "last", rule.last(), "days", rule.days()));
                 // A schedule that can't work fails here, in front of the operator, and leaves the old one in force.
                 await(client, client.post(order, "backup"));
-                order.putAll(Map.of("every", every, "last", rule.last(), "days", rule.days()));
                 client.put(order, "backup", "schedule");
             }
             admin.print(client.get("backup", "schedule"));

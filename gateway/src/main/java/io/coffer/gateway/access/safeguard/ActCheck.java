@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,7 +34,7 @@ public final class ActCheck {
     private final Safeguards safeguards;
     private final Safeguards.Parts parts;
     private final Identity sender;
-    private final @Nullable GuardedCall call;
+    private @Nullable GuardedCall call;
     private final Set<Act> entered = EnumSet.noneOf(Act.class);
     private String approval = "";
     private boolean freshCode;
@@ -80,6 +81,17 @@ public final class ActCheck {
     /** The same for an act on a bucket or on its versions. */
     public void protect(Act act, Bucket bucket, Object... ids) throws RequestException {
         protect(act, "bucket " + bucket.qualifiedName(), bucket.id(), List.of(ids));
+    }
+
+    /** The same for the trial of another operation with the same arguments. It needs the approval of that operation, and leaves it unused. */
+    public void protectTrial(String operation, Act act, String subject) throws RequestException {
+        GuardedCall trial = Objects.requireNonNull(call);
+        call = new GuardedCall(trial.api(), operation, trial.request(), trial.arguments());
+        protect(act, subject);
+        if (!approval.isEmpty()) {
+            safeguards.approvals().giveBack(approval);
+            approval = "";
+        }
     }
 
     /** The time of day at which the approved call was first sent; empty unless it runs on an approval. */

@@ -257,4 +257,21 @@ final class ClusterActsTest extends ActsFixture {
             refusing.stop(0);
         }
     }
+
+    @Test
+    void oneApprovalCoversAScheduleAndItsTrial() {
+        node(Node.Role.METASERVER, "m1", "h1", Node.State.UP);
+        String body = " {'location':'/backup','key':'c2VjcmV0','every':'1h','last':3}";
+        String id = approved(Act.CHANGE_BACKUPS, () -> send("POST backup" + body));
+        assertThat(call("GET approvals/" + id).toString()).contains("PutBackupSchedule", "1h");
+        ask("POST backup" + body.replace("c2VjcmV0", "b3RoZXJz"));
+        call("POST backup" + body);
+        ask("PUT backup/schedule" + body.replace(":3", ":1"));
+        call("PUT backup/schedule" + body);
+        assertThat(stateOf(id)).isEqualTo("EXECUTED");
+
+        now += 600_000;
+        ask("POST backup" + body.replace("}", ",'takeOver':true}"));
+        call("POST backup" + body);
+    }
 }

@@ -26,6 +26,10 @@ import java.util.Optional;
 
 /** Backups of the metadata in the admin interface. It only takes orders: a metaserver carries them out. Thread-safe. */
 final class BackupOperations {
+    static final String PUT_SCHEDULE = "PutBackupSchedule";
+
+    private static final String SUBJECT = "the metadata backups";
+
     private final MetadataService metadata;
     private final BackupJobs jobs;
     private final InstantSource clock;
@@ -88,17 +92,22 @@ final class BackupOperations {
             throws AdminException, RefusedException, RequestException, BackupException {
         BackupOrder order = order(request, request.flag("takeOver"));
         writerOf(order, map());
-        protect(request, order);
+        if (!request.has("every") || order.takeOver()) {
+            describe(request, order);
+            request.protect(Act.CHANGE_BACKUPS, SUBJECT);
+        } else if (isNew(wanted(request, order))) {
+            describe(request, order);
+            request.check().protectTrial(PUT_SCHEDULE, Act.CHANGE_BACKUPS, SUBJECT);
+        }
         return begin(order);
     }
 
     /** A backup contains the cluster key, and the caller chooses its place and its passphrase. */
-    private static void protect(AdminRequest request, BackupOrder order) throws RequestException {
+    private static void describe(AdminRequest request, BackupOrder order) {
         request.note("endpoint", order.endpoint());
         request.note("region", order.region());
         request.note("accessKey", order.accessKey());
         request.note("encrypted", Boolean.toString(!order.key().isEmpty()));
-        request.protect(Act.CHANGE_BACKUPS, "the metadata backups");
     }
 
     /** Needs no passphrase, because the schedule stores it. */
@@ -141,31 +150,39 @@ final class BackupOperations {
             throw AdminException.invalid("a schedule outlasts temporary keys: give permanent ones");
         }
         BackupOrder order = order(request, false);
-        BackupSchedule schedule;
-        try {
-            Duration every = BackupSchedule.parseInterval(request.required("every"));
-            ExpiryRule keep = new ExpiryRule(request.count("last"), request.count("days"));
-            schedule = new BackupSchedule(
-                    order, every, keep, Math.max(clock.millis(), jobs.health().lastMillis() + every.toMillis()));
-        } catch (IllegalArgumentException e) {
-            throw AdminException.invalid(String.valueOf(e.getMessage()));
-        }
+        BackupSchedule schedule = wanted(request, order);
         writerOf(order, map());
-        if (jobs.agenda()
-                .schedule()
-                .filter(old -> old.order().equals(order)
-                        && old.every().equals(schedule.every())
-                        && old.keep().equals(schedule.keep()))
-                .isEmpty()) {
-            protect(request, order);
+        if (isNew(schedule)) {
+            describe(request, order);
+            request.protect(Act.CHANGE_BACKUPS, SUBJECT);
         }
         jobs.schedule(Optional.of(schedule));
         return ListedSchedule.of(schedule);
     }
 
+    private BackupSchedule wanted(AdminRequest request, BackupOrder order) throws AdminException, BackupException {
+        try {
+            Duration every = BackupSchedule.parseInterval(request.required("every"));
+            ExpiryRule keep = new ExpiryRule(request.count("last"), request.count("days"));
+            return new BackupSchedule(
+                    order, every, keep, Math.max(clock.millis(), jobs.health().lastMillis() + every.toMillis()));
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private boolean isNew(BackupSchedule schedule) throws BackupException {
+        return jobs.agenda()
+                .schedule()
+                .filter(old -> old.order().equals(schedule.order())
+                        && old.every().equals(schedule.every())
+                        && old.keep().equals(schedule.keep()))
+                .isEmpty();
+    }
+
     void deleteSchedule(AdminRequest request) throws BackupException, RequestException {
         if (jobs.agenda().schedule().isPresent()) {
-            request.protect(Act.CHANGE_BACKUPS, "the metadata backups");
+            request.protect(Act.CHANGE_BACKUPS, SUBJECT);
             jobs.schedule(Optional.empty());
         }
     }

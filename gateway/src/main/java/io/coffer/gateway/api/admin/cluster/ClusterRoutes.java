@@ -234,7 +234,13 @@ public final class ClusterRoutes {
                                 FULL,
                                 "Begins a backup of the metadata. 409 BackupRunning while another is under way.")
                         .body(order)
-                        .body(Field.flag("takeOver", "Takes over the backup target after a restore."))
+                        .body(
+                                Field.flag("takeOver", "Takes over the backup target after a restore."),
+                                Field.name(
+                                        "every",
+                                        "Makes this the trial of the schedule with the same body. One approval then covers both calls."),
+                                Field.count("last", "As in that schedule."),
+                                Field.count("days", "As in that schedule."))
                         .lenient()
                         .answers(BackupOperations.ListedBackup.class, backups::create),
                 route(
@@ -243,7 +249,7 @@ public final class ClusterRoutes {
                                 READ_ONLY,
                                 "Shows the backup schedule. 404 NoSuchSchedule without one.")
                         .answers(BackupOperations.ListedSchedule.class, backups::getSchedule),
-                route("PutBackupSchedule", "PUT backup/schedule", FULL, "Replaces the backup schedule.")
+                route(BackupOperations.PUT_SCHEDULE, "PUT backup/schedule", FULL, "Replaces the backup schedule.")
                         .body(order)
                         .body(
                                 Field.name("every", "The time between two backups, such as 6h.")
