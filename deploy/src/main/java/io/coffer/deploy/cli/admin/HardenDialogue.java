@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin;
 
 import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.common.unit.Durations;
 import io.coffer.deploy.backup.S3Location;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.core.error.RequestError;
@@ -9,6 +10,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -136,11 +138,19 @@ record HardenDialogue(AdminCommand admin, AdminClient client) {
 
     /** The review names only some of the buckets at a time. */
     private void windows() throws AdminFailure {
-        Map<String, String> window = Map.of("length", days() + 'd');
+        long wanted = Duration.ofDays(Long.parseLong(days())).toSeconds();
         Set<String> done = new HashSet<>();
         for (List<String> open; !done.containsAll(open = HardenCommand.names(check("recovery-windows"))); ) {
             for (String bucket : open) {
-                client.put(window, "buckets", bucket, "window");
+                // A longer window is listed because of its shortening, which its present length withdraws.
+                long present = client.get("buckets", bucket, "window")
+                        .path("lengthSeconds")
+                        .asLong();
+                client.put(
+                        Map.of("length", Durations.print(Duration.ofSeconds(Math.max(wanted, present)))),
+                        "buckets",
+                        bucket,
+                        "window");
                 done.add(bucket);
                 admin.progress("Setting windows: " + done.size());
             }

@@ -20,10 +20,13 @@ import io.coffer.common.metadata.recovery.RollbackProgress;
 import io.coffer.common.metadata.recovery.RolledBackReply;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.metadata.recovery.WindowQuery;
+import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -106,6 +109,22 @@ public final class RecoveryWindows {
         return metadata.hasReached(KnownVersions.RELEASE_0_4)
                 ? metadata.query(new WindowQuery.ListWindows(start))
                 : new WindowsReply(List.of(), 0, 0, 0);
+    }
+
+    /** The waiting shortenings by bucket id. The window of a deleted bucket ends too, but no sooner than its kept data would have expired. */
+    public Map<Long, WindowState.Shortening> shortenings() throws RefusedException, RequestException {
+        Map<Long, WindowState.Shortening> waiting = new HashMap<>();
+        long start = 0;
+        do {
+            WindowsReply page = states(start);
+            for (WindowsReply.BucketWindow window : page.windows()) {
+                if (window.bucket().isLive() && window.state().shortening() != null) {
+                    waiting.put(window.bucket().id().value(), window.state().shortening());
+                }
+            }
+            start = page.next();
+        } while (start != 0);
+        return waiting;
     }
 
     /** A page of the changes of a rollback in place. Its next key leads across partitions, and is empty after the last page. */

@@ -2,6 +2,9 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.KeyUse;
 import java.time.Duration;
@@ -54,5 +57,18 @@ final class HardeningTest extends OperatorsFixture {
     @Test
     void aKeyWithoutADeviceGetsNoSession() {
         refused(send("POST second-factor/session {'oneTimeCode':'123456'}"), 403, "InvalidAuthenticationCode");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"off", "1s"})
+    void aWindowThatIsAboutToShrinkIsMissing(String length) {
+        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.OWN.newest()));
+        group.given().bucket("scans", ROOT);
+        call("PUT buckets/scans/window {'length':'14d'}");
+        call("PUT buckets/scans/window {'length':'" + length + "'}");
+        assertThat(names("recovery-windows")).contains("scans");
+
+        call("PUT buckets/scans/window {'length':'14d'}");
+        assertThat(names("recovery-windows")).doesNotContain("scans");
     }
 }

@@ -6,6 +6,7 @@ import io.coffer.common.backup.job.BackupOrder;
 import io.coffer.common.backup.job.BackupSchedule;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
@@ -25,9 +26,11 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.config.ClusterSettings;
 import io.coffer.gateway.feature.replication.pair.Pairs;
+import io.coffer.gateway.store.object.RecoveryWindows;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The review of a store's protection against a stolen key. It changes nothing, and calls no outside server. */
 public record HardeningRoutes(
@@ -45,7 +48,8 @@ public record HardeningRoutes(
                 .lists(HardeningCheck.class, this::review));
     }
 
-    private Page<HardeningCheck> review(AdminRequest request) throws RequestException, BackupException {
+    private Page<HardeningCheck> review(AdminRequest request)
+            throws RefusedException, RequestException, BackupException {
         parts.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Safeguards");
         SafeguardRule rule = parts.identities().safeguards().rule();
         SettingsReview hosts = new SettingsReview(settings.survey());
@@ -98,20 +102,25 @@ public record HardeningRoutes(
                 : item.met("Backups are scheduled to " + order.location() + " in another store.");
     }
 
-    private HardeningCheck windows() throws RequestException {
+    private HardeningCheck windows() throws RefusedException, RequestException {
+        Set<Long> shrinking = new RecoveryWindows(parts.metadata(), parts.buckets())
+                .shortenings()
+                .keySet();
         BucketsReply page = parts.buckets().list(null, "", "", "", Query.MAX_PAGE);
         return new Item(
                         "recovery-windows",
                         "Recovery windows",
-                        "Run 'coffer admin bucket window BUCKET 14d' for each bucket.")
+                        "Run 'coffer admin bucket window BUCKET 14d' for each bucket. Its present length withdraws a shortening.")
                 .judge(
                         page.buckets().stream()
                                 .filter(bucket -> bucket.state() == Bucket.State.ACTIVE
-                                        && bucket.window().lengthMillis() == 0
+                                        && (bucket.window().lengthMillis() == 0
+                                                || shrinking.contains(
+                                                        bucket.id().value()))
                                         && bucket.settings().partition().lock().defaultRetention() == null)
                                 .map(Bucket::qualifiedName)
                                 .toList(),
-                        "These buckets have neither a recovery window nor a default retention.",
+                        "These buckets have no default retention, and their recovery window is missing or about to be shortened.",
                         page.truncated() ? "Only the first " + page.buckets().size() + " buckets were checked." : "",
                         "Every bucket has a recovery window or a default retention.");
     }

@@ -12,9 +12,6 @@ import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.ResolvedReply;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.metadata.recovery.BucketActivity;
-import io.coffer.common.metadata.recovery.WindowQuery;
-import io.coffer.common.metadata.recovery.WindowState;
-import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.common.metadata.usage.WindowSample;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.error.RequestException;
@@ -103,7 +100,7 @@ public final class WindowWatch implements Step {
                     .filter(this::hasNewLosses)
                     .sorted(Comparator.comparingLong(WindowSample::lossMinute))
                     .forEach(due::addFirst);
-            incidents.setShortenings(shortenings());
+            incidents.setShortenings(windows.shortenings());
         }
         List<Incident> known = due.isEmpty() ? List.of() : incidents.all();
         for (int i = 0; i < BUCKETS_PER_STEP && !due.isEmpty(); i++) {
@@ -120,22 +117,6 @@ public final class WindowWatch implements Step {
         boolean isRecent = sample.lossMinute() > TimeUnit.MILLISECONDS.toMinutes(clock.millis()) - CATCH_UP;
         return isRecent
                 && (last == null || last.lossMinute() != sample.lossMinute() || last.lossMark() != sample.lossMark());
-    }
-
-    /** The window of a deleted bucket ends too, but no sooner than its kept data would have expired. */
-    private Map<Long, WindowState.Shortening> shortenings() throws RefusedException, RequestException {
-        Map<Long, WindowState.Shortening> waiting = new HashMap<>();
-        long start = 0;
-        do {
-            WindowsReply page = metadata.query(new WindowQuery.ListWindows(start));
-            for (WindowsReply.BucketWindow window : page.windows()) {
-                if (window.bucket().isLive() && window.state().shortening() != null) {
-                    waiting.put(window.bucket().id().value(), window.state().shortening());
-                }
-            }
-            start = page.next();
-        } while (start != 0);
-        return waiting;
     }
 
     /** Examines the hour before each minute with new losses. */
