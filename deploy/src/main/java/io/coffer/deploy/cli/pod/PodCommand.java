@@ -9,6 +9,7 @@ import io.coffer.deploy.cli.admin.AdminFailure;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -28,6 +29,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -49,9 +52,14 @@ public final class PodCommand implements Callable<Integer> {
     private static final String NODE = "node";
     private static final String VOLUME_ID = NODE + "/volume-id";
     private static final String OUTPUT = "/run/coffer";
+    private static final String GIVEN_TOKEN = "given-token";
+    private static final int MAX_TOKEN_BYTES = 4096;
     private static final int ID_BYTES = 4;
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final int CONNECT_TIMEOUT_MILLIS = 3000;
+
+    /** The wait for a person may take days, and each refusal is audited. */
+    private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(5);
 
     /** The server's container may wait long for its image, and this command is not repeated when that container restarts. */
     private static final String TOKEN_LIFE = "24h";
@@ -119,7 +127,13 @@ public final class PodCommand implements Callable<Integer> {
         FileSystem output = RealFileSystem.at(OUTPUT);
         String variables = "COFFER_NODE_NAME=%s-%s\nCOFFER_INITIALIZE=%s\n".formatted(name, id, founds);
         if (!joined && !founds) {
-            output.replace("token", awaitToken(root).getBytes(StandardCharsets.UTF_8));
+            List<URI> admins = peers.stream()
+                    .map(peer -> URI.create(
+                            "http://" + peer + ":" + defaults.admin().address().port()))
+                    .toList();
+            output.replace(
+                    "token",
+                    awaitToken(admins, root, output, System.err::println).getBytes(StandardCharsets.UTF_8));
             variables += "COFFER_NODE_TOKEN_FILE=" + OUTPUT + "/token\n";
         }
         output.replace("variables", variables.getBytes(StandardCharsets.UTF_8));
@@ -152,12 +166,26 @@ public final class PodCommand implements Callable<Integer> {
      * <p>The call has no TLS, and a peer's former address may belong to a stranger by now. So the token is sealed: whoever reads or repeats the call
      * learns nothing, and nobody can answer with the token of another cluster.
      */
-    private String awaitToken(RootCredentials root) throws InterruptedException {
+    String awaitToken(List<URI> admins, RootCredentials root, FileSystem output, Consumer<String> log)
+            throws InterruptedException {
         Set<String> told = new HashSet<>();
+        BiConsumer<String, String> tell = (kind, reason) -> {
+            if (told.add(kind)) {
+                log.accept("Waiting for a join token: " + reason);
+            }
+        };
         while (true) {
-            for (String peer : peers) {
-                URI admin = URI.create(
-                        "http://" + peer + ":" + defaults.admin().address().port());
+            try {
+                if (output.exists(GIVEN_TOKEN)) {
+                    return Invitation.parse(
+                                    new String(output.readSmall(GIVEN_TOKEN, MAX_TOKEN_BYTES), StandardCharsets.UTF_8))
+                            .text();
+                }
+            } catch (IOException | IllegalArgumentException e) {
+                tell.accept(GIVEN_TOKEN, OUTPUT + "/" + GIVEN_TOKEN + ": " + e.getMessage());
+            }
+            Duration pause = PAUSE;
+            for (URI admin : admins) {
                 try (AdminClient client = new AdminClient(
                         admin, root.accessKey(), root.secretKey(), Trust.SYSTEM, InstantSource.system())) {
                     String sealed = client.post(
@@ -167,17 +195,25 @@ public final class PodCommand implements Callable<Integer> {
                     return Invitation.open(sealed, root.secretKey(), name, random)
                             .text();
                 } catch (GeneralSecurityException e) {
-                    if (told.add(peer)) {
-                        System.err.println("Waiting for a join token: the answer of " + admin
-                                + " is not sealed with the root key");
-                    }
+                    tell.accept(admin.toString(), "the answer of " + admin + " is not sealed with the root key");
                 } catch (AdminFailure e) {
-                    if (told.add(peer + " " + e.code())) {
-                        System.err.println("Waiting for a join token: " + e.getMessage());
+                    if (e.is(RequestError.SECOND_FACTOR_REQUIRED) || e.is(RequestError.APPROVAL_REQUIRED)) {
+                        pause = PAUSE_AFTER_REFUSAL;
+                        tell.accept(e.code(), advice(e));
+                    } else {
+                        tell.accept(admin + " " + e.code(), String.valueOf(e.getMessage()));
                     }
                 }
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(pause);
         }
+    }
+
+    private String advice(AdminFailure refusal) {
+        return (refusal.is(RequestError.APPROVAL_REQUIRED)
+                        ? refusal.getMessage() + " This pod repeats it by itself."
+                        : "the cluster requires a one-time code, which a pod does not have.")
+                + " An operator can run 'coffer admin token create --role metaserver --bare > token', and then 'kubectl exec -i %s -c prepare -- dd of=%s/%s < token'."
+                        .formatted(name, OUTPUT, GIVEN_TOKEN);
     }
 }
