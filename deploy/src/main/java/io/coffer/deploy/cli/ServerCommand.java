@@ -59,6 +59,7 @@ public final class ServerCommand implements Callable<Integer> {
             "COFFER_SECRET_KEY" + SecretVariable.FILE,
             "COFFER_SESSION_TOKEN",
             "COFFER_SESSION_TOKEN" + SecretVariable.FILE,
+            "COFFER_CODE",
             "COFFER_JAVA_OPTS",
             "COFFER_LOG_FORMAT",
             "COFFER_LOG_LEVEL");
