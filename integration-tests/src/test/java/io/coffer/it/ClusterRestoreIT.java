@@ -1,6 +1,7 @@
 package io.coffer.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
@@ -155,6 +156,29 @@ class ClusterRestoreIT {
 
             assertThat(run(cluster, "restore.md", " cluster restore ")).contains("Nothing of the backup is lost");
             assertThat(readAll(s3)).containsExactlyInAnyOrderElementsOf(acknowledged);
+        }
+    }
+
+    @Test
+    void aHardenedClusterIsRestoredAtOnceAndStaysHardened() throws Exception {
+        Files.writeString(temp.resolve("passphrase"), "four words and more\n");
+        // Every process inherits a code that was meant for the command.
+        try (ClusterProcesses cluster =
+                ClusterProcesses.start(temp.resolve("cluster"), Map.of("COFFER_CODE", "123456"), 3, 1, 1)) {
+            cluster.admin(0, "safeguards", "set", "--approvals=on", "--waiting-time=1s");
+            assertThatThrownBy(() -> run(cluster, "backup.md", " --every ")).hasMessageContaining("Approval is needed");
+            Awaitility.await()
+                    .atMost(PATIENCE)
+                    .until(() -> cluster.admin(0, "approval", "list").toString().contains("APPROVED"));
+            run(cluster, "backup.md", " --every ");
+            cluster.stop();
+            loseMetaservers(cluster);
+
+            run(cluster, "restore.md", " cluster restore ");
+            cluster.names("metaserver").forEach(cluster::awaitMember);
+            assertThat(CofferCommand.end(Map.of(), "cluster", "add", "gateway", "--dir=" + temp.resolve("cluster"))
+                            .complaints())
+                    .contains("Approval is needed");
         }
     }
 

@@ -47,6 +47,7 @@ public record MetaserverConfig(
         ServerConfig.Recovery recovery,
         AuditConfig audit,
         OutboundConfig outbound,
+        LockSettings locks,
         @KeysOf(SwitchKeys.class) Layer switches,
         Optional<Boolean> clusterSettings,
         GivenKeys given) {
@@ -68,6 +69,7 @@ public record MetaserverConfig(
                 new ServerConfig.Recovery(),
                 new AuditConfig(),
                 new OutboundConfig(),
+                new LockSettings(),
                 Layer.EMPTY,
                 Optional.empty(),
                 GivenKeys.NONE);
@@ -89,7 +91,7 @@ public record MetaserverConfig(
                 new ServerConfig.Encryption(),
                 audit,
                 outbound,
-                new LockSettings(),
+                locks,
                 switches,
                 new FederationSettings(),
                 new SwiftSettings(),

@@ -157,6 +157,7 @@ final class SmallCluster implements AutoCloseable {
                         first.recovery(),
                         first.audit(),
                         first.outbound(),
+                        first.locks(),
                         first.switches(),
                         first.clusterSettings(),
                         first.given()),
@@ -316,6 +317,7 @@ final class SmallCluster implements AutoCloseable {
                 defaults.recovery(),
                 defaults.audit(),
                 defaults.outbound(),
+                defaults.locks(),
                 defaults.switches(),
                 defaults.clusterSettings(),
                 defaults.given());

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -199,12 +200,20 @@ final class LocalCluster implements AutoCloseable {
             return;
         }
         ClusterNode restored = joined.getFirst();
-        process(restored).start(files.config(restored), variables);
-        process(restored).awaitMetaserver(READY_TIMEOUT);
-        try (Membership members = new Membership(restored, root)) {
+        // The restored safeguards would delay the tokens, so the root key is exempt until they exist.
+        Map<String, String> rescue = new HashMap<>(variables);
+        rescue.put("COFFER_LOCKS_RESCUE_KEY", root.accessKey());
+        NodeProcess process = process(restored);
+        process.terminate(STOP_TIMEOUT);
+        // A session from an earlier code would take the place of that key.
+        try (Membership members = new Membership(restored, root, Map.of())) {
+            process.start(files.config(restored), rescue);
+            process.awaitMetaserver(READY_TIMEOUT);
             for (ClusterNode node : empty) {
                 files.invite(node, members.invite(node.role()));
             }
+        } finally {
+            process.terminate(STOP_TIMEOUT);
         }
     }
 

@@ -26,8 +26,13 @@ final class Membership implements AutoCloseable {
 
     /** @param asked a process that runs and has the admin interface */
     Membership(ClusterNode asked, RootCredentials root) {
+        this(asked, root, System.getenv());
+    }
+
+    /** @param environment may name a one-time code and the place of kept sessions */
+    Membership(ClusterNode asked, RootCredentials root, Map<String, String> environment) {
         this.client = AdminClient.attended(
-                URI.create(asked.adminUrl()), root, Trust.SYSTEM, WallClock.SYSTEM::now, System.getenv());
+                URI.create(asked.adminUrl()), root, Trust.SYSTEM, WallClock.SYSTEM::now, environment);
     }
 
     /** A token with which a node joins. */

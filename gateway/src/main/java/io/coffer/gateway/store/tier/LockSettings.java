@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param allowWeakerProtection whether conversions and storage classes may move locked versions to a protection that tolerates fewer failures. See
  *     docs/concepts/protection.md#locked-versions
  * @param longestWindow the longest recovery window of a bucket, and the longest lifetime of a view. See docs/use/recovery-window.md#the-window
- * @param rescueKey the id of a key of the root that needs neither the second factor nor approval at this gateway. See docs/operate/harden.md#if-you-are-locked-out
+ * @param rescueKey the id of a key of the root that needs neither the second factor nor approval in this process. See docs/operate/harden.md#if-you-are-locked-out
  */
 public record LockSettings(
         List<String> tiers, boolean allowWeakerProtection, Duration longestWindow, String rescueKey) {

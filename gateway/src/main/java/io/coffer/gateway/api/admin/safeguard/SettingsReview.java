@@ -67,7 +67,7 @@ record SettingsReview(SettingsSurvey survey) {
                         hostsWhere(value -> !value.isEmpty(), "locks.rescue-key"),
                         "These hosts exempt a key from the second factor and from approvals.",
                         gap(),
-                        "No gateway exempts a key.");
+                        "No host exempts a key.");
     }
 
     /** The hosts with a node that knows these keys, and on which all their values meet the condition. */
