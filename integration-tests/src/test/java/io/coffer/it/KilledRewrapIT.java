@@ -21,7 +21,6 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 /** A store that is killed in the middle of wrapping data keys anew goes on when it is started again. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class KilledRewrapIT {
     private static final int OBJECTS = 60;
 

@@ -37,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The visible effects of a flipped bit in the metadata of a store of one process, and in its backups. */
 @Tag(Suite.STORAGE)
-@Tag(Suite.CI)
 final class RottenStoreTest {
     /** Small enough for the metadata, where it is in a blob file. */
     private static final byte[] OBJECT = new byte[4000];

@@ -34,7 +34,6 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 /** Lifecycle rules remove objects from a running store, in which a day takes a second. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class LifecycleIT {
     private static final Duration LONG = Duration.ofSeconds(60);
 

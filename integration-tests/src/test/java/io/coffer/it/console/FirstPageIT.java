@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The frame of the console: its size, its languages and its palette. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.CONSOLE)
-@Tag(Suite.CI)
 final class FirstPageIT {
     @AutoClose
     static final Chromium CHROMIUM = new Chromium();

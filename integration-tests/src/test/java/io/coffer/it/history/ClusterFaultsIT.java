@@ -237,7 +237,6 @@ class ClusterFaultsIT {
     }
 
     @Test
-    @Tag(Suite.CI)
     void metaserversMayLoseTheirMetadataOneAfterTheOther() throws Exception {
         load("lost-metadata");
         history.awaitProgress();
