@@ -46,21 +46,15 @@ public record Identities(
         IdentityStore store = new IdentityStore(metadata, credentials);
         RandomTexts texts = new RandomTexts(random);
         Devices devices = new Devices(metadata, sealer.sealer(), clock, random);
-        IdentityAccess access = new IdentityAccess(store, safeguards, devices);
+        RootPasswords roots = new RootPasswords(metadata, clock);
+        IdentityAccess access = new IdentityAccess(store, safeguards, devices, roots);
         Entities entities = new Entities(store, access, switches, clock, texts);
         return new Identities(
                 access,
                 entities,
                 new ManagedPolicies(entities),
                 new AccessKeys(store, entities, access, sealer, switches, clock, texts),
-                new Passwords(
-                        entities,
-                        new RootPasswords(metadata, clock),
-                        devices,
-                        access,
-                        shares.passwords(),
-                        clock,
-                        random),
+                new Passwords(entities, roots, devices, access, shares.passwords(), clock, random),
                 new SecondFactors(devices, new VirtualDevices(metadata, devices), access, safeguards, clock),
                 new Tenants(store, switches, clock),
                 new Sessions(store, credentials, new SessionTokens(sealer), clock, texts),

@@ -24,9 +24,9 @@ public final class IdentityAccess {
 
     private final IdentityActs acts;
 
-    IdentityAccess(IdentityStore store, Safeguards safeguards, Devices devices) {
+    IdentityAccess(IdentityStore store, Safeguards safeguards, Devices devices, RootPasswords roots) {
         this.store = store;
-        this.acts = new IdentityActs(store, safeguards, devices);
+        this.acts = new IdentityActs(store, safeguards, devices, roots);
     }
 
     IdentityActs acts() {

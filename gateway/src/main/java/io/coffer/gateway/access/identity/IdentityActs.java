@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the protected acts among the changes of identities, for every protocol. They are the changes that could turn one operator into two, or shut an operator out.
  * Thread-safe.
  */
-record IdentityActs(IdentityStore store, Safeguards safeguards, Devices devices) {
+record IdentityActs(IdentityStore store, Safeguards safeguards, Devices devices, RootPasswords roots) {
 
     /** Checks the creation, change or deletion of an entity. */
     void ofEntity(Caller caller, @Nullable Entity before, @Nullable Entity after) throws RequestException {
@@ -42,7 +42,7 @@ record IdentityActs(IdentityStore store, Safeguards safeguards, Devices devices)
             case OpenIdProvider _ -> protect(caller, Act.CHANGE_IDENTITY_PROVIDER, entity.arn());
             case Group _, ManagedPolicy _ -> {
                 if (before != null && after != null && bindsOperator(entity)) {
-                    protect(caller, Act.CHANGE_OPERATOR, entity.arn(), entity.id());
+                    protect(caller, Act.CHANGE_OPERATOR, entity.arn(), entity.id(), gainedRevisions(before, after));
                 }
             }
             case Role _ -> {}
@@ -64,7 +64,12 @@ record IdentityActs(IdentityStore store, Safeguards safeguards, Devices devices)
                 || !after.groups().equals(before.groups())
                 || !after.permissions().equals(before.permissions())
                 || !after.info().withChangedMillis(0).equals(before.info().withChangedMillis(0))) {
-            protect(caller, Act.CHANGE_OPERATOR, before.arn(), before.id());
+            protect(
+                    caller,
+                    Act.CHANGE_OPERATOR,
+                    before.arn(),
+                    before.id(),
+                    after == null ? List.of() : gainedRevisions(before, after));
         } else if (!caller.is(before.account(), before.id()) || !isOwnAffair(caller, before, after)) {
             protect(caller, Act.CHANGE_CREDENTIALS, before.arn(), before.id());
         }
@@ -112,6 +117,19 @@ record IdentityActs(IdentityStore store, Safeguards safeguards, Devices devices)
                 && after.origin().equals(before.origin());
     }
 
+    /** Groups and policies change freely until they bind an operator, so the approval holds only for their state at the request. */
+    private List<String> gainedRevisions(Entity before, Entity after) throws RequestException {
+        List<Entity> gained =
+                stored(after.links().stream().filter(id -> !before.links().contains(id)));
+        return Stream.concat(gained.stream(), stored(gained.stream().flatMap(one -> one.links().stream())).stream())
+                .map(one -> one.id() + '/' + one.info().revision())
+                .toList();
+    }
+
+    private List<Entity> stored(Stream<String> ids) throws RequestException {
+        return store.withIds(ids.filter(id -> !ManagedPolicy.isBuiltIn(id)).toList());
+    }
+
     private boolean bindsOperator(Entity groupOrPolicy) throws RequestException {
         List<User> operators = store.operators(groupOrPolicy.account()).stream()
                 .filter(user -> user.operator().isOfCluster())
@@ -144,9 +162,18 @@ record IdentityActs(IdentityStore store, Safeguards safeguards, Devices devices)
         boolean harmless = user != null
                 && caller.identity().hasSecondFactor()
                 && safeguards.rule().secondFactor();
-        if (!own || !(ends || harmless)) {
+        if (!own || !(ends || harmless) || mayBeOnlyWayIn(caller, user, key)) {
             protect(caller, Act.CHANGE_CREDENTIALS, user == null ? "the root" : user.arn(), key.user());
         }
+    }
+
+    /** A thief of a session must not take the key behind it from an owner who has no login, and so needs that key for the veto. */
+    private boolean mayBeOnlyWayIn(Caller caller, @Nullable User user, AccessKey key) throws RequestException {
+        return key.accessKey().equals(caller.identity().standing().lineage().accessKey())
+                && safeguards.rule().secondFactor()
+                && (user == null
+                        ? roots.find(key.account()).isEmpty()
+                        : user.password() == null && user.origin().isEmpty());
     }
 
     /** @param replaced whether a new password is set, and not only the old one removed */

@@ -103,8 +103,8 @@ public final class Passwords {
         requireMayChangeRoot(caller, account);
         if (rootHasOne(account.id())) {
             access.acts().ofRootPassword(caller, account, false);
+            roots.change(account.id(), _ -> Optional.empty());
         }
-        roots.change(account.id(), _ -> Optional.empty());
     }
 
     /** The password is worth as much as a key of the account's root, and that of the root account makes a full operator. */

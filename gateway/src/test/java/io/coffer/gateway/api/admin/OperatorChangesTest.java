@@ -131,4 +131,24 @@ final class OperatorChangesTest extends OperatorsFixture {
                         .status())
                 .isEqualTo(200);
     }
+
+    @Test
+    void theApprovalOfANewPermissionEndsWhenItsPolicyChanges() {
+        call("POST accounts/root/groups {'name':'staff'}");
+        call("POST accounts/root/groups {'name':'team'}");
+        call("PUT accounts/root/groups/team/members/bob");
+        call("POST accounts/root/policies {'name':'shared','document':" + READ + "}");
+        call("PUT accounts/root/groups/staff/policies/shared");
+        requireApprovals();
+        List<String> changes = List.of(
+                "PUT accounts/root/users/bob/policies/shared",
+                "PUT accounts/root/groups/staff/members/bob",
+                "PUT accounts/root/groups/team/policies/shared");
+        changes.forEach(change -> approve(bob, ask(change)));
+
+        call("PUT accounts/root/policies/shared " + DENIAL);
+
+        assertThat(changes)
+                .allSatisfy(change -> assertThat(stateOf(ask(change))).isEqualTo("PENDING"));
+    }
 }

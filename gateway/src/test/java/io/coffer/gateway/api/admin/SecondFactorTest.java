@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Signing in with a device, and changing devices. */
 @Tag(Suite.FEATURES)
@@ -239,5 +240,27 @@ final class SecondFactorTest extends FactorFixture {
 
     private static String only(String code) {
         return "{'oneTimeCode':'" + code + "'}";
+    }
+
+    @Test
+    void aSessionCannotTakeAwayTheOnlyWayInOfItsOwner() throws RequestException {
+        call("DELETE accounts/root/users/ann/password");
+        use(ROOT_KEY);
+        JsonNode ofRoot = call(enable("", propose(""))).get("session");
+        require(true);
+
+        use(new Key(
+                keyOf(ofRoot).id(),
+                keyOf(ofRoot).secret(),
+                ofRoot.get("sessionToken").asString()));
+        refused(send("POST keys/ROOT/disable"), 403, "ApprovalRequired");
+
+        use(session(ann, "GetSessionToken" + withCode()));
+        Key next = key("'account':'root','user':'ann'");
+        refused(send("POST keys/" + ann.id() + "/rotate {}"), 403, "ApprovalRequired");
+        refused(send("DELETE keys/" + ann.id()), 403, "ApprovalRequired");
+
+        use(session(next, "GetSessionToken" + withCode()));
+        done(send("DELETE keys/" + ann.id()));
     }
 }
