@@ -100,8 +100,15 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
      * Changes one setting of a bucket. INVALID_BUCKET_STATE when others forbid it: versioning can't be suspended where
      * versions can be locked, and they can be locked only where versioning is enabled. A setting that partitions also
      * need takes effect once they have it and {@link NoteSettingsApplied} confirms that.
+     *
+     * @param keepsRetention whether it is refused with SOURCE_CHANGED if it would weaken the default retention. It needs version 7
      */
-    record SetBucketSetting(BucketId bucket, BucketSetting setting) implements BucketCommand<BucketReply> {
+    record SetBucketSetting(BucketId bucket, BucketSetting setting, boolean keepsRetention)
+            implements BucketCommand<BucketReply> {
+        public SetBucketSetting(BucketId bucket, BucketSetting setting) {
+            this(bucket, setting, false);
+        }
+
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             CommandMessages.SetBucketSetting.Builder m =
@@ -134,7 +141,7 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
                     }
                 }
             }
-            envelope.setSetBucketSetting(m);
+            envelope.setSetBucketSetting(m.setKeepsRetention(keepsRetention));
         }
 
         public static SetBucketSetting fromMessage(CommandMessages.SetBucketSetting m) {
@@ -156,7 +163,8 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
                         case ENCRYPTION -> new BucketSetting.Encrypted(BucketEncryption.fromMessage(m.getEncryption()));
                         case NO_ENCRYPTION -> new BucketSetting.Encrypted(null);
                         case SETTING_NOT_SET -> throw new IllegalArgumentException("an unknown or empty setting");
-                    });
+                    },
+                    m.getKeepsRetention());
         }
     }
 

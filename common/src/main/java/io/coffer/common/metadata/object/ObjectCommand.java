@@ -293,17 +293,30 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
      * Changes a version's tags, ACL, retention, legal hold or file time. NO_SUCH_KEY, NO_SUCH_VERSION, also for a delete marker;
      * INVALID_BUCKET_STATE for a lock in a bucket that has none, OBJECT_LOCKED if the existing lock forbids it,
      * INVALID_ARGUMENT for a retention that is over.
+     *
+     * @param keepsHolds whether it is refused with SOURCE_CHANGED if it would lift or shorten a hold. It needs version 7
      */
     record ChangeVersion(
-            PartitionRef partition, String key, VersionSelector version, VersionChange change, boolean ifCurrent)
+            PartitionRef partition,
+            String key,
+            VersionSelector version,
+            VersionChange change,
+            boolean ifCurrent,
+            boolean keepsHolds)
             implements ObjectCommand<PutReply> {
+        public ChangeVersion(
+                PartitionRef partition, String key, VersionSelector version, VersionChange change, boolean ifCurrent) {
+            this(partition, key, version, change, ifCurrent, false);
+        }
+
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             CommandMessages.ChangeVersion.Builder m = CommandMessages.ChangeVersion.newBuilder()
                     .setPartition(partition.toMessage())
                     .setKey(key)
                     .setVersion(version.toMessage())
-                    .setIfCurrent(ifCurrent);
+                    .setIfCurrent(ifCurrent)
+                    .setKeepsHolds(keepsHolds);
             switch (change) {
                 case VersionChange.Tags tags -> m.getTagsBuilder().addAllTags(ObjectAttributes.toMessages(tags.tags()));
                 case VersionChange.Retention(
@@ -350,7 +363,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     m.getKey(),
                     VersionSelector.fromMessage(m.getVersion()),
                     change,
-                    m.getIfCurrent());
+                    m.getIfCurrent(),
+                    m.getKeepsHolds());
         }
     }
 

@@ -8,8 +8,12 @@ import io.coffer.common.metadata.bucket.BucketReply;
 public sealed interface WindowCommand extends SystemGroupCommand<BucketReply> {
     BucketId bucket();
 
-    /** Lengthens the window at once. A shorter length, or 0, applies only after the present length has passed. */
-    record SetWindow(BucketId bucket, long lengthMillis) implements WindowCommand {}
+    /** Lengthens the window at once. A shorter length, or 0, applies only after the present length has passed, and is ignored with {@code neverShortens}. */
+    record SetWindow(BucketId bucket, long lengthMillis, boolean neverShortens) implements WindowCommand {
+        public SetWindow(BucketId bucket, long lengthMillis) {
+            this(bucket, lengthMillis, false);
+        }
+    }
 
     /** Takes a name beside that of the bucket, which may be deleted. BUCKET_EXISTS, TOO_MANY_BUCKETS, OUTSIDE_WINDOW. */
     record CreateView(BucketId bucket, String name, long momentMicros, long lifetimeMillis) implements WindowCommand {}

@@ -30,15 +30,18 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
      * @param payload null for a description alone; {@link Payload.Assembled} takes all parts of an upload
      * @param adopts whether an adoption has found it. It is ignored if it was seen before, and the refusal is NO_SUCH_ENTITY once the adoption has ended
      * @param overrules whether the adoption takes it although it was skipped, or is older than the adopted null version. It needs version 7
+     * @param keepsHolds whether it is refused with SOURCE_CHANGED if it would release or shorten an event hold. It needs version 7
      */
     record PutReplica(
             PartitionRef partition,
             ObjectVersion version,
             @Nullable Payload payload,
             boolean adopts,
-            boolean overrules) implements ReplicaCommand<Reply.Done> {
+            boolean overrules,
+            boolean keepsHolds)
+            implements ReplicaCommand<Reply.Done> {
         public PutReplica(PartitionRef partition, ObjectVersion version, @Nullable Payload payload, boolean adopts) {
-            this(partition, version, payload, adopts, false);
+            this(partition, version, payload, adopts, false, false);
         }
 
         /** The id and the date follow from the sequence and the provenance, as they do in the stored version. */
@@ -76,7 +79,8 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
                     .setAttributes(version.attributes().toMessage())
                     .setProvenance(version.provenance().toMessage())
                     .setAdopts(adopts)
-                    .setOverrules(overrules);
+                    .setOverrules(overrules)
+                    .setKeepsHolds(keepsHolds);
             if (version.checksum() != null) {
                 m.setChecksum(version.checksum().toMessage());
             }
@@ -106,7 +110,8 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
                             provenance),
                     m.hasPayload() ? Payload.fromMessage(m.getPayload()) : null,
                     m.getAdopts(),
-                    m.getOverrules());
+                    m.getOverrules(),
+                    m.getKeepsHolds());
         }
     }
 

@@ -38,6 +38,7 @@ public final class ActCheck {
     private final Set<Act> entered = EnumSet.noneOf(Act.class);
     private String approval = "";
     private boolean freshCode;
+    private boolean passed;
     private OptionalLong askedMillis = OptionalLong.empty();
 
     ActCheck(Safeguards safeguards, Safeguards.Parts parts, Identity sender, @Nullable GuardedCall call) {
@@ -64,6 +65,7 @@ public final class ActCheck {
                 && !(sender instanceof Identity.Signed signed && safeguards.isRescueKey(signed))) {
             approval = claim(rule, act, subject, Arrays.toString(ids));
         }
+        passed = true;
         if (rule.alarms()) {
             entered.add(act);
             safeguards
@@ -92,6 +94,11 @@ public final class ActCheck {
             safeguards.approvals().giveBack(approval);
             approval = "";
         }
+    }
+
+    /** Whether the call has passed as a protected act. */
+    public boolean isProtected() {
+        return passed;
     }
 
     /** The time of day at which the approved call was first sent; empty unless it runs on an approval. */

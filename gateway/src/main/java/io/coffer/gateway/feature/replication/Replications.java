@@ -20,6 +20,8 @@ import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.access.meter.Throttle;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.access.work.Author;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -49,6 +51,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +93,8 @@ public final class Replications implements Measured {
     }
 
     /** Replaces the whole configuration, except for the rule of a pair, and makes the sender its author. Unlike {@link #set}, which is for operators, it takes no used bucket of a shared remote. */
-    public void replace(Bucket bucket, String role, Map<RemoteBucket, List<ReplicationRule>> rules, Request sender)
+    public void replace(
+            Bucket bucket, String role, Map<RemoteBucket, List<ReplicationRule>> rules, Request sender, ActCheck check)
             throws RequestException {
         Author author = Author.of(sender, site.metadata());
         if (author == null) {
@@ -100,14 +104,17 @@ public final class Replications implements Measured {
                 ReplicationRights.refuseFormOfOperator(one.getKey(), one.getValue(), present);
             }
         }
-        change(bucket, role, author, rules, to -> !to.isPaired(), false);
+        change(bucket, role, author, rules, to -> !to.isPaired(), false, check);
     }
 
     /**
      * Adds a destination or replaces its rules for an operator, and keeps the other destinations. A new destination must answer, and must be able to take the
      * bucket's versions; the error is otherwise InvalidRequest with the cause.
+     *
+     * @param check null for the rule of a pair
      */
-    public void set(Bucket bucket, RemoteBucket to, List<ReplicationRule> rules) throws RequestException {
+    public void set(Bucket bucket, RemoteBucket to, List<ReplicationRule> rules, @Nullable ActCheck check)
+            throws RequestException {
         List<ReplicationDestination> others = of(site.metadata().again(bucket)).configured().stream()
                 .filter(one -> !one.bucket().equals(to))
                 .toList();
@@ -133,17 +140,18 @@ public final class Replications implements Measured {
                                 .mapToObj(i -> rules.get(i).ranked(place + i))
                                 .toList()),
                 to::equals,
-                true);
+                true,
+                check);
     }
 
     /** Ends the replication to a destination, which keeps its replicas. */
     public void remove(Bucket bucket, RemoteBucket to) throws RequestException {
-        change(bucket, "", null, Map.of(), to::equals, false);
+        change(bucket, "", null, Map.of(), to::equals, false, null);
     }
 
     /** Removes the whole configuration, except for the rule of a pair. */
-    public void removeAll(Bucket bucket) throws RequestException {
-        change(bucket, "", null, Map.of(), to -> !to.isPaired(), false);
+    public void removeAll(Bucket bucket, ActCheck check) throws RequestException {
+        change(bucket, "", null, Map.of(), to -> !to.isPaired(), false, check);
     }
 
     private void change(
@@ -152,7 +160,8 @@ public final class Replications implements Measured {
             @Nullable Author author,
             Map<RemoteBucket, List<ReplicationRule>> wanted,
             Predicate<RemoteBucket> replaced,
-            boolean takesUsed)
+            boolean takesUsed,
+            @Nullable ActCheck check)
             throws RequestException {
         Bucket bucket = site.metadata().again(given);
         if (wanted.isEmpty() && of(bucket).configured().isEmpty()) {
@@ -167,6 +176,7 @@ public final class Replications implements Measured {
         for (Map.Entry<RemoteBucket, List<ReplicationRule>> one : wanted.entrySet()) {
             site.residency().require(bucket, one.getKey(), one.getValue());
         }
+        protect(check, bucket, of(bucket), wanted, replaced);
         site.owners().prepare();
         List<ReplicationDestination> known = of(bucket).destinations();
         List<ReplicationDestination> destinations = new ArrayList<>();
@@ -196,11 +206,32 @@ public final class Replications implements Measured {
         }
         claim(bucket, added);
         while (true) {
-            int lane = store(bucket, destinations, replaced, taken);
+            int lane = store(bucket, destinations, replaced, taken, check);
+            if (check != null) {
+                check.keepAlarms();
+            }
             taken = lanesOf(bucket, added);
             if (lane == 0 || !taken.contains(lane)) {
                 return;
             }
+        }
+    }
+
+    private static void protect(
+            @Nullable ActCheck check,
+            Bucket bucket,
+            ReplicationRules present,
+            Map<RemoteBucket, List<ReplicationRule>> wanted,
+            Predicate<RemoteBucket> replaced)
+            throws RequestException {
+        List<String> reduced = present.configured().stream()
+                .filter(one -> replaced.test(one.bucket())
+                        && ReplicationRule.maySendLess(wanted.getOrDefault(one.bucket(), List.of()), one.rules()))
+                .map(one -> one.bucket().toString())
+                .sorted()
+                .toList();
+        if (check != null && !reduced.isEmpty()) {
+            check.protect(Act.STOP_REPLICATION, bucket, reduced);
         }
     }
 
@@ -298,9 +329,14 @@ public final class Replications implements Measured {
             Bucket bucket,
             List<ReplicationDestination> destinations,
             Predicate<RemoteBucket> replaced,
-            Set<Integer> taken)
+            Set<Integer> taken,
+            @Nullable ActCheck check)
             throws RequestException {
+        Map<RemoteBucket, List<ReplicationRule>> wanted = destinations.stream()
+                .collect(Collectors.toMap(ReplicationDestination::bucket, ReplicationDestination::rules));
         Bucket changed = site.subscriptions().change(bucket, before -> {
+            // The rules may have grown during the trials.
+            protect(check, bucket, ReplicationRules.of(before), wanted, replaced);
             int lane = before.stream().mapToInt(Subscription::lane).max().orElse(0);
             while (lane == 0 || taken.contains(lane)) {
                 lane = 1 + random.get().nextInt(Subscription.LANES);

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.NamedValue.Stored;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
@@ -15,6 +16,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -83,7 +85,14 @@ final class KeyDocument {
                 List<MasterKey> after = change.of(before);
                 Map<UUID, KeyUsers> given = usersOf(after);
                 given.entrySet().removeAll(usersOf(before).entrySet());
-                users.update(known -> with(known, given));
+                users.update(known -> {
+                    for (UUID id : given.keySet()) {
+                        if (theirs.containsKey(id) && !Objects.equals(known.get(id), theirs.get(id))) {
+                            throw new RequestException(RequestError.CONCURRENT_MODIFICATION);
+                        }
+                    }
+                    return with(known, given);
+                });
                 return after.stream()
                         .map(key -> key.withUsers(KeyUsers.ANYBODY))
                         .toList();

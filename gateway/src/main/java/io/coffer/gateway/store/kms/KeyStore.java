@@ -324,11 +324,16 @@ public final class KeyStore {
     }
 
     public MasterKey setUsers(UUID id, KeyUsers users) throws RequestException, KeyStoreException {
+        return setUsers(id, users, true);
+    }
+
+    /** @param mayWithdraw without it, the key stays as it is if it has gained other users meanwhile */
+    public MasterKey setUsers(UUID id, KeyUsers users, boolean mayWithdraw) throws RequestException, KeyStoreException {
         return replace(id, key -> {
             if (BuiltInKey.STORE.is(key)) {
                 throw new KeyStoreException(Reason.BUILT_IN, "the key of SSE-S3 serves whoever may use the bucket");
             }
-            return key.withUsers(users);
+            return mayWithdraw || users.includes(key.users()) ? key.withUsers(users) : key;
         });
     }
 

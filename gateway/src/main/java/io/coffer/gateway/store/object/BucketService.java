@@ -272,11 +272,17 @@ public final class BucketService {
 
     /** Changes a setting; it is in effect when this returns. The error is InvalidBucketState. */
     public void set(Bucket bucket, BucketSetting setting) throws RequestException {
+        set(bucket, setting, false);
+    }
+
+    /** @param keepsRetention whether it fails with OperationAborted if a stronger default retention is stored by then */
+    public void set(Bucket bucket, BucketSetting setting, boolean keepsRetention) throws RequestException {
         if (setting instanceof BucketSetting.Locks(ObjectLock lock)) {
             EventHolds.requireStorable(metadata, lock);
         }
         try {
-            Bucket changed = metadata.submit(new BucketCommand.SetBucketSetting(bucket.id(), setting))
+            Bucket changed = metadata.submit(new BucketCommand.SetBucketSetting(
+                            bucket.id(), setting, keepsRetention && metadata.hasReached(KnownVersions.RELEASE_0_4)))
                     .bucket();
             buckets.put(changed);
             settle(changed);

@@ -9,6 +9,7 @@ import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.upload.PartsPage;
@@ -119,6 +120,21 @@ public final class ObjectLookup {
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_KEY) {
                 return null;
+            }
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** The lock of a version. A missing one has none. */
+    public VersionLock lockOf(Bucket bucket, String key, VersionSelector version) throws RequestException {
+        try {
+            return locate(bucket, key, version, Window.NONE)
+                    .version()
+                    .attributes()
+                    .lock();
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_KEY || e.refusal() == Refusal.NO_SUCH_VERSION) {
+                return VersionLock.NONE;
             }
             throw Refusals.toS3(e);
         }

@@ -471,6 +471,19 @@ public final class ObjectService {
             VersionChange change,
             VersionCheck check)
             throws RequestException {
+        return change(bucket, key, asked, target, change, check, false);
+    }
+
+    /** @param keepsHolds whether it fails with OperationAborted if it would lift or shorten a hold */
+    public PutReply change(
+            Bucket bucket,
+            String key,
+            VersionSelector asked,
+            VersionSelector target,
+            VersionChange change,
+            VersionCheck check,
+            boolean keepsHolds)
+            throws RequestException {
         EventHolds.requireStorable(metadata, change);
         ObjectLookup.requireKnown(metadata, bucket, target);
         beginWrite(bucket, key);
@@ -480,7 +493,8 @@ public final class ObjectService {
             return metadata.submit(
                     bucket,
                     key,
-                    partition -> new ObjectCommand.ChangeVersion(partition, key, target, change, ifCurrent));
+                    partition ->
+                            new ObjectCommand.ChangeVersion(partition, key, target, change, ifCurrent, keepsHolds));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_KEY || e.refusal() == Refusal.NO_SUCH_VERSION) {
                 head(bucket, key, asked, check);

@@ -74,8 +74,17 @@ public final class Replicas {
 
     /** Merges the description of a version, or stores a delete marker. Returns false if the version's bytes are needed. */
     public boolean offer(Bucket bucket, ObjectVersion version) throws RequestException {
+        return offer(bucket, version, false);
+    }
+
+    /** @param mayShortenHold whether the safeguards allow that. Otherwise such an offer fails with OperationAborted */
+    public boolean offer(Bucket bucket, ObjectVersion version, boolean mayShortenHold) throws RequestException {
         try {
-            submit(bucket, version, null);
+            submit(
+                    bucket,
+                    version,
+                    null,
+                    !mayShortenHold && version.attributes().lock().eventHold() != null);
             return true;
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_VERSION) {
@@ -95,7 +104,7 @@ public final class Replicas {
             metadata.submit(
                     bucket,
                     version.key(),
-                    partition -> new ReplicaCommand.PutReplica(partition, version, null, true, overrules));
+                    partition -> new ReplicaCommand.PutReplica(partition, version, null, true, overrules, false));
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_ENTITY) {
                 throw refused(e);
@@ -115,12 +124,14 @@ public final class Replicas {
         }
     }
 
-    private Reply submit(Bucket bucket, ObjectVersion version, @Nullable Payload payload)
+    private Reply submit(Bucket bucket, ObjectVersion version, @Nullable Payload payload, boolean keepsHolds)
             throws RefusedException, RequestException {
         metadata.requireVersion(KnownVersions.RELEASE_0_3, "Replicas");
         EventHolds.requireStorable(metadata, version.attributes());
         return metadata.submit(
-                bucket, version.key(), partition -> new ReplicaCommand.PutReplica(partition, version, payload, false));
+                bucket,
+                version.key(),
+                partition -> new ReplicaCommand.PutReplica(partition, version, payload, false, false, keepsHolds));
     }
 
     private static RequestException refused(RefusedException e) {
@@ -144,7 +155,7 @@ public final class Replicas {
                         boolean keeps = version.checksum() != null
                                 || version.provenance().source() == Provenance.Source.COFFER;
                         ObjectVersion summed = keeps ? version : version.withContent(version.parts(), checksum);
-                        stored.commit(() -> submit(object.bucket(), summed, stored.payload()));
+                        stored.commit(() -> submit(object.bucket(), summed, stored.payload(), false));
                     });
         } catch (RefusedException e) {
             present(object.bucket(), version, e);
@@ -286,7 +297,7 @@ public final class Replicas {
                 given.attributes().withEncryption(upload.attributes().encryption()),
                 given.provenance());
         try {
-            submit(bucket, version, new Payload.Assembled(upload.id(), parts));
+            submit(bucket, version, new Payload.Assembled(upload.id(), parts), false);
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.PRECONDITION_FAILED || e.refusal() == Refusal.INVALID_ARGUMENT) {
                 uploads.abort(bucket, version.key(), upload.id());

@@ -14,6 +14,7 @@ import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.metaserver.memory.Interceptor;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -98,5 +99,10 @@ abstract class ActsFixture extends OperatorsFixture {
         return command instanceof ClusterCommand.SetDocument set
                 ? !Set.of(ValueNames.APPROVALS, ValueNames.WEAKENINGS).contains(set.name())
                 : !command.getClass().getSimpleName().matches("(Begin|Cancel)BucketDeletion|(Close|Reopen)Partition");
+    }
+
+    /** Lets another call land between the check of the next call and its command. */
+    void justBefore(Class<?> command, Runnable other) {
+        group.intercept(Interceptor.before(_ -> other.run()).times(1).when(call -> command.isInstance(call.message())));
     }
 }

@@ -10,13 +10,16 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.AccountId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.rpc.TestAuthority;
 import io.coffer.common.seal.ClusterKey;
@@ -81,7 +84,10 @@ final class ClusterActsTest extends ActsFixture {
 
         String schedule = "PUT backup/schedule {'location':'/backup','every':'1h','last':3}";
         needsApproval(Act.CHANGE_BACKUPS, schedule);
+        now += 1000;
+        group.forgetCalls();
         call(schedule);
+        assertThat(group.commands()).isEmpty();
         call("POST backup/schedule/run");
         needsApproval(Act.CHANGE_BACKUPS, "DELETE backup/schedule");
         call("DELETE backup/schedule");
@@ -161,6 +167,8 @@ final class ClusterActsTest extends ActsFixture {
                         .create(ROOT, "", "")
                         .id();
         call(key + "/share {'users':'lab'}");
+        justBefore(ClusterCommand.SetDocument.class, () -> call(key + "/share {'users':'every-account'}"));
+        refused(send(key + "/share {'users':'lab,shop'}"), 409, "ConcurrentModification");
         needsApproval(Act.DISABLE_MASTER_KEY, key + "/share {'users':'shop'}");
         call(key + "/share {'users':'every-account'}");
         needsApproval(Act.DISABLE_MASTER_KEY, key + "/share {'users':'shop'}");
@@ -244,7 +252,9 @@ final class ClusterActsTest extends ActsFixture {
             for (String change : List.of(
                     "PUT remotes/west {'bytesPerSecond':65536}", "PUT remotes/west/buckets/copy {'accounts':'lab'}")) {
                 needsApproval(Act.CHANGE_REMOTE, change);
+                group.forgetCalls();
                 call(change);
+                assertThat(group.commands()).isEmpty();
             }
             needsApproval(Act.CHANGE_REMOTE, "DELETE remotes/unused");
             tiers.change(cold, state -> state.with(new TierState.Claim("token", 1, false)));
@@ -273,5 +283,44 @@ final class ClusterActsTest extends ActsFixture {
         now += 600_000;
         ask("POST backup" + body.replace("}", ",'takeOver':true}"));
         call("POST backup" + body);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://thief.test#@far.test, https://thief.test#@far.test",
+        "https://thief.test?@far.test, https://thief.test?@far.test",
+        "https://name:secret@far.test, https://[hidden]@far.test"
+    })
+    void approversSeeTheRealHost(String given, String shown) {
+        node(Node.Role.METASERVER, "m1", "h1", Node.State.UP);
+        String id = ask("POST backup {'location':'s3://b/p','endpoint':'" + given + "'}");
+
+        assertThat(call("GET approvals/" + id).at("/arguments/endpoint").asString())
+                .isEqualTo(shown);
+    }
+
+    @Test
+    void approversSeeAValueThatIsCleared() {
+        String id =
+                ask("PUT remotes/east {'endpoint':'http://127.0.0.1:1','accessKey':'K','secretKey':'s','accounts':''}");
+
+        assertThat(call("GET approvals/" + id).at("/arguments/accounts").asString())
+                .isEqualTo("(empty)");
+    }
+
+    @Test
+    void theAlarmOfAHalfDeletedAccountStays() throws Exception {
+        user("lab", "dean", "none");
+        approve(bob, ask("DELETE accounts/lab?force=true"));
+        AccountId lab = group.accounts().stream()
+                .filter(one -> one.name().equals("lab"))
+                .findFirst()
+                .orElseThrow()
+                .id();
+        justBefore(IdentityCommand.DeleteEntity.class, () -> group.given().bucket("late", lab));
+
+        assertThat(send("DELETE accounts/lab?force=true").status()).isEqualTo(409);
+
+        assertThat(identities.safeguards().weakenings().all()).anyMatch(one -> one.act() == Act.FORCE_DELETE_ACCOUNT);
     }
 }

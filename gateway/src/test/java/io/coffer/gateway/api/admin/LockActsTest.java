@@ -3,10 +3,14 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.object.EventHold;
+import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
@@ -111,7 +115,7 @@ final class LockActsTest extends ActsFixture {
         idIn(post(frame(released, ReplicaRequest.Step.WHOLE, "text")));
         assertThatThrownBy(() -> new ReplicaReceiver(replications.site(), false)
                         .receive(group.bucket("vault"), "key", new ByteArrayInputStream(offer), offer.length, null))
-                .hasMessageContaining("Approval is needed");
+                .hasMessageContaining("The safeguards protect the event hold");
         assertThat(stored().attributes().lock()).isEqualTo(lock);
         needsApproval(Act.LIFT_HOLD, () -> post(offer));
         assertThat(stored().attributes().lock().isUnderEventHold()).isFalse();
@@ -207,5 +211,76 @@ final class LockActsTest extends ActsFixture {
         needsApproval(Act.STOP_REPLICATION, "POST jobs/replication/pause");
         call("POST jobs/replication/pause");
         call("POST jobs/rebalance/pause");
+    }
+
+    @Test
+    void aHoldThatIsSetDuringAFreeCallStays() throws Exception {
+        justBefore(ObjectCommand.ChangeVersion.class, () -> s3Done(HOLD.formatted("ON")));
+        assertThat(s3(HOLD.formatted("OFF")).text()).contains("OperationAborted");
+        justBefore(ObjectCommand.ChangeVersion.class, () -> s3Done(EVENT.formatted(9)));
+        assertThat(s3(EVENT.formatted(1)).text()).contains("OperationAborted");
+
+        assertThat(stored().attributes().lock().hold()).isTrue();
+        assertThat(stored().attributes().lock().holdDuration()).isEqualTo(new HoldDuration(9, 0));
+    }
+
+    @Test
+    void aHoldThatIsSetWhileAReplicaArrivesStays() throws Exception {
+        s3Done(UNTIL.formatted(2030));
+        ObjectVersion own = stored();
+        VersionLock lock = own.attributes().lock();
+        EventHold release = new EventHold(null, (now + 60_000) * 1000);
+        ObjectVersion released = own.with(
+                own.owner(),
+                own.attributes().withLock(lock.withRetention(lock.mode(), lock.untilMillis(), release)),
+                own.provenance());
+        justBefore(ReplicaCommand.PutReplica.class, () -> s3Done(EVENT.formatted(9)));
+
+        FakeExchange answer = post(frame(released, ReplicaRequest.Step.WHOLE, "text"));
+
+        assertThat(stored().attributes().lock().isUnderEventHold()).isTrue();
+        assertThat(answer.text()).contains("OperationAborted");
+    }
+
+    @Test
+    void aDefaultRetentionThatIsSetDuringAFreeCallStays() {
+        justBefore(BucketCommand.SetBucketSetting.class, () -> s3Done(byDefault("COMPLIANCE", "<Days>90</Days>")));
+
+        assertThat(s3(byDefault("GOVERNANCE", "<Days>1</Days>")).text()).contains("OperationAborted");
+        assertThat(s3Done("GET /vault?object-lock").text()).contains("COMPLIANCE");
+    }
+
+    @Test
+    void aReplicationThatIsWidenedDuringAFreeCallStays() {
+        makeLocked("copy");
+        String start = "PUT buckets/vault/replication {'destination':'copy','prefix':'%s'}";
+        call(start.formatted("narrow"));
+        justBefore(BucketCommand.SetBucketDocument.class, () -> call(start.formatted("")));
+
+        ask(start.formatted("narrow"));
+
+        assertThat(s3Done("GET /vault?replication").text()).doesNotContain("narrow");
+    }
+
+    @Test
+    void theApprovalToEndAReplicationCoversNoLaterDestination() {
+        makeLocked("copy");
+        makeLocked("later");
+        call("PUT buckets/vault/replication {'destination':'copy'}");
+        String id = approved(Act.STOP_REPLICATION, () -> s3("DELETE /vault?replication"));
+        call("PUT buckets/vault/replication {'destination':'later'}");
+
+        assertThat(idIn(s3("DELETE /vault?replication"))).isNotEqualTo(id);
+    }
+
+    @Test
+    void aDeletionWithABypassCanBeRepeated() {
+        String item = "<Object><Key>key</Key><VersionId>%s</VersionId></Object>";
+        s3Done("DELETE /vault/key?versionId=" + version, BYPASS);
+        s3Done("DELETE /vault/key?versionId=" + version, BYPASS);
+
+        s3Done("POST /vault?delete <Delete>" + item.formatted(version) + item.formatted(put()) + "</Delete>", BYPASS);
+
+        assertThat(s3("GET /vault/key").status()).isEqualTo(404);
     }
 }

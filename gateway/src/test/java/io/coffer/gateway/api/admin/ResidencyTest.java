@@ -58,7 +58,8 @@ final class ResidencyTest extends AdminFixture {
     }
 
     private void replicate(String bucket, String to, String prefix) throws Exception {
-        replications.set(group.bucket(bucket), RemoteBucket.parse(to), List.of(ReplicationRule.ofAll(to, prefix)));
+        replications.set(
+                group.bucket(bucket), RemoteBucket.parse(to), List.of(ReplicationRule.ofAll(to, prefix)), null);
     }
 
     private void assertRefused(String bucket, String to, String prefix) {

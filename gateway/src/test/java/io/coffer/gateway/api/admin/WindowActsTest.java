@@ -156,4 +156,17 @@ final class WindowActsTest extends ActsFixture {
         needsApproval(Act.WEAKEN_DEFAULT_RETENTION, "PATCH accounts/lab/profile {'profile':''}");
         needsApproval(Act.SHORTEN_WINDOW, "PUT profile {}");
     }
+
+    @Test
+    void aWindowThatIsLengthenedDuringAFreeCallStays() {
+        requireApprovals();
+        justBefore(WindowCommand.SetWindow.class, () -> call("PUT buckets/backups/window {'length':'9h'}"));
+
+        call("PUT buckets/backups/window {'length':'1h'}");
+        passMinutes(600);
+        group.tell(new WindowCommand.AdvanceWindow(group.bucket("backups").id()));
+
+        assertThat(group.bucket("backups").window().lengthMillis())
+                .isEqualTo(Duration.ofHours(9).toMillis());
+    }
 }

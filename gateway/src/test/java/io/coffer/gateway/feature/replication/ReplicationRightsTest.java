@@ -225,7 +225,8 @@ class ReplicationRightsTest {
         replications.set(
                 store.metadata.bucket("source"),
                 new RemoteBucket("", "copy"),
-                List.of(ReplicationRule.ofAll("copy", "")));
+                List.of(ReplicationRule.ofAll("copy", "")),
+                null);
         assertArrives();
     }
 
@@ -243,7 +244,8 @@ class ReplicationRightsTest {
         replications.set(
                 store.metadata.bucket("source"),
                 new RemoteBucket("", "copy"),
-                List.of(ReplicationRule.ofAll("copy", "reports/")));
+                List.of(ReplicationRule.ofAll("copy", "reports/")),
+                null);
         String rule = owner.ok("GET", "/source?replication", "").text();
         owner.ok("PUT", "/source?replication", rule);
         assertThat(owner.send("PUT", "/source?replication", rule.replace("reports/", "r"))

@@ -31,6 +31,11 @@ final class BucketSettingRules {
         StoredBucket stored = BucketRules.require(tx, c.bucket());
         BucketSettings settings = stored.bucket().settings();
         check(settings, c.setting());
+        if (c.keepsRetention()
+                && c.setting() instanceof BucketSetting.Locks(ObjectLock lock)
+                && lock.isWeakerThan(settings.partition().lock())) {
+            throw new RefusedException(Refusal.SOURCE_CHANGED);
+        }
         WindowRules.noteChange(tx, stamp, stored.bucket(), nameOf(c.setting()));
         return put(tx, stored, settings.with(c.setting()));
     }

@@ -56,7 +56,7 @@ public final class WindowRules {
     public static Reply apply(Transaction tx, Stamp stamp, WindowCommand command) throws RefusedException {
         WindowRules rules = new WindowRules(tx, stamp, BucketRules.requireEvenDeleted(tx, command.bucket()));
         switch (command) {
-            case WindowCommand.SetWindow c -> rules.setLength(c.lengthMillis());
+            case WindowCommand.SetWindow c -> rules.setLength(c.lengthMillis(), c.neverShortens());
             case WindowCommand.CreateView c -> rules.createView(c);
             case WindowCommand.DeleteView c -> rules.deleteView(c.name());
             case WindowCommand.PurgeWindow c -> rules.purge(c.untilMicros());
@@ -112,15 +112,15 @@ public final class WindowRules {
         }
     }
 
-    private void setLength(long millis) throws RefusedException {
+    private void setLength(long millis, boolean neverShortens) throws RefusedException {
         if (stored.bucket().state() != Bucket.State.ACTIVE) {
             throw new RefusedException(Refusal.NO_SUCH_BUCKET);
         }
-        if (bounded(millis) < window.lengthMillis()) {
-            shorten(millis);
-        } else {
+        if (bounded(millis) >= window.lengthMillis()) {
             window = window.withLength(millis);
             state = state.withShortening(null);
+        } else if (!neverShortens) {
+            shorten(millis);
         }
     }
 

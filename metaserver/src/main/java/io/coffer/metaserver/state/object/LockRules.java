@@ -124,6 +124,13 @@ public final class LockRules {
         return new EventHold(hold.duration(), Math.max(scope.stamp().tick(), before == null ? 0 : before.stamp() + 1));
     }
 
+    /** Gateways decide by an earlier read whether a change needs approval, and a hold may have been set since. */
+    static void requireHoldsKept(VersionLock before, VersionLock after) throws RefusedException {
+        if ((before.hold() && !after.hold()) || HoldDuration.isShorter(after.holdDuration(), before.holdDuration())) {
+            throw new RefusedException(Refusal.SOURCE_CHANGED);
+        }
+    }
+
     static void requireLocks(PartitionScope scope) throws RefusedException {
         if (!scope.partition().settings().lock().enabled()) {
             throw new RefusedException(Refusal.INVALID_BUCKET_STATE);

@@ -1,6 +1,7 @@
 package io.coffer.metaserver.state.object;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.change.ObjectChange;
@@ -31,7 +32,9 @@ final class ReplicaMerge {
 
     private ReplicaMerge() {}
 
-    static void merge(PartitionScope scope, KeyVersions versions, StoredVersion own, ObjectVersion given) {
+    static void merge(
+            PartitionScope scope, KeyVersions versions, StoredVersion own, ObjectVersion given, boolean keepsHolds)
+            throws RefusedException {
         ObjectAttributes ours = own.attributes();
         ObjectAttributes theirs = given.attributes();
         Provenance.Stamps was = own.provenance().stamps();
@@ -42,6 +45,9 @@ final class ReplicaMerge {
         VersionLock lock = ours.lock().eventHold() == null && theirs.lock().eventHold() == null
                 ? stronger(ours.lock(), theirs.lock(), scope.stamp().lockMillis())
                 : withEventHolds(scope, ours.lock(), theirs.lock());
+        if (keepsHolds) {
+            LockRules.requireHoldsKept(ours.lock(), lock);
+        }
         ObjectAttributes merged = ours.withTags(newTags ? theirs.tags() : ours.tags())
                 .withAcl(newAcl ? theirs.acl() : ours.acl())
                 .withLock(newHold ? lock.withHold(true) : lock);

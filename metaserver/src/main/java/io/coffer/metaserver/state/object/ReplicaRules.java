@@ -115,7 +115,7 @@ public final class ReplicaRules {
                         && (own.size() != given.size() || !own.etag().equals(given.etag()))) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "The destination has another version with this id.");
         } else if (c.payload() == null) {
-            ReplicaMerge.merge(scope, versions, own, given);
+            ReplicaMerge.merge(scope, versions, own, given, c.keepsHolds());
         } else if (own.provenance().absent() && given.provenance().source() == Provenance.Source.ADOPTION) {
             versions.store(new StoredVersion(
                     own.sequence(),

@@ -39,6 +39,10 @@ final class VersionRules {
             throw new RefusedException(Refusal.PRECONDITION_FAILED);
         }
         StoredVersion changed = version.withAttributes(after(scope, version.attributes(), c.change()));
+        if (c.keepsHolds()) {
+            LockRules.requireHoldsKept(
+                    version.attributes().lock(), changed.attributes().lock());
+        }
         versions.replace(
                 scope.partition().logged()
                         ? changed.withProvenance(stamped(version.provenance(), c.change(), stamp.tick()))

@@ -152,10 +152,11 @@ final class BackupOperations {
         BackupOrder order = order(request, false);
         BackupSchedule schedule = wanted(request, order);
         writerOf(order, map());
-        if (isNew(schedule)) {
-            describe(request, order);
-            request.protect(Act.CHANGE_BACKUPS, SUBJECT);
+        if (!isNew(schedule)) {
+            return ListedSchedule.of(schedule());
         }
+        describe(request, order);
+        request.protect(Act.CHANGE_BACKUPS, SUBJECT);
         jobs.schedule(Optional.of(schedule));
         return ListedSchedule.of(schedule);
     }

@@ -168,6 +168,7 @@ final class AccountOperations {
         if (request.switchedOn("force") && identities.entities().areOffered()) {
             requireNoBuckets(account);
             request.protect(Act.FORCE_DELETE_ACCOUNT, "account " + account.name(), account.id());
+            request.check().keepAlarms();
             // If this breaks off, nobody works with half of the account's policies, and another call goes on.
             suspensions.disable(account.id(), request.scope());
             for (Class<? extends Entity> type : ORDER_OF_DELETION) {

@@ -225,10 +225,11 @@ public final class WindowRoutes {
         if (waiting != null && waiting.lengthMillis() == length.toMillis()) {
             return show(request, bucket);
         }
-        if (length.toMillis() < bucket.window().lengthMillis()) {
+        boolean shortens = length.toMillis() < bucket.window().lengthMillis();
+        if (shortens) {
             request.check().protect(Act.SHORTEN_WINDOW, bucket);
         }
-        return show(request, windows.change(new WindowCommand.SetWindow(bucket.id(), length.toMillis())));
+        return show(request, windows.change(new WindowCommand.SetWindow(bucket.id(), length.toMillis(), !shortens)));
     }
 
     private void requireBounded(String name, Duration span) throws AdminException {

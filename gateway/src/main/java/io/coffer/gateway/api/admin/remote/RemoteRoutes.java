@@ -179,7 +179,9 @@ public final class RemoteRoutes {
         if (!before.endpoint().isEmpty() && moves) {
             requireSameStore(remote);
         }
-        remotes.put(remote);
+        if (request.check().isProtected()) {
+            remotes.put(remote);
+        }
     }
 
     /** @param moves whether the endpoint changes. A new key alone concerns only the tiers that the hosts name. */

@@ -243,12 +243,7 @@ public final class ReplicationRoutes {
         if (prefix.getBytes(StandardCharsets.UTF_8).length > Keys.MAX_BYTES) {
             throw AdminException.invalid("the prefix must have at most " + Keys.MAX_BYTES + " bytes");
         }
-        List<ReplicationRule> rules = List.of(ReplicationRule.ofAll(to.toString(), prefix));
-        if (replications.of(bucket).configured().stream()
-                .anyMatch(one -> one.bucket().equals(to) && ReplicationRule.maySendLess(rules, one.rules()))) {
-            request.check().protect(Act.STOP_REPLICATION, bucket, to);
-        }
-        replications.set(bucket, to, rules);
+        replications.set(bucket, to, List.of(ReplicationRule.ofAll(to.toString(), prefix)), request.check());
     }
 
     /** Reads the name of a bucket of a remote or of this cluster. */

@@ -33,6 +33,9 @@ public final class AdminRequest {
 
     private static final Pattern USER_INFO = Pattern.compile("//[^/\"]*@");
 
+    /** Only the part that a client takes for user info, so that no request hides its host from the approvers. */
+    private static final Pattern REAL_USER_INFO = Pattern.compile("//[^/?#\"]*@");
+
     private final Route route;
     private @Nullable Caller caller;
     private final Scope scope;
@@ -138,7 +141,7 @@ public final class AdminRequest {
         for (Field field : route.query()) {
             if (!parameters(field.name()).isEmpty()) {
                 exact.put('?' + field.name(), JsonMapper.shared().writeValueAsString(parameters(field.name())));
-                shown.put(field.name(), Redaction.HIDDEN);
+                shown.put(field.name(), field.audited() ? "(empty)" : Redaction.HIDDEN);
             }
         }
         for (Field field : route.body()) {
@@ -149,11 +152,18 @@ public final class AdminRequest {
                                 .writer()
                                 .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
                                 .writeValueAsString(member(field.name())));
-                shown.put(field.name(), field.audited() ? "" : Redaction.HIDDEN);
+                if (member(field.name()).asString("?").isEmpty()) {
+                    shown.put(field.name(), "(empty)");
+                } else if (!field.audited()) {
+                    shown.put(field.name(), Redaction.HIDDEN);
+                }
             }
         }
-        shown.putAll(auditedValues());
-        shown.values().removeIf(String::isEmpty);
+        givenValues().forEach((name, value) -> {
+            if (!value.isEmpty()) {
+                shown.put(name, REAL_USER_INFO.matcher(value).replaceAll("//" + Redaction.HIDDEN + '@'));
+            }
+        });
         for (String name : route.parameters()) {
             exact.put('/' + name, path(name));
             shown.put(name, path(name));
@@ -317,6 +327,12 @@ public final class AdminRequest {
 
     /** The values of the audited fields, and the notes. */
     public Map<String, String> auditedValues() {
+        Map<String, String> values = givenValues();
+        values.replaceAll((_, value) -> USER_INFO.matcher(value).replaceAll("//"));
+        return values;
+    }
+
+    private Map<String, String> givenValues() {
         Map<String, String> values = new LinkedHashMap<>();
         route.query().stream()
                 .filter(Field::audited)
@@ -327,7 +343,6 @@ public final class AdminRequest {
                                 : parameter(field.name())));
         route.body().stream().filter(Field::audited).forEach(field -> putAudited(values, field));
         values.putAll(notes);
-        values.replaceAll((_, value) -> USER_INFO.matcher(value).replaceAll("//"));
         return values;
     }
 

@@ -164,7 +164,7 @@ final class MasterKeyOperations {
                 protect(request, key);
             }
         }
-        return told(request, () -> keys.setUsers(id, users));
+        return told(request, () -> keys.setUsers(id, users, request.check().isProtected()));
     }
 
     private KeyUsers users(AdminRequest request, String text)

@@ -190,7 +190,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
             buckets.set(bucket, new BucketSetting.Versions(versioning));
         }
         if (!isLockable && found.hasLocks()) {
-            buckets.set(bucket, new BucketSetting.Locks(new ObjectLock(true, null)));
+            buckets.set(bucket, new BucketSetting.Locks(new ObjectLock(true, null)), true);
         }
         List<Subscription> added = new ArrayList<>(List.of(adoption.subscription()));
         if (writeBack) {

@@ -180,7 +180,7 @@ public record ReplicaReceiver(Site site, boolean ofPair) {
                         "bucket " + bucket.qualifiedName() + ", version " + version.version(),
                         bucket.id(),
                         String.valueOf(version.attributes().lock().eventHold()));
-                return replicas.offer(bucket, version);
+                return replicas.offer(bucket, version, true);
             });
         }
         SafeguardRule rule = site.acts().safeguards().rule();
@@ -189,24 +189,24 @@ public record ReplicaReceiver(Site site, boolean ofPair) {
                     RequestError.INVALID_REQUEST,
                     "The safeguards protect the event hold of the replica. Lift it in the destination bucket too.");
         }
-        return replicas.offer(bucket, version);
+        return replicas.offer(bucket, version, true);
     }
 
     private boolean shortensHold(Bucket bucket, ObjectVersion given) throws RequestException {
         EventHold told = given.attributes().lock().eventHold();
-        if (told == null || !site.acts().watchesLocksOf(bucket)) {
+        if (told == null) {
             return false;
         }
         String foreign = given.version().foreign();
-        ObjectVersion own = site.objects()
+        EventHold present = site.objects()
                 .lookup()
-                .find(
+                .lockOf(
                         bucket,
                         given.key(),
                         foreign.isEmpty()
                                 ? new VersionSelector.Exact(given.version())
-                                : new VersionSelector.Foreign(foreign));
-        EventHold present = own == null ? null : own.attributes().lock().eventHold();
+                                : new VersionSelector.Foreign(foreign))
+                .eventHold();
         return present != null
                 && told.stamp() > present.stamp()
                 && HoldDuration.isShorter(told.duration(), present.duration());

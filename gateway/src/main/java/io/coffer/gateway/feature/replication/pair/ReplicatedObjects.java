@@ -43,10 +43,10 @@ public record ReplicatedObjects(Replications replications, ChangeLogs logs) impl
             return;
         }
         if (known.isEmpty()) {
-            replications.set(bucket, twin(bucket), List.of(ReplicationRule.ofAll(RemoteBucket.PAIR, "")));
+            replications.set(bucket, twin(bucket), List.of(ReplicationRule.ofAll(RemoteBucket.PAIR, "")), null);
         }
         replications.resync(bucket, twin(bucket));
-        replications.set(bucket, twin(bucket), List.of(ReplicationRule.ofAll(mark, "")));
+        replications.set(bucket, twin(bucket), List.of(ReplicationRule.ofAll(mark, "")), null);
     }
 
     @Override

@@ -30,10 +30,11 @@ record ObjectLockCodec(BucketService changes, S3Acts acts) implements Configurat
     }
 
     @Override
-    public void put(Bucket bucket, ObjectLock asked, Request request) throws RequestException {
+    public void put(Bucket named, ObjectLock asked, Request request) throws RequestException {
+        // The request has found the bucket before it read the body.
+        Bucket bucket = changes.find(named.id()).orElse(named);
         ObjectLock before = bucket.settings().partition().lock();
         if (before.enabled() && asked.equals(before)) {
-            // Writing it again could undo a stronger default that is set meanwhile.
             changes.settle(bucket);
             return;
         }
@@ -41,18 +42,19 @@ record ObjectLockCodec(BucketService changes, S3Acts acts) implements Configurat
             if (asked.isWeakerThan(before)) {
                 check.protect(Act.WEAKEN_DEFAULT_RETENTION, bucket);
             }
-            store(bucket, asked, request);
+            store(bucket, asked, request, !check.isProtected());
             return asked;
         });
     }
 
-    private void store(Bucket bucket, ObjectLock asked, Request request) throws RequestException {
+    private void store(Bucket bucket, ObjectLock asked, Request request, boolean keepsRetention)
+            throws RequestException {
         if (!request.switches().get(Switch.VERSIONING) && bucket.versioning() != Versioning.ENABLED) {
             // Clients have no other way to switch it on.
             changes.set(bucket, new BucketSetting.Versions(Versioning.ENABLED));
         }
         try {
-            changes.set(bucket, new BucketSetting.Locks(asked));
+            changes.set(bucket, new BucketSetting.Locks(asked), keepsRetention);
         } catch (RequestException e) {
             throw e.error() == RequestError.INVALID_BUCKET_STATE
                     ? new RequestException(

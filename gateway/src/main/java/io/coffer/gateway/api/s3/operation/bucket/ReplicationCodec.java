@@ -5,8 +5,6 @@ import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.gateway.access.request.Request;
-import io.coffer.gateway.access.safeguard.Act;
-import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.ReplicationConfiguration;
@@ -43,8 +41,7 @@ record ReplicationCodec(Replications replications, S3Acts acts) implements Remov
             ReplicationPermissions.require(replications.site(), request, bucket, one.getKey(), one.getValue());
         }
         acts.run("PutBucketReplication", request, check -> {
-            protect(check, bucket, asked.rules());
-            replications.replace(bucket, asked.role(), asked.rules(), request);
+            replications.replace(bucket, asked.role(), asked.rules(), request, check);
             return bucket;
         });
     }
@@ -52,19 +49,9 @@ record ReplicationCodec(Replications replications, S3Acts acts) implements Remov
     @Override
     public void remove(Bucket bucket, Request request) throws RequestException {
         acts.run("DeleteBucketReplication", request, check -> {
-            protect(check, bucket, Map.of());
-            replications.removeAll(bucket);
+            replications.removeAll(bucket, check);
             return bucket;
         });
-    }
-
-    private void protect(ActCheck check, Bucket bucket, Map<RemoteBucket, List<ReplicationRule>> wanted)
-            throws RequestException {
-        if (replications.of(bucket).configured().stream()
-                .anyMatch(one -> !one.bucket().isPaired()
-                        && ReplicationRule.maySendLess(wanted.getOrDefault(one.bucket(), List.of()), one.rules()))) {
-            check.protect(Act.STOP_REPLICATION, bucket);
-        }
     }
 
     @Override

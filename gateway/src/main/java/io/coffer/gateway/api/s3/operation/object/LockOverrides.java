@@ -49,10 +49,9 @@ public record LockOverrides(ObjectService objects, S3Acts acts) {
     private List<DeleteTarget> checked(ActCheck check, Request request, Bucket bucket, List<DeleteTarget> targets)
             throws RequestException {
         for (DeleteTarget target : targets) {
-            ObjectVersion found =
-                    target.version() == null ? null : objects.lookup().find(bucket, target.key(), target.version());
-            VersionLock lock =
-                    found == null ? VersionLock.NONE : found.attributes().lock();
+            VersionLock lock = target.version() == null
+                    ? VersionLock.NONE
+                    : objects.lookup().lockOf(bucket, target.key(), target.version());
             if (lock.retains(request.nowMillis()) && !lock.forbidsDeletion(request.nowMillis(), true)) {
                 check.protect(Act.BYPASS_GOVERNANCE, bucket);
                 return targets;
@@ -73,19 +72,19 @@ public record LockOverrides(ObjectService objects, S3Acts acts) {
             throws RequestException {
         VersionCheck permitted = new PermittedVersion(request);
         ObjectVersion found = objects.head(bucket, request.key(), asked, permitted);
-        // A repeated release is not written, because it would lift a hold that is set meanwhile.
         if (!(change instanceof VersionChange.LegalHold
                 && found.attributes().lock().released())) {
-            acts.run(
-                    operation,
-                    request,
-                    check -> objects.change(
-                            bucket,
-                            request.key(),
-                            asked,
-                            new VersionSelector.Exact(found.version()),
-                            checkedChange(check, bucket, found, change, request.nowMillis()),
-                            permitted));
+            acts.run(operation, request, check -> {
+                VersionChange allowed = checkedChange(check, bucket, found, change, request.nowMillis());
+                return objects.change(
+                        bucket,
+                        request.key(),
+                        asked,
+                        new VersionSelector.Exact(found.version()),
+                        allowed,
+                        permitted,
+                        !check.isProtected());
+            });
         }
         Headers.Builder response = new Headers.Builder();
         ObjectHead.versionId(bucket, found, response);
@@ -108,7 +107,7 @@ public record LockOverrides(ObjectService objects, S3Acts acts) {
                 && lock.retains(nowMillis)
                 && (sooner || asked.mode() != lock.mode());
         if (overrides) {
-            check.protect(Act.BYPASS_GOVERNANCE, bucket, found.version());
+            check.protect(Act.BYPASS_GOVERNANCE, bucket, found.version(), String.valueOf(lock.holdDuration()));
         }
         if (asked.eventHold() != null
                 && HoldDuration.isShorter(asked.eventHold().duration(), lock.holdDuration())) {
