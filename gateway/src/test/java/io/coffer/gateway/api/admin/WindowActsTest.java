@@ -169,4 +169,17 @@ final class WindowActsTest extends ActsFixture {
         assertThat(group.bucket("backups").window().lengthMillis())
                 .isEqualTo(Duration.ofHours(9).toMillis());
     }
+
+    @Test
+    void aRollbackThatOutlastsTheWindowIsProtected() {
+        requireApprovals();
+        String start = "POST buckets/backups/rollback {'to':'" + write("first") + "'}";
+        write("second");
+        call(start);
+        call("DELETE buckets/backups/rollback");
+        call(start);
+        passMinutes(62);
+
+        needsApproval(Act.GIVE_UP_DATA, "DELETE buckets/backups/rollback");
+    }
 }

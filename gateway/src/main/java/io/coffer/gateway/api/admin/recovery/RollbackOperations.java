@@ -18,6 +18,7 @@ import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.PublicBlocks;
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.api.admin.recovery.RollbackRoutes.PlannedChange;
 import io.coffer.gateway.api.admin.recovery.RollbackRoutes.RollbackPlan;
@@ -148,6 +149,9 @@ final class RollbackOperations {
         }
         if (running.order().isOfOperator() && request.scope() != Scope.CLUSTER) {
             throw AdminException.denied("an operator has started this rollback, and only an operator can cancel it");
+        }
+        if (running.order().momentMicros() < buckets.pastOf(bucket).earliestMicros()) {
+            request.check().protect(Act.GIVE_UP_DATA, bucket, running.id());
         }
         return status(request, windows.change(new WindowCommand.CancelRollback(bucket.id(), running.id())));
     }
