@@ -108,6 +108,12 @@ export function SignInForm({ method, previous, onDone }: Props) {
             {causeOf(signIn.error)}
           </Alert>
         )}
+        {/* Wrong guesses pause a password without saying so, and only a recovery code gets past the pause. */}
+        {method === "password" && code === undefined && isRefusal(signIn.error, "AccessDenied") && (
+          <Button variant="default" onClick={() => setCode("")}>
+            {t.useRecoveryCode}
+          </Button>
+        )}
         <Button type="submit" mt={4} loading={signIn.isPending}>
           {t.signIn}
         </Button>

@@ -25,6 +25,7 @@ export const de: typeof en = {
   passwordSaved: "Das Passwort wurde gespeichert.",
   code: "Einmalcode",
   codeHint: "Sechs Ziffern aus Ihrer Authenticator-App oder ein Wiederherstellungscode. Jeder Code gilt einmal.",
+  useRecoveryCode: "Wiederherstellungscode verwenden",
   lostDevice: "Ich habe mein Gerät und meine Wiederherstellungscodes verloren",
   lostDeviceText:
     "Bitten Sie einen Administrator, das Gerät zu ersetzen. Sind Sie Betreiber und Freigaben eingeschaltet, beantragt die Anmeldung jetzt seine Entfernung.",

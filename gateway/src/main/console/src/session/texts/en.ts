@@ -23,6 +23,7 @@ export const en = {
   passwordSaved: "The password was saved.",
   code: "One-time code",
   codeHint: "Six digits from your authenticator app, or a recovery code. Each works once.",
+  useRecoveryCode: "Use a recovery code",
   lostDevice: "I have lost my device and my recovery codes",
   lostDeviceText:
     "Ask an administrator to replace the device. If you are an operator and approvals are on, signing in now requests its removal.",

@@ -25,6 +25,7 @@ export const ko: typeof en = {
   passwordSaved: "비밀번호를 저장했습니다.",
   code: "일회용 코드",
   codeHint: "인증 앱의 6자리 숫자 또는 복구 코드입니다. 각 코드는 한 번만 쓸 수 있습니다.",
+  useRecoveryCode: "복구 코드 사용",
   lostDevice: "기기와 복구 코드를 모두 잃어버렸습니다",
   lostDeviceText:
     "관리자에게 기기 교체를 요청하세요. 운영자이고 승인 기능이 켜져 있다면 지금 로그인할 때 기기 제거가 요청됩니다.",
