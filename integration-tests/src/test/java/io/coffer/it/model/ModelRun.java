@@ -2,6 +2,7 @@ package io.coffer.it.model;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.rules.Checkout;
 import java.nio.file.Files;
@@ -67,6 +68,7 @@ final class ModelRun {
     private void play(int rounds) throws Exception {
         Random setup = new Random(random.nextLong());
         scene.start(setup);
+
         scene.views.markPresent();
         clients.forEach(client -> setup.longs(REQUESTS_OF_CLIENT).forEach(client::act));
         int backupRound = random.nextInt(1, rounds);
@@ -98,6 +100,9 @@ final class ModelRun {
         playRound(false);
         scene.views.markPresent();
         new Thief(scene).raid(random, checks, faults);
+        if (Suite.isThorough() || scene.store.isCluster()) {
+            new Guards(scene).play(random, faults);
+        }
         scene.journal.end();
     }
 

@@ -7,6 +7,7 @@ enum Promise {
     DELETIONS("Nothing deleted comes back"),
     LOCKS("A locked version stays readable and survives the loss of a disk, whatever the root key does"),
     RECOVERY("A view shows its moment, and a rollback brings it back, whatever the root key does"),
+    SAFEGUARDS("No protected act runs without approval or after a veto, and an approval or a code works once"),
     REPLICAS("Replication reports that both sites agree"),
     EVENTS("Every change has its event, in order, and there are no others"),
     SEARCH("A search finds exactly the matching objects"),

@@ -60,7 +60,7 @@ final class Site implements AutoCloseable {
         return send(method, target, document.getBytes(StandardCharsets.UTF_8), List.of(headers));
     }
 
-    private RawResponse send(RawRequest request) {
+    RawResponse send(RawRequest request) {
         try {
             return request.clockError(clock.ahead()).send();
         } catch (UncheckedIOException e) {
@@ -118,7 +118,7 @@ final class Site implements AutoCloseable {
         return pages;
     }
 
-    private static RawResponse insist(String request, Supplier<RawResponse> attempt) {
+    static RawResponse insist(String request, Supplier<RawResponse> attempt) {
         AtomicReference<RawResponse> last = new AtomicReference<>();
         Waits.untilNone(request + " is answered", () -> {
             last.set(attempt.get());
