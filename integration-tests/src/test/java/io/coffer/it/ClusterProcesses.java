@@ -72,7 +72,8 @@ public final class ClusterProcesses implements AutoCloseable {
         return startNodes(directory, Map.of(), nodes, protection);
     }
 
-    static ClusterProcesses startNodes(Path directory, Map<String, String> environment, int nodes, String protection)
+    public static ClusterProcesses startNodes(
+            Path directory, Map<String, String> environment, int nodes, String protection)
             throws IOException, InterruptedException {
         return start(directory, environment, nodes, List.of("--nodes=" + nodes, "--protection=" + protection));
     }

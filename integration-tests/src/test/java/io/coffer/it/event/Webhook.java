@@ -97,6 +97,10 @@ public final class Webhook implements AutoCloseable {
                 .toList();
     }
 
+    public List<String> bodies() {
+        return received().stream().map(Received::body).toList();
+    }
+
     /** The records in the order of their first arrival. */
     public List<JsonNode> records() {
         return received().stream()

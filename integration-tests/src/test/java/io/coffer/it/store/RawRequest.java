@@ -46,6 +46,7 @@ public final class RawRequest {
     private boolean contentLength = true;
     private @Nullable String payloadHash;
     private String region = "us-east-1";
+    private String service = "s3";
     private Duration clockError = Duration.ZERO;
 
     RawRequest(Store store, URI endpoint, String method, String target) {
@@ -84,6 +85,12 @@ public final class RawRequest {
     /** Signs for another region than {@code us-east-1}. */
     public RawRequest region(String name) {
         region = name;
+        return this;
+    }
+
+    /** Signs for another service than S3. */
+    public RawRequest service(String name) {
+        service = name;
         return this;
     }
 
@@ -178,11 +185,11 @@ public final class RawRequest {
                         .map(header -> header.getKey() + ":" + header.getValue() + "\n")
                         .collect(Collectors.joining())
                 + "\n" + names + "\n" + hash;
-        String scope = time.substring(0, 8) + "/" + region + "/s3/aws4_request";
+        String scope = time.substring(0, 8) + "/" + region + "/" + service + "/aws4_request";
         String toSign = "AWS4-HMAC-SHA256\n" + time + "\n" + scope + "\n"
                 + HexFormat.of().formatHex(digest("SHA-256", canonical.getBytes(StandardCharsets.UTF_8)));
         byte[] key = hmac(("AWS4" + store.secretKey()).getBytes(StandardCharsets.UTF_8), time.substring(0, 8));
-        for (String part : List.of(region, "s3", "aws4_request")) {
+        for (String part : List.of(region, service, "aws4_request")) {
             key = hmac(key, part);
         }
         all.add(Map.entry(
