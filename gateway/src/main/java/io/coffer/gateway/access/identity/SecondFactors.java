@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.identity;
 
-import io.coffer.gateway.store.object.BucketService;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.factor.Device;
@@ -13,6 +12,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.FactorFacts;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.store.object.BucketService;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication.pair;
 
-import io.coffer.gateway.store.object.BucketService;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccessKey;
@@ -9,6 +8,7 @@ import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.access.safeguard.Weakenings;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
