@@ -33,12 +33,10 @@ final class AccountActions {
         table.read("GetAccountAuthorizationDetails", AccountActions::details);
 
         // Terraform asks for these lists before it deletes a user or a role, and stops at an error.
-
         offerEmpty(table, "ListSigningCertificates", "Certificates", IamCall::owner);
         offerEmpty(table, "ListServiceSpecificCredentials", "ServiceSpecificCredentials", IamCall::owner);
         offerEmpty(table, "ListInstanceProfilesForRole", "InstanceProfiles", call -> call.target(Kind.ROLE));
         offerEmpty(table, "ListInstanceProfiles", "InstanceProfiles", call -> call.authorise("*"));
-
         offerEmpty(table, "ListAccountAliases", "AccountAliases", call -> call.authorise("*"));
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.iam;
 
+import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.factor.Device;
 import io.coffer.gateway.access.factor.Devices;
@@ -154,7 +155,8 @@ final class MfaActions {
     }
 
     private static Page<Listed> ofUsers(IamCall call, String after, int limit) throws RequestException {
-        Page<User> users = call.entities().list(User.class, call.account(), after, limit);
+        Page<User> users =
+                call.entities().linkedTo(User.class, call.account(), IdentityQuery.DEVICE_HOLDERS, after, limit);
         List<Listed> found = new ArrayList<>();
         for (User user : users.items()) {
             found.addAll(heldBy(call, user));

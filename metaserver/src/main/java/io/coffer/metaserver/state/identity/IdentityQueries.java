@@ -4,6 +4,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountReply;
@@ -22,6 +23,7 @@ import io.coffer.metaserver.state.account.AccessKeyRules;
 import io.coffer.metaserver.state.account.AccountQueries;
 import io.coffer.metaserver.state.account.AccountRows;
 import io.coffer.metaserver.state.account.ChangeLog;
+import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
@@ -53,7 +55,8 @@ public final class IdentityQueries {
                 String id = reader.get(IdentityRows.INDEX, IdentityRows.byName(q.account(), q.kind(), q.name()));
                 yield entities(reader, id == null ? List.of() : List.of(id));
             }
-            case IdentityQuery.ListEntities q -> list(reader, q);
+            case IdentityQuery.ListEntities q ->
+                q.linkedTo().equals(IdentityQuery.DEVICE_HOLDERS) ? deviceHolders(reader, q) : list(reader, q);
             case IdentityQuery.CountEntities q ->
                 new CountReply(EntityRules.count(reader, IdentityRows.list(q.account(), q.kind(), q.linkedTo())));
             case IdentityQuery.ResolveKey q -> {
@@ -125,6 +128,22 @@ public final class IdentityQueries {
                 q.linkedTo().isEmpty()
                         ? EntityInfo.fold(found.getLast().name())
                         : found.getLast().id());
+    }
+
+    private static EntitiesReply deviceHolders(Reader reader, IdentityQuery.ListEntities q) {
+        EntitiesReply users = list(
+                reader, new IdentityQuery.ListEntities(q.account(), q.kind(), "", q.after(), IdentityQuery.MAX_PAGE));
+        int limit = bounded(q.limit());
+        List<Entity> holders = users.entities().stream()
+                .filter(user ->
+                        reader.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.SECOND_FACTOR + user.id()))
+                                != null)
+                .toList();
+        return holders.size() <= limit
+                ? new EntitiesReply(holders, users.next())
+                : new EntitiesReply(
+                        holders.subList(0, limit),
+                        EntityInfo.fold(holders.get(limit - 1).name()));
     }
 
     private static ResolvedReply resolve(Reader reader, @Nullable AccessKey key, AccountId id, List<String> ids)
