@@ -127,6 +127,46 @@ final class HardenIT {
             }
             assertThat(mode(keptSession())).isEqualTo("rw-------");
             admin("account disable team");
+            assertThat(admin("whoami").path("accessKey").asString()).isEqualTo(StoreProcess.ACCESS_KEY);
+        }
+    }
+
+    @Test
+    void aLoneOperatorKeepsAnswersGetsAPasswordAndAddsAColleagueLater() throws Exception {
+        environment.put("HOME", home.toString());
+        try (PseudoTerminal terminal = new PseudoTerminal(home, environment, "admin harden")) {
+            terminal.answer("""
+                    destination for alarms | n
+                    audit log | n
+                    backups | y
+                    s3:// | %s
+                    passphrase | ~/missing/backup.key
+                    again | y
+                    s3:// |
+                    passphrase | ~/backup.key
+                    new buckets | y
+                    days | 7 days
+                    app for the root | n
+                    named operator | n
+                    password for the root | y
+                    New password | a long password
+                    Once more | a long password
+                    second person | y
+                    Waiting time | 3 days
+                    Switch this on | y
+                    """.formatted(home.resolve("backups")));
+            assertThat(terminal.exitCode()).isEqualTo(3);
+        }
+        assertThat(home.resolve("backup.key")).exists();
+        assertThat(missing()).doesNotContain("backups", "new-buckets", "approvals");
+        try (PseudoTerminal terminal = new PseudoTerminal(home, environment, "admin harden")) {
+            terminal.answer(
+                    "destination for alarms | n\n audit log | n\n app for the root | n\n named operator | y\n Name | ann");
+            terminal.answer("New password | a long password\n Once more | a long password");
+            terminal.answer("app shows |" + code(terminal.expect("Seed: +(\\w+)\\s"), 0) + "\n a key | n");
+            refused(
+                    terminal.expect("repeat is 'coffer admin ([^']+)'"),
+                    admin("approval list").at("/0/id").asString());
         }
     }
 

@@ -321,7 +321,7 @@ public final class AdminCommand implements Callable<Integer> {
 
     @Command(name = "whoami", description = "Show the caller's identity and role.")
     int whoami() throws AdminFailure {
-        try (AdminClient client = client()) {
+        try (AdminClient client = new AdminClient(ownKey(AdminClient.REGION))) {
             print(client.get("whoami"));
         }
         return 0;

@@ -44,8 +44,14 @@ final class AuditCopies {
             return;
         }
         File file = new File(name).getCanonicalFile();
+        if (file.isDirectory()) {
+            throw new IOException("it is a directory, so give its files, as in " + new File(name, "*"));
+        }
         if (!file.isFile()) {
-            throw new IOException(file.exists() ? "it is not a regular file" : "there is no such file");
+            throw new IOException(
+                    new File(name).exists()
+                            ? "it is not a regular file, so send it to standard input and give -"
+                            : "there is no such file");
         }
         try (StorageFile opened = RealFileSystem.portable(file.getParent()).open(file.getName(), OpenMode.READ);
                 BufferedReader lines = lines(new StorageInput(opened))) {

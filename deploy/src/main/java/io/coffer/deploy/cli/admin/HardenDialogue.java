@@ -25,8 +25,20 @@ import tools.jackson.databind.node.MissingNode;
  * The questions of {@code coffer admin harden}. Each step reads the store's state and runs ordinary commands, so a run can be interrupted and repeated.
  * The safeguards come last, because most other steps would then need approval.
  */
-record HardenDialogue(AdminCommand admin, AdminClient client) {
+final class HardenDialogue {
+    private static final String DAYS = "(?i)\\s*d(ays?)?$";
     private static final int PASSPHRASE_BYTES = 32;
+
+    private final AdminCommand admin;
+    private final AdminClient client;
+
+    /** The answers of the current step by their questions, which are the defaults when it is tried again. */
+    private final Map<String, String> answers = new HashMap<>();
+
+    HardenDialogue(AdminCommand admin, AdminClient client) {
+        this.admin = admin;
+        this.client = client;
+    }
 
     @FunctionalInterface
     private interface Step {
@@ -109,7 +121,11 @@ record HardenDialogue(AdminCommand admin, AdminClient client) {
                         "AWS_SESSION_TOKEN",
                         "")
                 : Map.of();
-        File key = new File(ask("File with the passphrase, which is created if it is missing", "coffer-backup.key"))
+        String typed = ask("File with the passphrase, which is created if it is missing", "coffer-backup.key");
+        File key = new File(
+                        typed.startsWith("~/")
+                                ? admin.environment().getOrDefault("HOME", "~") + typed.substring(1)
+                                : typed)
                 .getAbsoluteFile();
         if (!key.exists()) {
             byte[] passphrase = new byte[PASSPHRASE_BYTES];
@@ -159,7 +175,7 @@ record HardenDialogue(AdminCommand admin, AdminClient client) {
     }
 
     private String days() throws AdminFailure {
-        String days = ask("Its length in days", "14").replaceFirst("\\s*d$", "");
+        String days = ask("Its length in days", "14").replaceFirst(DAYS, "");
         if (!days.matches("[1-9]\\d{0,4}")) {
             throw new AdminFailure("the length must be a number of days, such as 14");
         }
@@ -182,9 +198,15 @@ record HardenDialogue(AdminCommand admin, AdminClient client) {
             List<String> names = operatorNames();
             more = offer(
                     names.isEmpty()
-                            ? "Add a named operator? The shared root cannot approve requests, and two named operators need not wait."
+                            ? "Add a named operator, beginning with yourself? Two of them can approve for each other, but the shared root cannot."
                             : "Add another operator besides " + String.join(", ", names) + '?',
                     this::addOperator);
+        }
+        if (operatorNames().isEmpty()
+                && !client.get("safeguards").path("approvals").asBoolean()) {
+            offer(
+                    "Set a password for the root? Without one, you cannot veto once its key is disabled.",
+                    () -> command("account", "password", "--", AdminScopeCheck.OWN_ACCOUNT));
         }
     }
 
@@ -211,7 +233,16 @@ record HardenDialogue(AdminCommand admin, AdminClient client) {
         if (agrees("Create a key with which " + name + " runs 'coffer admin'?")) {
             command("key", "create", "--user=" + name);
         }
-        client.put(Map.of("role", "full"), "accounts", AdminScopeCheck.OWN_ACCOUNT, "users", name, "operator");
+        try {
+            client.put(Map.of("role", "full"), "accounts", AdminScopeCheck.OWN_ACCOUNT, "users", name, "operator");
+        } catch (AdminFailure e) {
+            throw e.is(RequestError.APPROVAL_REQUIRED)
+                    ? new AdminFailure(
+                            e.getMessage() + " The command to repeat is 'coffer admin user operator " + name
+                                    + " full'.",
+                            e.code())
+                    : e;
+        }
         admin.print(name + " is a full operator, and signs in to the console with the account "
                 + client.get("whoami").path("account").asString() + '.');
     }
@@ -248,7 +279,10 @@ record HardenDialogue(AdminCommand admin, AdminClient client) {
             }
             if (agrees("Require a second person or a waiting time for destructive acts?")) {
                 rule.put("approvals", true);
-                rule.put("waitingTime", ask("Waiting time, in which you will certainly read an alarm", "3d"));
+                rule.put(
+                        "waitingTime",
+                        ask("Waiting time, in which you will certainly read an alarm", "3d")
+                                .replaceFirst(DAYS, "d"));
             }
         }
         if (!rule.isEmpty() && agrees("Switch this on now? Switching it off will be protected in the same way.")) {
@@ -302,6 +336,7 @@ record HardenDialogue(AdminCommand admin, AdminClient client) {
     }
 
     private void attempt(Step step) {
+        answers.clear();
         while (true) {
             try {
                 step.run();
@@ -323,14 +358,17 @@ record HardenDialogue(AdminCommand admin, AdminClient client) {
         return Confirmation.agrees(admin.terminal(), question);
     }
 
-    /** @param fallback empty if an answer is needed */
-    private String ask(String question, String fallback) throws AdminFailure {
+    /** @param usual empty if an answer is needed */
+    private String ask(String question, String usual) throws AdminFailure {
+        String fallback = answers.getOrDefault(question, usual);
         String answer = admin.terminal()
                 .ask(question + (fallback.isEmpty() ? "" : " [" + fallback + ']') + ": ")
                 .strip();
         if (answer.isEmpty() && fallback.isEmpty()) {
             throw new AdminFailure("no answer was given");
         }
-        return answer.isEmpty() ? fallback : answer;
+        String taken = answer.isEmpty() ? fallback : answer;
+        answers.put(question, taken);
+        return taken;
     }
 }

@@ -54,5 +54,7 @@ class AuditVerifyTest extends AdminCommandFixture {
                 .isOne();
         assertThat(out.toString())
                 .contains("\"problemCount\":3", "lack record 2", "second cannot be read", "no such file");
+        assertThat(run("audit", "verify", directory.toString())).isOne();
+        assertThat(out.toString()).contains(directory + "/*", "Give the original lines");
     }
 }

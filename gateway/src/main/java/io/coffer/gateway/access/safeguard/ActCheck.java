@@ -162,6 +162,7 @@ public final class ActCheck {
                 new TreeMap<>(arguments.shown()),
                 fingerprint,
                 actor,
+                signed.standing().lineage().accessKey(),
                 known.request().peer().address().getHostString(),
                 parts.clock().millis());
         Approvals.Listed found = safeguards

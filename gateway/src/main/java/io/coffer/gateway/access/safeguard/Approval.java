@@ -44,6 +44,7 @@ public record Approval(
      * The call that was refused.
      *
      * @param fingerprint a keyed hash of the requester and the exact arguments
+     * @param accessKey the permanent key behind the call or its session; empty after a login
      * @param from the client's address
      * @param millis the time of day
      */
@@ -54,6 +55,7 @@ public record Approval(
             Map<String, String> arguments,
             String fingerprint,
             Actor by,
+            String accessKey,
             String from,
             long millis) {}
 

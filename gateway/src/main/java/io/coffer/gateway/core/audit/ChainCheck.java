@@ -186,7 +186,8 @@ public final class ChainCheck {
             }
         });
         if (runs.isEmpty()) {
-            problem("The files have no chained records, so nothing was verified.");
+            problem(
+                    "The files have no chained records, so nothing was verified. Give the original lines, plain or in gzip, and not an export in another format.");
         }
         note("Lines that are no audit records", foreign);
         note("Records without a hash, which were not checked", unhashed);

@@ -161,7 +161,10 @@ public enum RequestError {
     NO_SUCH_APPROVAL("NoSuchApproval", 404, "There is no such request. 'coffer admin approval list' shows them."),
     APPROVAL_ENDED("ApprovalEnded", 409, "The request has ended."),
     SECOND_FACTOR_REQUIRED("SecondFactorRequired", 403, "This needs a session that has passed the second factor."),
-    INVALID_AUTHENTICATION_CODE("InvalidAuthenticationCode", 403, "The code is wrong, or was used before."),
+    INVALID_AUTHENTICATION_CODE(
+            "InvalidAuthenticationCode",
+            403,
+            "The code is wrong, or was used before. Try the next one, and check the device's clock."),
     TOO_MANY_TRIES("TooManyTries", 429, "Too many wrong passwords were tried. Try again in a few minutes."),
     METHOD_NOT_ALLOWED("MethodNotAllowed", 405, "The specified method is not allowed against this resource."),
     MISSING_AUTHENTICATION_TOKEN("MissingAuthenticationToken", 403, "Request is missing Authentication Token"),

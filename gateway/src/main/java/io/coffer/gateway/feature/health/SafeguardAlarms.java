@@ -13,7 +13,7 @@ final class SafeguardAlarms {
     private static final int MAX_NAME = 200;
 
     private static final String ACKNOWLEDGE =
-            " If this was not intended, undo it and disable the key. End the alarm with 'coffer admin alarm acknowledge --weakened'.";
+            " If this was not intended, undo it and replace the sender's key or password. End the alarm with 'coffer admin alarm acknowledge --weakened'.";
 
     private SafeguardAlarms() {}
 
@@ -48,12 +48,15 @@ final class SafeguardAlarms {
                                 asked.act().words(),
                                 Redaction.forLog(asked.subject(), MAX_NAME),
                                 outlook),
-                "See its arguments with 'coffer admin approval show %s'. If it was not intended, %sdisable the key."
+                "See its arguments with 'coffer admin approval show %s'. If it was not intended, %sreplace %s."
                         .formatted(
                                 request.id(),
                                 listed.state().isOpen()
                                         ? "run 'coffer admin approval veto " + request.id() + "' and "
-                                        : ""));
+                                        : "",
+                                asked.accessKey().isEmpty()
+                                        ? "the requester's password"
+                                        : "the key " + asked.accessKey()));
     }
 
     private static Alarm weakened(Weakenings.Weakening done) {

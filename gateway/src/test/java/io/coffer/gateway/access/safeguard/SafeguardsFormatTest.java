@@ -27,13 +27,14 @@ final class SafeguardsFormatTest {
                 Map.of("force", "true"),
                 "ab",
                 new Actor("1/A", "ann", true, false),
+                "KEY",
                 "192.0.2.1",
                 1);
         assertStored(
                 new Approvals.Book(List.of(
                         new Approval("0f", asked, 2, 3, List.of(new Actor("1/B", "bob", true, true)), "cay", "C4"))),
                 "{'requests':[{'id':'0f','asked':{'act':'FORCE_DELETE_BUCKET','subject':'bucket b','operation':'admin:DeleteBucket','arguments':{'force':'true'},"
-                        + "'fingerprint':'ab','by':{'id':'1/A','arn':'ann','operator':true,'counts':false},'from':'192.0.2.1','millis':1},'dueMillis':2,'expiryMillis':3,"
+                        + "'fingerprint':'ab','by':{'id':'1/A','arn':'ann','operator':true,'counts':false},'accessKey':'KEY','from':'192.0.2.1','millis':1},'dueMillis':2,'expiryMillis':3,"
                         + "'approvers':[{'id':'1/B','arn':'bob','operator':true,'counts':true}],'vetoedBy':'cay','usedBy':'C4'}]}");
     }
 

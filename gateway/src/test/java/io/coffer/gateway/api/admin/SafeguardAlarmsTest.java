@@ -59,7 +59,8 @@ final class SafeguardAlarmsTest extends AdminFixture {
                         ":root has asked",
                         "to change the safeguards",
                         "can run from 2023-11-17",
-                        "approval veto " + id);
+                        "approval veto " + id + "' and replace the key "
+                                + ok("GET", "/v1/whoami", "").get("accessKey").asString());
         ok("POST", "/v1/approvals/" + id + "/veto", "");
         assertThat(alarms(AlarmKind.APPROVAL_WAITING))
                 .singleElement()

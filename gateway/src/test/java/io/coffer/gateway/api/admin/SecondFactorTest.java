@@ -3,6 +3,7 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.suite.Suite;
@@ -202,6 +203,31 @@ final class SecondFactorTest extends FactorFixture {
                         session(ROOT_KEY, "GetSessionToken" + serial + "&TokenCode=" + next(device)),
                         "DeactivateMFADevice" + serial)))
                 .isEqualTo("ok");
+    }
+
+    @Test
+    void usersWithoutADeviceCostIamNoQueries() throws RequestException {
+        for (String name : List.of("abe", "bea", "Cay", "dan")) {
+            call("POST accounts/root/users {'name':'" + name + "'}");
+        }
+        call(enable("?user=Cay", propose("?user=Cay")));
+        int before = group.calls(ClusterQuery.GetDocument.class).size();
+        assertThat(iam(ann, "GetAccountSummary").text()).contains("MFADevicesInUse</key><value>2<");
+        String list = "ListVirtualMFADevices&AssignmentStatus=Assigned&MaxItems=1";
+        FakeExchange first = iam(ann, list);
+        assertThat(first.text()).contains("mfa/ann").doesNotContain("mfa/Cay");
+        assertThat(iam(ann, list + "&Marker=" + element(first, "Marker")).text())
+                .contains("mfa/Cay", "<IsTruncated>false");
+        String bea = identities.entities().require(User.class, ROOT, "bea").id();
+        assertThat(group.calls(ClusterQuery.GetDocument.class).stream().skip(before))
+                .doesNotContain(new ClusterQuery.GetDocument(ValueNames.SECOND_FACTOR + bea));
+    }
+
+    @Test
+    void aRequestOfASessionNamesTheKeyBehindIt() throws RequestException {
+        require(true);
+        refused(run("PATCH", "/v1/safeguards", "{\"approvals\":false}"), 403, "ApprovalRequired");
+        assertThat(call("GET approvals").at("/items/0/accessKey").asString()).isEqualTo(ann.id());
     }
 
     @Test

@@ -41,6 +41,10 @@ public final class ApprovalRoutes {
 
             @Meaning("Secrets are hidden.") Map<String, String> arguments,
             String requester,
+
+            @Meaning("The permanent key behind the call or its session; empty after a login.")
+            String accessKey,
+
             @Meaning("The requester's address.") String from,
             String requested,
 
@@ -85,6 +89,7 @@ public final class ApprovalRoutes {
                     asked.operation(),
                     asked.arguments(),
                     asked.by().arn(),
+                    asked.accessKey(),
                     asked.from(),
                     Times.text(asked.millis()),
                     Times.textOrNever(one.dueMillis()),
