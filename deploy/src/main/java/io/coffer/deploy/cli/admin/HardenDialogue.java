@@ -205,7 +205,7 @@ final class HardenDialogue {
         if (operatorNames().isEmpty()
                 && !client.get("safeguards").path("approvals").asBoolean()) {
             offer(
-                    "Set a password for the root? Without one, you cannot veto once its key is disabled.",
+                    "Set a password for the root? You can then disable a stolen key at once, and still veto.",
                     () -> command("account", "password", "--", AdminScopeCheck.OWN_ACCOUNT));
         }
     }
