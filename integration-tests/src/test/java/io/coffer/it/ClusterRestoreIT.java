@@ -164,12 +164,13 @@ class ClusterRestoreIT {
         Files.writeString(temp.resolve("passphrase"), "four words and more\n");
         // Every process inherits a code that was meant for the command.
         try (ClusterProcesses cluster =
-                ClusterProcesses.start(temp.resolve("cluster"), Map.of("COFFER_CODE", "123456"), 3, 1, 1)) {
+                ClusterProcesses.start(temp.resolve("cluster"), Map.of("COFFER_CODE", "123456"), 3, 1, 2)) {
             cluster.admin(0, "safeguards", "set", "--approvals=on", "--waiting-time=1s");
             assertThatThrownBy(() -> run(cluster, "backup.md", " --every ")).hasMessageContaining("Approval is needed");
             Awaitility.await()
                     .atMost(PATIENCE)
                     .until(() -> cluster.admin(0, "approval", "list").toString().contains("APPROVED"));
+            CofferCommand.run("cluster", "remove", "gateway-2", "--dir=" + temp.resolve("cluster"));
             run(cluster, "backup.md", " --every ");
             cluster.stop();
             loseMetaservers(cluster);

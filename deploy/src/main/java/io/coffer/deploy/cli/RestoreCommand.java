@@ -99,7 +99,8 @@ public final class RestoreCommand implements Callable<Integer> {
                 MetaserverConfig metaserver = load(this::metaserver, config, "a cluster's metaservers");
                 new ClusterRestore(metaserver, source, atMost).run();
                 source.tell("Start " + metaserver.node().name()
-                        + " and the gateways. Other metaservers join it with empty directories and new tokens.");
+                        + " and the gateways. Other metaservers join it with empty directories and new tokens."
+                        + " If the cluster is hardened, set locks.rescue-key until they have joined.");
             }
             if (json) {
                 out.println(JsonMapper.shared().writeValueAsString(source.result()));

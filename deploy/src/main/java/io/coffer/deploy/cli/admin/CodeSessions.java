@@ -98,9 +98,8 @@ final class CodeSessions implements SessionSource {
         String code = (unusedCode.isBlank() && terminal.isPresent() ? terminal.ask(prompt + ": ") : unusedCode).strip();
         unusedCode = "";
         if (code.isEmpty()) {
-            throw new AdminFailure(
-                    "this needs a one-time code or a recovery code: type it at a terminal, or give --code or "
-                            + CodeOption.VARIABLE);
+            throw new AdminFailure("this needs a one-time code or a recovery code: type it at a terminal, or set "
+                    + CodeOption.VARIABLE);
         }
         return code;
     }

@@ -417,6 +417,7 @@ final class LocalCluster implements AutoCloseable {
                 if (removed.role() == Node.Role.GATEWAY) {
                     // In good order: it finishes what it is doing.
                     process(removed).terminate(STOP_TIMEOUT);
+                    members.awaitAbsence(removed, STOP_TIMEOUT);
                 }
                 members.removeWhenEmpty(removed, EMPTY_TIMEOUT);
             }

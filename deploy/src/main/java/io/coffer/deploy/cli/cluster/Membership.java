@@ -47,6 +47,18 @@ final class Membership implements AutoCloseable {
         client.tell("POST", "metaservers", metaserver.name());
     }
 
+    /** Waits until the cluster has noticed the stop of a gateway, because the removal of a running one is a protected act. */
+    void awaitAbsence(ClusterNode gateway, Duration atMost) throws AdminFailure, InterruptedException {
+        long deadline = System.nanoTime() + atMost.toNanos();
+        while (System.nanoTime() < deadline
+                && client.list(Map.of(), "nodes")
+                        .valueStream()
+                        .anyMatch(known -> known.path("name").asString("").equals(gateway.name())
+                                && known.path("state").asString("").equals("UP"))) {
+            Thread.sleep(POLL);
+        }
+    }
+
     /** Whether the cluster still knows a node. */
     boolean has(ClusterNode node) throws AdminFailure {
         return StreamSupport.stream(client.list(Map.of(), "nodes").spliterator(), false)
