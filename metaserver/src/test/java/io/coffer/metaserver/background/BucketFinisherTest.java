@@ -129,7 +129,7 @@ final class BucketFinisherTest {
     @Test
     void settingsThatNotEveryPartitionHasAreToldToAll() throws Exception {
         BucketId id = bucket(Bucket.State.ACTIVE).id();
-        metadata.tell(new BucketCommand.SetBucketSetting(id, new BucketSetting.Versions(Versioning.ENABLED)));
+        metadata.tell(new BucketCommand.SetBucketSetting(id, new BucketSetting.Versions(Versioning.ENABLED), false));
         PartitionSettings told = metadata.bucket("b").settings().partition();
         // The gateway was killed behind the first partition.
         metadata.tell(ONE, new PartitionCommand.ApplySettings(id, LOW.id(), told));

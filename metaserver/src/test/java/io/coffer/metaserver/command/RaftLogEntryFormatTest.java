@@ -256,17 +256,20 @@ class RaftLogEntryFormatTest {
                                         "",
                                         BucketSettings.UNSET.with(new BucketSetting.OwnershipControls(null))),
                                 new BucketCommand.SetBucketSetting(
-                                        bucket, new BucketSetting.Versions(Versioning.SUSPENDED)),
-                                new BucketCommand.SetBucketSetting(bucket, new BucketSetting.Locks(locked.lock())),
+                                        bucket, new BucketSetting.Versions(Versioning.SUSPENDED), false),
+                                new BucketCommand.SetBucketSetting(
+                                        bucket, new BucketSetting.Locks(locked.lock()), false),
                                 new BucketCommand.SetBucketSetting(
                                         bucket,
-                                        new BucketSetting.OwnershipControls(ObjectOwnership.BUCKET_OWNER_ENFORCED)),
+                                        new BucketSetting.OwnershipControls(ObjectOwnership.BUCKET_OWNER_ENFORCED),
+                                        false),
                                 new BucketCommand.SetBucketSetting(
                                         bucket,
-                                        new BucketSetting.PublicAccess(
-                                                new PublicAccessBlock(true, true, false, false))),
-                                new BucketCommand.SetBucketSetting(bucket, new BucketSetting.PublicAccess(null)),
-                                new BucketCommand.SetBucketSetting(bucket, new BucketSetting.AccelerationSuspended()),
+                                        new BucketSetting.PublicAccess(new PublicAccessBlock(true, true, false, false)),
+                                        false),
+                                new BucketCommand.SetBucketSetting(bucket, new BucketSetting.PublicAccess(null), false),
+                                new BucketCommand.SetBucketSetting(
+                                        bucket, new BucketSetting.AccelerationSuspended(), false),
                                 new BucketCommand.SetBucketDocument(
                                         bucket, DocumentKind.CORS, ByteBuffer.wrap(new byte[] {1})),
                                 new BucketCommand.SetBucketDocument(bucket, DocumentKind.LIFECYCLE, null),

@@ -25,7 +25,8 @@ final class CommandBoundsTest {
         return new SetBucketSetting(
                 BUCKET,
                 new BucketSetting.Locks(
-                        new ObjectLock(true, new ObjectLock.DefaultRetention(RetentionMode.COMPLIANCE, days, years))));
+                        new ObjectLock(true, new ObjectLock.DefaultRetention(RetentionMode.COMPLIANCE, days, years))),
+                false);
     }
 
     private static Command<?> purge(int versions) {
@@ -38,7 +39,7 @@ final class CommandBoundsTest {
         assertThat(check(retention(0, 101))).isEqualTo(Refusal.INVALID_ARGUMENT);
         assertThat(check(retention(36_500, 0))).isNull();
         assertThat(check(retention(36_501, 0))).isEqualTo(Refusal.INVALID_ARGUMENT);
-        assertThat(check(new SetBucketSetting(BUCKET, new BucketSetting.Locks(new ObjectLock(true, null)))))
+        assertThat(check(new SetBucketSetting(BUCKET, new BucketSetting.Locks(new ObjectLock(true, null)), false)))
                 .isNull();
     }
 

@@ -139,6 +139,8 @@ final class ReplicaCommands {
                 TestGroup.PARTITION,
                 replica,
                 adopts || random.nextBoolean() ? null : new Payload.Extents(List.of(group.extent(found.size()))),
-                adopts);
+                adopts,
+                false,
+                false);
     }
 }

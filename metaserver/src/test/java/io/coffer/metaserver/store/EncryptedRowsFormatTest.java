@@ -164,8 +164,9 @@ class EncryptedRowsFormatTest {
                                 new BucketCommand.SetBucketSetting(
                                         BUCKET,
                                         new BucketSetting.Encrypted(new BucketEncryption(
-                                                null, "", false, BucketEncryption.Blocked.NOTHING_BLOCKED))),
-                                new BucketCommand.SetBucketSetting(BUCKET, new BucketSetting.Encrypted(null)))
+                                                null, "", false, BucketEncryption.Blocked.NOTHING_BLOCKED)),
+                                        false),
+                                new BucketCommand.SetBucketSetting(BUCKET, new BucketSetting.Encrypted(null), false))
                         .map(command -> new CommandBatch.Envelope(new RequestId(1, 2), command))
                         .toList());
     }

@@ -105,9 +105,6 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
      */
     record SetBucketSetting(BucketId bucket, BucketSetting setting, boolean keepsRetention)
             implements BucketCommand<BucketReply> {
-        public SetBucketSetting(BucketId bucket, BucketSetting setting) {
-            this(bucket, setting, false);
-        }
 
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {

@@ -40,9 +40,6 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
             boolean overrules,
             boolean keepsHolds)
             implements ReplicaCommand<Reply.Done> {
-        public PutReplica(PartitionRef partition, ObjectVersion version, @Nullable Payload payload, boolean adopts) {
-            this(partition, version, payload, adopts, false, false);
-        }
 
         /** The id and the date follow from the sequence and the provenance, as they do in the stored version. */
         public PutReplica {

@@ -63,7 +63,7 @@ class BucketSettingRulesTest {
     }
 
     private BucketSettings set(BucketSetting setting) throws RefusedException {
-        return group.tell(new BucketCommand.SetBucketSetting(bucket, setting))
+        return group.tell(new BucketCommand.SetBucketSetting(bucket, setting, false))
                 .bucket()
                 .settings();
     }

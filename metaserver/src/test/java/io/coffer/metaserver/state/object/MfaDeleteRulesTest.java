@@ -115,7 +115,8 @@ class MfaDeleteRulesTest {
                 .isEqualTo("0a016b1a0030014801");
         Map.of(true, "ea01050807b00101", false, "ea01050807b80101").forEach((on, golden) -> {
             CommandMessages.Command.Builder command = CommandMessages.Command.newBuilder();
-            new BucketCommand.SetBucketSetting(new BucketId(7), new BucketSetting.MfaVersions(Versioning.ENABLED, on))
+            new BucketCommand.SetBucketSetting(
+                            new BucketId(7), new BucketSetting.MfaVersions(Versioning.ENABLED, on), false)
                     .writeTo(command);
             assertThat(hex.formatHex(command.build().toByteArray())).isEqualTo(golden);
         });

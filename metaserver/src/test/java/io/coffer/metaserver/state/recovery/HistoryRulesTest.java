@@ -211,7 +211,12 @@ final class HistoryRulesTest {
         moment = windowed.now();
         group.tell(TestGroup.delete("key", new VersionSelector.Exact(id), Versioning.ENABLED));
         group.tell(new ReplicaCommand.PutReplica(
-                PARTITION, description, new Payload.Inline(StandardCharsets.UTF_8.encode("fake")), false));
+                PARTITION,
+                description,
+                new Payload.Inline(StandardCharsets.UTF_8.encode("fake")),
+                false,
+                false,
+                false));
         assertThat(then()).isEqualTo("true");
 
         windowed.beginRollback();
@@ -262,7 +267,12 @@ final class HistoryRulesTest {
         group.tell(TestGroup.delete("key", null, Versioning.UNVERSIONED));
         windowed.set(Versioning.ENABLED);
         group.tell(new ReplicaCommand.PutReplica(
-                PARTITION, description, new Payload.Inline(StandardCharsets.UTF_8.encode("more")), false));
+                PARTITION,
+                description,
+                new Payload.Inline(StandardCharsets.UTF_8.encode("more")),
+                false,
+                false,
+                false));
         windowed.set(Versioning.SUSPENDED);
 
         copyOntoItself(WindowedGroup.at(moment), first, ObjectAttributes.EMPTY);

@@ -239,6 +239,8 @@ final class RecoveryWindowSeededTest {
                     version.withProvenance(Provenance.of(Provenance.Source.COFFER, ""))
                             .toObjectVersion(key, true),
                     payload,
+                    false,
+                    false,
                     false);
         }
 
