@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Disks serve whatever metadata an operator ends with: those of a second restore, or those that he had put aside. */
 @Tag(Suite.UPGRADE)
-@Tag(Suite.CI)
 final class RestoredStoreTest {
     /** Too large for the metadata: a disk has it. */
     private static final byte[] OBJECT = new byte[200_000];

@@ -165,7 +165,6 @@ class ClusterFaultsIT {
     }
 
     @Test
-    @Tag(Suite.CI)
     void disksMayFillUpFailAndTurnReadOnly() throws Exception {
         LoopFileSystem.assumePossible(LoopFileSystem.Kind.EXT4);
         load("disks");

@@ -47,7 +47,6 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 /** SFTP packet by packet: logins, permissions, and transfers that go wrong. {@link SftpClientsIT} has the programs that people use. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class SftpIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String PASSWORD = "the password of ann";
