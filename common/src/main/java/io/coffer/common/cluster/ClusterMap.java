@@ -1,6 +1,7 @@
 package io.coffer.common.cluster;
 
 import io.coffer.common.codec.Messages;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -289,6 +290,11 @@ public record ClusterMap(
             }
         }
         return least;
+    }
+
+    /** The classes that disks have, in ascending order. */
+    public List<DiskClass> diskClasses() {
+        return disks.values().stream().map(Disk::diskClass).distinct().sorted().toList();
     }
 
     /** See {@link Disk#slow}; false for an unknown disk. */

@@ -1,6 +1,7 @@
 package io.coffer.common.cluster;
 
 import io.coffer.common.codec.IdCodec;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.proto.metadata.ValueMessages;
@@ -23,7 +24,8 @@ public record Disk(
         long totalBytes,
         long freeBytes,
         boolean draining,
-        boolean slow) {
+        boolean slow,
+        DiskClass diskClass) {
     /** A disk is nearly full when its free space is below its size divided by this number. */
     private static final int NEARLY_FULL_FRACTION = 50;
 
@@ -54,9 +56,9 @@ public record Disk(
         }
     }
 
-    /** A disk that is neither slow nor being drained. */
+    /** A disk of the default class that is neither slow nor being drained. */
     public Disk(DiskId id, NodeId node, String path, State state, long totalBytes, long freeBytes) {
-        this(id, node, path, state, totalBytes, freeBytes, false, false);
+        this(id, node, path, state, totalBytes, freeBytes, false, false, DiskClass.DEFAULT);
     }
 
     /** Represents an unknown disk at a path, so that the empty mount point does not become a new disk until an operator allows it. */
@@ -100,15 +102,19 @@ public record Disk(
     }
 
     public Disk withReport(State newState, long newTotalBytes, long newFreeBytes) {
-        return new Disk(id, node, path, newState, newTotalBytes, newFreeBytes, draining, slow);
+        return new Disk(id, node, path, newState, newTotalBytes, newFreeBytes, draining, slow, diskClass);
     }
 
     public Disk withDraining(boolean other) {
-        return new Disk(id, node, path, state, totalBytes, freeBytes, other, slow);
+        return new Disk(id, node, path, state, totalBytes, freeBytes, other, slow, diskClass);
     }
 
     public Disk withSlow(boolean other) {
-        return new Disk(id, node, path, state, totalBytes, freeBytes, draining, other);
+        return new Disk(id, node, path, state, totalBytes, freeBytes, draining, other, diskClass);
+    }
+
+    public Disk withClass(DiskClass other) {
+        return new Disk(id, node, path, state, totalBytes, freeBytes, draining, slow, other);
     }
 
     public ValueMessages.Disk toMessage() {
@@ -121,6 +127,7 @@ public record Disk(
                 .setFreeBytes(freeBytes)
                 .setDraining(draining)
                 .setSlow(slow)
+                .setDiskClass(diskClass.stored())
                 .build();
     }
 
@@ -133,6 +140,7 @@ public record Disk(
                 m.getTotalBytes(),
                 m.getFreeBytes(),
                 m.getDraining(),
-                m.getSlow());
+                m.getSlow(),
+                DiskClass.fromStored(m.getDiskClass()));
     }
 }

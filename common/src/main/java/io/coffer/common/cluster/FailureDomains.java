@@ -25,15 +25,17 @@ public final class FailureDomains {
     private final List<Disk> serving = new ArrayList<>();
 
     private final ClusterMap map;
-    private final Sites sites;
+
+    /** Null if the disks of all classes and sites count. */
+    private final @Nullable DiskFilter filter;
 
     public FailureDomains(ClusterMap map) {
-        this(map, Sites.ANY);
+        this(map, null);
     }
 
-    private FailureDomains(ClusterMap map, Sites sites) {
+    private FailureDomains(ClusterMap map, @Nullable DiskFilter filter) {
         this.map = map;
-        this.sites = sites;
+        this.filter = filter;
         Map<String, Integer> numbers = new HashMap<>();
         Map<NodeId, int[]> ofNodes = new HashMap<>();
         for (Disk disk : map.disks().values()) {
@@ -42,7 +44,7 @@ public final class FailureDomains {
                     .clone();
             path[depth(FailureDomain.DISK)] = domains.size();
             domains.put(disk.id(), path);
-            if (node == null || !sites.include(node)) {
+            if (node == null || !includes(disk.id())) {
                 continue;
             }
             boolean isLost = node.state() == Node.State.LOST;
@@ -64,19 +66,13 @@ public final class FailureDomains {
         return path;
     }
 
-    /** Returns the same domains, with only the disks of some sites counted as serving or expected. */
-    public FailureDomains within(Sites others) {
-        return others.equals(sites) ? this : new FailureDomains(map, others);
+    /** Returns the same domains, with only the disks that pass a filter counted as serving or expected. */
+    public FailureDomains within(DiskFilter other) {
+        return other.equals(filter) ? this : new FailureDomains(map, other);
     }
 
-    /** Whether a disk is in the allowed sites. If the sites are restricted, an unknown disk is outside them. */
     boolean includes(DiskId id) {
-        if (sites.isAny()) {
-            return true;
-        }
-        Disk disk = map.disks().get(id);
-        Node node = disk == null ? null : map.nodes().get(disk.node());
-        return node != null && sites.include(node);
+        return filter == null || filter.admits(map, id);
     }
 
     /** Returns the name of a node's domain at a level, such as {@code site/rack}. At the disk level it is the node's own. */
@@ -147,7 +143,7 @@ public final class FailureDomains {
     public Spread spread(VolumeKind kind) {
         return kind.scheme() instanceof PerSiteScheme
                 ? new Spread(kind, kind.parts().stream().map(this::spread).toList())
-                : within(kind.sites()).spreadHere(kind);
+                : within(kind.filter()).spreadHere(kind);
     }
 
     private Spread spreadHere(VolumeKind kind) {
@@ -195,12 +191,11 @@ public final class FailureDomains {
     /** Describes what the cluster lacks for volumes of a kind; empty if it lacks nothing. Only {@link #serving} disks count. */
     public Optional<String> lacks(VolumeKind kind) {
         return kind.parts().stream()
-                .flatMap(part -> within(part.sites())
-                        .lacksHere(part)
-                        .map(lack -> part.sites().isAny()
-                                ? lack
-                                : "in " + part.sites().inWords() + ", " + lack)
-                        .stream())
+                .flatMap(part ->
+                        within(part.filter())
+                                .lacksHere(part)
+                                .map(lack -> part.filter().preface(map) + lack)
+                                .stream())
                 .findFirst();
     }
 

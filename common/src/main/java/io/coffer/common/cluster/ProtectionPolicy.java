@@ -1,6 +1,7 @@
 package io.coffer.common.cluster;
 
 import io.coffer.common.checksum.BlockChecksums;
+import io.coffer.common.id.DiskClass;
 import io.coffer.proto.metadata.ValueMessages;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param across the level of failure domains to spread over; null for the widest level at which the cluster has enough domains
  * @param sites the only sites in which its objects may be stored
  * @param continuesOnSiteLoss whether a scheme for each site takes writes during a {@link SiteOutage}
+ * @param largeClass the class of the disks for the large scheme
+ * @param smallClass the same for the small scheme
  */
 public record ProtectionPolicy(
         String name,
@@ -27,10 +30,12 @@ public record ProtectionPolicy(
         long smallBelow,
         @Nullable FailureDomain across,
         Sites sites,
-        boolean continuesOnSiteLoss) {
+        boolean continuesOnSiteLoss,
+        DiskClass largeClass,
+        DiskClass smallClass) {
     private static final Map<String, ProtectionPolicy> BUILT_IN = allBuiltIn();
 
-    /** A policy whose writes need every synchronous site. */
+    /** A policy on the default class whose writes need every synchronous site. */
     public ProtectionPolicy(
             String name,
             ProtectionScheme large,
@@ -38,7 +43,7 @@ public record ProtectionPolicy(
             long smallBelow,
             @Nullable FailureDomain across,
             Sites sites) {
-        this(name, large, small, smallBelow, across, sites, false);
+        this(name, large, small, smallBelow, across, sites, false, DiskClass.DEFAULT, DiskClass.DEFAULT);
     }
 
     /** A policy that uses all sites. */
@@ -93,24 +98,32 @@ public record ProtectionPolicy(
 
     /** The kind of volume in which an extent of this length belongs. */
     public VolumeKind kindFor(long extentLength) {
-        return new VolumeKind(extentLength < smallBelow ? small : large, across, sites);
+        return extentLength < smallBelow
+                ? new VolumeKind(small, across, sites, smallClass)
+                : new VolumeKind(large, across, sites, largeClass);
+    }
+
+    /** The kind that takes the extents of another while the class for small ones cannot. Empty for a kind in the class for large ones. */
+    public Optional<VolumeKind> overflowFor(VolumeKind kind) {
+        return kind.diskClass().equals(largeClass) ? Optional.empty() : Optional.of(kind.on(largeClass));
     }
 
     /**
      * Returns the kind of volume that temporarily replicates an extent while no erasure-coded volume can take it. Empty for extents that are
-     * replicated anyway.
+     * replicated anyway. The copies stay in the class of the kind, or one absent host would fill a small class.
      */
     public Optional<VolumeKind> standInFor(VolumeKind kind) {
         if (!(kind.scheme().layout() instanceof ProtectionScheme.ErasureCoded coded)) {
             return Optional.empty();
         }
         if (kind.scheme() instanceof PerSiteScheme each) {
-            return Optional.of(new VolumeKind(each.asCopies(), small.equals(each.asCopies()) ? across : null, sites));
+            return Optional.of(new VolumeKind(
+                    each.asCopies(), small.equals(each.asCopies()) ? across : null, sites, kind.diskClass()));
         }
         boolean smallWillDo = small instanceof ProtectionScheme.Replicated(int copies)
                 && copies >= coded.asCopies().copies();
         return Optional.of(
-                smallWillDo ? new VolumeKind(small, across, sites) : new VolumeKind(coded.asCopies(), null, sites));
+                smallWillDo ? kind.with(small) : new VolumeKind(coded.asCopies(), null, sites, kind.diskClass()));
     }
 
     /** A kind, followed by the one that temporarily replicates its extents, if there is any. */
@@ -124,6 +137,7 @@ public record ProtectionPolicy(
         for (long length : new long[] {Long.MAX_VALUE, 0}) {
             kinds.addAll(choicesFor(kindFor(length)));
         }
+        overflowFor(kindFor(0)).map(this::choicesFor).ifPresent(kinds::addAll);
         return kinds;
     }
 
@@ -141,6 +155,8 @@ public record ProtectionPolicy(
                 .setAcross(across == null ? "" : across.toString())
                 .addAllSites(sites.names())
                 .setContinuesOnSiteLoss(continuesOnSiteLoss)
+                .setLargeClass(largeClass.stored())
+                .setSmallClass(smallClass.stored())
                 .build();
     }
 
@@ -152,6 +168,8 @@ public record ProtectionPolicy(
                 m.getSmallBelow(),
                 m.getAcross().isEmpty() ? null : FailureDomain.parse(m.getAcross()),
                 new Sites(m.getSitesList()),
-                m.getContinuesOnSiteLoss());
+                m.getContinuesOnSiteLoss(),
+                DiskClass.fromStored(m.getLargeClass()),
+                DiskClass.fromStored(m.getSmallClass()));
     }
 }

@@ -68,7 +68,8 @@ public record SiteOutage(ProtectionPolicy policy, Sites absent, List<VolumeKind>
         return new VolumeKind(
                 scheme,
                 kind.across(),
-                new Sites(left.stream().map(SiteTerm::site).toList()));
+                new Sites(left.stream().map(SiteTerm::site).toList()),
+                kind.diskClass());
     }
 
     private static boolean hasQuorum(ClusterMap map, Volume volume, int term) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The placement rule for one kind of volume in one cluster: all members are in the kind's sites, and no failure domain of one level has more
+ * The placement rule for one kind of volume in one cluster: all members pass the kind's {@link DiskFilter}, and no failure domain of one level has more
  * than a maximum number of them. Among the placements that satisfy the rule, less crowded ones are preferred. Immutable.
  *
  * <p>Domains are nested, and the cost of a member only rises with its neighbours. Greedily choosing the least crowded disk therefore never
@@ -96,7 +96,7 @@ public final class Spread {
         return maxPerDomain;
     }
 
-    /** Whether a disk is in one of the sites that the members must be in. */
+    /** Whether a disk is in the class and in one of the sites that the members must be in. */
     public boolean isInside(DiskId disk) {
         return ruleOf(disk).domains.includes(disk);
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
@@ -32,6 +33,7 @@ enum PlainConversion implements Conversion {
     UPLOAD(UploadId.class, Id128.class),
     NODE(NodeId.class, Id128.class),
     DISK(DiskId.class, Id128.class),
+    DISK_CLASS(DiskClass.class, String.class),
     CLUSTER(ClusterId.class, Id128.class),
     OTHER_ID(UUID.class, Id128.class);
 
@@ -67,6 +69,7 @@ enum PlainConversion implements Conversion {
             case UPLOAD -> IdCodec.encode((UploadId) value);
             case NODE -> IdCodec.encode((NodeId) value);
             case DISK -> IdCodec.encode((DiskId) value);
+            case DISK_CLASS -> ((DiskClass) value).stored();
             case CLUSTER -> IdCodec.encode((ClusterId) value);
             case OTHER_ID -> IdCodec.encode((UUID) value);
         };
@@ -86,6 +89,7 @@ enum PlainConversion implements Conversion {
             case UPLOAD -> IdCodec.upload((Id128) field);
             case NODE -> IdCodec.node((Id128) field);
             case DISK -> IdCodec.disk((Id128) field);
+            case DISK_CLASS -> DiskClass.fromStored((String) field);
             case CLUSTER -> IdCodec.cluster((Id128) field);
             case OTHER_ID -> IdCodec.uuid((Id128) field);
         };

@@ -5,7 +5,6 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
@@ -87,18 +86,18 @@ public final class DiskChoice {
     }
 
     public DiskChoice(ClusterMap map) {
-        this(map, Sites.ANY, false);
+        this(map, _ -> true, false);
     }
 
     /**
-     * Considers only the disks of some sites, so that shares are computed among these.
+     * Considers only some disks, so that shares are computed among these.
      *
      * @param forNewData whether emptier disks get a larger share than their size alone would give them
      */
-    DiskChoice(ClusterMap map, Sites sites, boolean forNewData) {
+    DiskChoice(ClusterMap map, Predicate<DiskId> considered, boolean forNewData) {
         this.domains = new FailureDomains(map);
         this.usable = map.disks().values().stream()
-                .filter(disk -> isUsable(map, disk, sites))
+                .filter(disk -> isUsable(map, disk) && considered.test(disk.id()))
                 .sorted(Comparator.comparing(disk -> disk.id().value()))
                 .toList();
         this.usableByNode = usable.stream().collect(Collectors.groupingBy(Disk::node));
@@ -128,13 +127,12 @@ public final class DiskChoice {
                 memberships.computeIfAbsent(disk.id(), _ -> new ArrayList<>()));
     }
 
-    private static boolean isUsable(ClusterMap map, Disk disk, Sites sites) {
+    private static boolean isUsable(ClusterMap map, Disk disk) {
         Node node = map.nodes().get(disk.node());
         return disk.state() != Disk.State.FAILED
                 && node != null
                 && node.state() == Node.State.UP
-                && !map.isDraining(disk.id())
-                && sites.include(node);
+                && !map.isDraining(disk.id());
     }
 
     /** The disks that may receive new members. */

@@ -58,7 +58,7 @@ public final class VolumePlan {
                 .filter(disk -> map.isNearlyFull(disk) || map.isDraining(disk))
                 .collect(Collectors.toSet());
         this.room = new DiskRoom(map);
-        this.choice = new DiskChoice(map, kind.sites(), true);
+        this.choice = new DiskChoice(map, disk -> kind.filter().admits(map, disk), true);
         for (Volume volume : map.openVolumes(kind.toString())) {
             if (!closing.contains(volume.id())) {
                 count(volume.members());

@@ -11,6 +11,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.SiteBacklog;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.suite.Seeds;
@@ -65,7 +66,15 @@ final class SitesSim {
 
     private static ProtectionPolicy continuing(ProtectionPolicy policy) {
         return new ProtectionPolicy(
-                policy.name(), policy.large(), policy.small(), policy.smallBelow(), null, policy.sites(), true);
+                policy.name(),
+                policy.large(),
+                policy.small(),
+                policy.smallBelow(),
+                null,
+                policy.sites(),
+                true,
+                DiskClass.DEFAULT,
+                DiskClass.DEFAULT);
     }
 
     /** Runs the newest cluster version, which {@link RepairRun} chooses for multiples of five. */

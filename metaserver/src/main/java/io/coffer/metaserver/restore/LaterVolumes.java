@@ -10,6 +10,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.SiteTerm;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.VolumeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -120,7 +121,7 @@ final class LaterVolumes {
                         .toList());
         PerSiteScheme scheme = new PerSiteScheme(
                 names.stream().map(site -> new SiteTerm(site, layout, false)).toList());
-        return Optional.of(new VolumeKind(scheme, null, scheme.sites()));
+        return Optional.of(new VolumeKind(scheme, null, scheme.sites(), DiskClass.DEFAULT));
     }
 
     /** Terms are in the order of their sites, so a term without chunks gets the next name. Empty if no names are in this order. */

@@ -4,6 +4,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.metaserver.state.Stamp;
@@ -175,6 +176,7 @@ final class MovedRuns {
         }
 
         needed.computeIfAbsent(
-                slice.volume(), id -> survey.laterVolumes().kind(id, new VolumeKind(scheme, null, sites)));
+                slice.volume(),
+                id -> survey.laterVolumes().kind(id, new VolumeKind(scheme, null, sites, DiskClass.DEFAULT)));
     }
 }

@@ -8,6 +8,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
@@ -87,7 +88,8 @@ final class RenewedMap {
                             disk.totalBytes(),
                             disk.freeBytes(),
                             known != null && known.draining(),
-                            false));
+                            false,
+                            known == null ? DiskClass.DEFAULT : known.diskClass()));
             if (known == null) {
                 tx.put(
                         ClusterRows.DISK_REPORTS,

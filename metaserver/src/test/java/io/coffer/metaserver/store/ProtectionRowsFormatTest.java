@@ -10,6 +10,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.metaserver.state.account.AccountRows;
 import io.coffer.metaserver.state.account.StoredAccount;
@@ -57,7 +58,8 @@ final class ProtectionRowsFormatTest {
     @Test
     void aPolicyThatContinuesWithoutASiteNeedsVersion7() {
         ProtectionScheme scheme = ProtectionScheme.parseWithSites("x:1,y:1");
-        ProtectionPolicy policy = new ProtectionPolicy("a", scheme, scheme, 0, null, Sites.parse("x,y"), true);
+        ProtectionPolicy policy = new ProtectionPolicy(
+                "a", scheme, scheme, 0, null, Sites.parse("x,y"), true, DiskClass.DEFAULT, DiskClass.DEFAULT);
 
         assertThat(HexFormat.of().formatHex(policy.toMessage().toByteArray())).endsWith("3201783201793801");
         assertThat(ProtectionPolicy.fromMessage(policy.toMessage())).isEqualTo(policy);

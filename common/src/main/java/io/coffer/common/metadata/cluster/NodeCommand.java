@@ -5,6 +5,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.GroupLoad;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -74,6 +75,9 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
     /** @param sequence the number of the disk's last durable commit */
     record ReportDisk(DiskId disk, Disk.State state, long totalBytes, long freeBytes, long sequence)
             implements NodeCommand<Reply.Done> {}
+
+    /** Changes the class of a disk. Its members of other classes then move away. */
+    record SetDiskClass(DiskId disk, DiskClass diskClass) implements NodeCommand<Reply.Done> {}
 
     /** Marks a disk as much slower than its peers, or removes the mark. */
     record SetDiskSlow(DiskId disk, boolean slow) implements NodeCommand<Reply.Done> {}

@@ -46,7 +46,8 @@ final class Layout {
                         List.copyOf(now.volumes().values()),
                         List.copyOf(now.groups().values()))
                 .withPolicies(List.copyOf(policies.values()));
-        this.domains = new FailureDomains(map).within(policy.sites());
+        this.domains =
+                new FailureDomains(map).within(policy.kindFor(Long.MAX_VALUE).filter());
         int size = GroupSize.wanted(map, List.of(configured));
         GroupSites sites = new GroupSites(map);
         this.groups = map.groups().values().stream()

@@ -76,7 +76,7 @@ public record Losses(
      */
     static int rebuilds(FailureDomains domains, VolumeKind kind, FailureDomain level, int atMost) {
         return kind.parts().stream()
-                .mapToInt(part -> rebuildsOfPart(domains.within(part.sites()), part, level, atMost))
+                .mapToInt(part -> rebuildsOfPart(domains.within(part.filter()), part, level, atMost))
                 .reduce(atMost, Math::min);
     }
 

@@ -52,7 +52,7 @@ final class RebuildTime {
 
     /** @param part the members that are placed together, which are those of one site if each site has a scheme */
     private RebuildTime(Layout layout, MemberSizes reports, VolumeKind kind, VolumeKind part) {
-        FailureDomains domains = layout.domains().within(part.sites());
+        FailureDomains domains = layout.domains().within(part.filter());
         Spread spread = domains.spread(part);
         capacity = new RepairCapacity(layout.map(), reports);
         isThrottled = RepairCapacity.isThrottled(kind.scheme().losses() - 1);

@@ -65,7 +65,7 @@ public record UsableSpace(long total, long free) {
 
     private static UsableSpace ofPart(FailureDomains domains, VolumeKind kind) {
         Spread spread = domains.spread(kind);
-        List<Disk> disks = domains.within(kind.sites()).serving();
+        List<Disk> disks = domains.within(kind.filter()).serving();
         int members = Math.min(
                 kind.scheme().width(),
                 domains.room(

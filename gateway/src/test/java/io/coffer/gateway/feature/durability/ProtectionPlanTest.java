@@ -11,6 +11,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Sites;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -239,8 +240,8 @@ final class ProtectionPlanTest {
         sites(4, "a", "b", "c");
         metaservers(3);
         ProtectionPolicy stops = perSite("a:3,b:2");
-        ProtectionPolicy continues =
-                new ProtectionPolicy("p", stops.large(), stops.small(), 0, null, stops.sites(), true);
+        ProtectionPolicy continues = new ProtectionPolicy(
+                "p", stops.large(), stops.small(), 0, null, stops.sites(), true, DiskClass.DEFAULT, DiskClass.DEFAULT);
         assertThat(siteLosses(continues))
                 .containsExactly("a true ALL WITHOUT_SITE", "b true ALL WITHOUT_SITE", "c true ALL ALL");
         assertThat(outlook(continues).losses().getLast())

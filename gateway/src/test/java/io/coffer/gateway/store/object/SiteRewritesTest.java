@@ -11,6 +11,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.SiteOutage;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.UploadId;
@@ -61,7 +62,9 @@ class SiteRewritesTest extends RewriteFixture {
                 standard.smallBelow(),
                 null,
                 standard.sites(),
-                continues)));
+                continues,
+                DiskClass.DEFAULT,
+                DiskClass.DEFAULT)));
         add(OF_LARGE, standard.kindFor(LARGE), inSites);
         if (!standard.small().equals(standard.large())) {
             add(OF_SMALL, standard.kindFor(0), inSites.subList(1, 5));

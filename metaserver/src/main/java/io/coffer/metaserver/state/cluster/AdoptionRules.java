@@ -80,7 +80,8 @@ final class AdoptionRules {
                         disk.totalBytes(),
                         disk.freeBytes(),
                         disk.draining(),
-                        false));
+                        false,
+                        disk.diskClass()));
         if (!disk.path().isEmpty()) {
             NodeRules.put(tx, Disk.placeholder(disk.node(), disk.path()));
         }

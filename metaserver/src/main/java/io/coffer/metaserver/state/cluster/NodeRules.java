@@ -55,6 +55,7 @@ public final class NodeRules {
             case NodeCommand.RegisterDisk c -> registerDisk(tx, map, stamp, c);
             case NodeCommand.ReportDisk c -> reportDisk(tx, stamp, c);
             case NodeCommand.SetDiskSlow c -> setSlow(tx, c);
+            case NodeCommand.SetDiskClass c -> setClass(tx, c);
             case NodeCommand.RemoveDisk c -> removeDisk(tx, c);
             case NodeCommand.AdoptDisks c -> AdoptionRules.adopt(tx, map, c);
             case NodeCommand.ReassignDisk c -> AdoptionRules.reassign(tx, map, c);
@@ -178,7 +179,8 @@ public final class NodeRules {
         put(
                 tx,
                 disk.withDraining(existing != null && existing.draining())
-                        .withSlow(existing != null && existing.slow()));
+                        .withSlow(existing != null && existing.slow())
+                        .withClass(existing == null ? disk.diskClass() : existing.diskClass()));
         if (existing != null) {
             DiskReport report = tx.get(ClusterRows.DISK_REPORTS, ClusterRows.diskReport(disk.id()));
             VolumeRules.markBehind(tx, map, disk.id(), missingSince(report, c.sequence()));
@@ -204,6 +206,11 @@ public final class NodeRules {
         Disk disk = requireDisk(tx, c.disk());
         put(tx, disk.withReport(c.state(), c.totalBytes(), c.freeBytes()));
         remember(tx, stamp, disk.id(), c.sequence());
+        return Reply.DONE;
+    }
+
+    private static Reply setClass(Transaction tx, NodeCommand.SetDiskClass c) throws RefusedException {
+        put(tx, requireDisk(tx, c.disk()).withClass(c.diskClass()));
         return Reply.DONE;
     }
 

@@ -8,6 +8,7 @@ import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Sites;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -53,7 +54,8 @@ final class PolicyDefinition {
         Sites sites = field(request, "sites", Sites::parse).orElse(standard.sites());
         boolean continues =
                 field(request, "onSiteLoss", PolicyDefinition::continues).orElse(false);
-        ProtectionPolicy policy = new ProtectionPolicy(name, large, small, smallBelow, across, sites, continues);
+        ProtectionPolicy policy = new ProtectionPolicy(
+                name, large, small, smallBelow, across, sites, continues, DiskClass.DEFAULT, DiskClass.DEFAULT);
         if (continues && perSite(policy).isEmpty()) {
             throw AdminException.invalid("'onSiteLoss' needs a scheme for each site, such as uk:3,us:2");
         }
