@@ -131,7 +131,7 @@ public record ClusterMap(
         return resolve(table().behindByNode.where(_ -> true).distinct().sorted().toList());
     }
 
-    /** The volumes with a member that is behind, does not answer or is being drained, in ascending order. All others are healthy. */
+    /** The volumes with a member that is behind, does not answer or {@linkplain #mustLeave must leave}, in ascending order. All others are healthy. */
     public List<Volume> unsettledVolumes() {
         Stream<VolumeId> ofNodes = table().byNode.where(id -> {
             Node node = nodes.get(id);
@@ -141,7 +141,12 @@ public record ClusterMap(
             Disk disk = disks.get(id);
             return disk == null || disk.state() == Disk.State.FAILED || disk.draining();
         });
-        return resolve(Stream.concat(table().behindByNode.where(_ -> true), Stream.concat(ofNodes, ofDisks))
+        return resolve(Stream.of(
+                        table().behindByNode.where(_ -> true),
+                        ofNodes,
+                        ofDisks,
+                        table().byClassOnDisk.where(held -> hasOtherClass(held.disk(), held.diskClass())))
+                .flatMap(ids -> ids)
                 .distinct()
                 .sorted()
                 .toList());
@@ -267,6 +272,23 @@ public record ClusterMap(
         Disk disk = disks.get(id);
         Node node = disk == null ? null : nodes.get(disk.node());
         return disk != null && disk.draining() || node != null && node.draining();
+    }
+
+    /** Whether a member has to move, because its disk is being drained or has been given another class. */
+    public boolean mustLeave(Volume volume, Member member) {
+        return isDraining(member.disk()) || hasOtherClass(member.disk(), volume.diskClass());
+    }
+
+    /** Whether a disk is known and has another class than the given one. */
+    public boolean hasOtherClass(DiskId id, DiskClass diskClass) {
+        return disks.get(id) instanceof Disk disk && !disk.diskClass().equals(diskClass);
+    }
+
+    /** Whether a disk has members of volumes of a class, whatever its own class is. */
+    boolean holds(DiskId disk, DiskClass diskClass) {
+        return !table().byClassOnDisk
+                .get(new VolumeTable.ClassOnDisk(diskClass, disk))
+                .isEmpty();
     }
 
     /** Counts the distinct chunks of the members of a volume that are current and not gone. */

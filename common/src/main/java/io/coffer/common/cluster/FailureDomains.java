@@ -44,17 +44,22 @@ public final class FailureDomains {
                     .clone();
             path[depth(FailureDomain.DISK)] = domains.size();
             domains.put(disk.id(), path);
-            if (node == null || !includes(disk.id())) {
+            if (node == null || !includes(disk.id()) && !isLeavingClass(disk, node)) {
                 continue;
             }
             boolean isLost = node.state() == Node.State.LOST;
             if (!(isLost && map.isDraining(disk.id()))) {
                 expected.add(disk.id());
             }
-            if (!isLost && !map.isDraining(disk.id()) && disk.state() != Disk.State.FAILED) {
+            if (includes(disk.id()) && !isLost && !map.isDraining(disk.id()) && disk.state() != Disk.State.FAILED) {
                 serving.add(disk);
             }
         }
+    }
+
+    /** A disk counts for its former class until it is empty, so that a change of class waits like a drain instead of crowding members. */
+    private boolean isLeavingClass(Disk disk, Node node) {
+        return filter != null && filter.sites().include(node) && map.holds(disk.id(), filter.diskClass());
     }
 
     private static int[] path(@Nullable Node node, Map<String, Integer> numbers) {

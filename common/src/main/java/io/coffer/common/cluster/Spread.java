@@ -75,11 +75,13 @@ public final class Spread {
         return parts.isEmpty() ? this : parts.get(partOf(disk));
     }
 
-    /** Counts the volumes that violate the rule of their kind, because nodes were relocated or the cluster has grown. */
+    /** Counts the volumes that violate the rule of their kind, because nodes were relocated or the cluster has grown. A change of class is reported as a drain. */
     public static int crowdedVolumes(ClusterMap map) {
         FailureDomains domains = new FailureDomains(map);
         Map<VolumeKind, Spread> spreads = new HashMap<>();
         return (int) map.volumes().values().stream()
+                .filter(volume ->
+                        volume.disks().stream().noneMatch(disk -> map.hasOtherClass(disk, volume.diskClass())))
                 .filter(volume -> !spreads.computeIfAbsent(VolumeKind.of(volume), domains::spread)
                         .isSatisfiedBy(
                                 volume.members().stream().map(Member::disk).toList()))

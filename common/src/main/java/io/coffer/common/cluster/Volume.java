@@ -1,5 +1,6 @@
 package io.coffer.common.cluster;
 
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
@@ -38,6 +39,11 @@ public record Volume(
         if (members.size() != scheme.width()) {
             throw new IllegalArgumentException(scheme + " wants " + scheme.width() + " members, not " + members.size());
         }
+    }
+
+    /** The class of disks in which its members belong. */
+    public DiskClass diskClass() {
+        return VolumeKind.classOf(policy);
     }
 
     /** The disks of the members, by slot. */

@@ -40,7 +40,12 @@ public record VolumeKind(ProtectionScheme scheme, @Nullable FailureDomain across
                 scheme,
                 slash < 0 ? null : FailureDomain.parse(text.substring(slash + 1, at < slash ? text.length() : at)),
                 at < 0 ? Sites.ANY : Sites.parse(text.substring(at + 1)),
-                tilde < 0 ? DiskClass.DEFAULT : new DiskClass(whole.substring(tilde + 1)));
+                classOf(whole));
+    }
+
+    static DiskClass classOf(String text) {
+        int tilde = text.indexOf('~');
+        return tilde < 0 ? DiskClass.DEFAULT : new DiskClass(text.substring(tilde + 1));
     }
 
     /** The kind with another scheme that is placed by the same rules. */

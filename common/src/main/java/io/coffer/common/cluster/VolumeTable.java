@@ -1,5 +1,6 @@
 package io.coffer.common.cluster;
 
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
@@ -22,12 +23,17 @@ final class VolumeTable extends AbstractMap<VolumeId, Volume> {
     final VolumeIndex<NodeId> byNode;
     final VolumeIndex<NodeId> behindByNode;
     final VolumeIndex<String> openByKind;
+    final VolumeIndex<ClassOnDisk> byClassOnDisk;
+
+    /** A disk, and the class of some volumes that have a member on it. */
+    record ClassOnDisk(DiskClass diskClass, DiskId disk) {}
 
     private VolumeTable() {
         byId = OrderedMap.of(Map.of());
         byDisk = new VolumeIndex<>(volume -> keys(volume, Member.Location::disk));
         byNode = new VolumeIndex<>(volume -> keys(volume, Member.Location::node));
         behindByNode = new VolumeIndex<>(VolumeTable::nodesBehind);
+        byClassOnDisk = new VolumeIndex<>(VolumeTable::classOnDisks);
         openByKind =
                 new VolumeIndex<>(volume -> volume.state() == Volume.State.OPEN ? List.of(volume.policy()) : List.of());
     }
@@ -40,6 +46,7 @@ final class VolumeTable extends AbstractMap<VolumeId, Volume> {
         byDisk = before.byDisk.after(before, changes, ascending);
         byNode = before.byNode.after(before, changes, ascending);
         behindByNode = before.behindByNode.after(before, changes, ascending);
+        byClassOnDisk = before.byClassOnDisk.after(before, changes, ascending);
         openByKind = before.openByKind.after(before, changes, byFirstDisk.thenComparing(ascending));
     }
 
@@ -62,6 +69,13 @@ final class VolumeTable extends AbstractMap<VolumeId, Volume> {
                 addOnce(keys, key.apply(member.previous()));
             }
         }
+        return keys;
+    }
+
+    private static List<ClassOnDisk> classOnDisks(Volume volume) {
+        DiskClass diskClass = volume.diskClass();
+        List<ClassOnDisk> keys = new ArrayList<>();
+        volume.members().forEach(member -> addOnce(keys, new ClassOnDisk(diskClass, member.disk())));
         return keys;
     }
 

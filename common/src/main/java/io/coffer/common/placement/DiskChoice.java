@@ -1,5 +1,6 @@
 package io.coffer.common.placement;
 
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomains;
@@ -83,6 +84,11 @@ public final class DiskChoice {
                             : disk.id().value().compareTo(other.disk.id().value()))
                     < 0;
         }
+    }
+
+    /** Considers the disks of one class. */
+    public DiskChoice(ClusterMap map, DiskClass diskClass) {
+        this(map, disk -> !map.hasOtherClass(disk, diskClass), false);
     }
 
     public DiskChoice(ClusterMap map) {
@@ -274,7 +280,7 @@ public final class DiskChoice {
     }
 
     /**
-     * Returns the best allowed disk to join the chosen ones. It is always in the kind's sites; the caller must enforce the rest of the rule.
+     * Returns the best allowed disk to join the chosen ones. It is always in the kind's class and sites; the caller must enforce the rest of the rule.
      *
      * @param delay rates the time until a member on a disk would be filled, which matters more than the disk's usage; never negative
      */

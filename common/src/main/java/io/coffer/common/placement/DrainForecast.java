@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Foresees whether drains can finish, by giving each member that has to leave its disk a place among the disks that stay. Lost members choose
+ * Foresees whether drains and changes of class can finish, by giving each member that has to leave its disk a place among the disks that stay. Lost members choose
  * first, as they do in repair. Nodes that are only down count as returning, and doubts count in favour of the drain.
  */
 public final class DrainForecast {
@@ -69,7 +69,7 @@ public final class DrainForecast {
 
     private Stream<Slot> leaving(Volume volume) {
         return IntStream.range(0, volume.members().size())
-                .filter(index -> mustLeave(volume.members().get(index)))
+                .filter(index -> mustLeave(volume, volume.members().get(index)))
                 .mapToObj(index -> new Slot(volume, index, memberBytes(volume)));
     }
 
@@ -78,8 +78,8 @@ public final class DrainForecast {
         return sizes.of(volume).orElse(0);
     }
 
-    private boolean mustLeave(Member member) {
-        return map.isGone(member.location()) || map.isDraining(member.disk());
+    private boolean mustLeave(Volume volume, Member member) {
+        return map.isGone(member.location()) || map.mustLeave(volume, member);
     }
 
     private void place(Slot slot) {

@@ -104,8 +104,8 @@ public final class RebalancePlan {
         });
         boolean bySite = keepsDataFromASite(map);
         peers = disks.stream()
-                .collect(Collectors.groupingBy(
-                        one -> bySite ? map.site(one.disk().node()) : ""))
+                .collect(Collectors.groupingBy(one -> List.of(
+                        one.disk().diskClass(), bySite ? map.site(one.disk().node()) : "")))
                 .values();
         repairRuns = UnsettledMember.of(map).stream().anyMatch(member -> isBeingFilled(map, member));
         bytesPerSecond = arriving.isEmpty() || repairRuns ? 0 : sizes.filledBytesPerSecond();
@@ -138,7 +138,7 @@ public final class RebalancePlan {
         return moves;
     }
 
-    /** The disks that take part, in the order of their planned fill. */
+    /** The disks that take part, in the order of their classes and their planned fill. */
     public List<Outcome> disks() {
         return List.copyOf(disks);
     }
@@ -180,7 +180,7 @@ public final class RebalancePlan {
         return Math.ceilDiv(busiest, ASSUMED_BYTES_PER_SECOND);
     }
 
-    /** The difference between the used parts of the fullest and the emptiest disk; within one site if policies keep data in their sites. */
+    /** The difference between the used parts of the fullest and the emptiest disk of a class; within one site if policies keep data in their sites. */
     public double imbalance() {
         return range(Outcome::now);
     }

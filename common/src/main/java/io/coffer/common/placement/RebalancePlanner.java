@@ -1,5 +1,6 @@
 package io.coffer.common.placement;
 
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.RepairStatus;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
 
 /**
  * Plans all moves that widen the spread of volumes and even out the disks: a pure function of the cluster map and the members' sizes. The job
- * and the preview both use it.
+ * and the preview both use it. Each class of disks is planned by itself.
  *
  * <p>The emptiest disk takes a member from the fullest one that has a suitable member, until no two disks differ by more than
  * {@link #TOLERANCE}. Each such move lowers the sum over all disks of size times fill squared, and none makes a volume more crowded, so the
@@ -67,13 +68,16 @@ public final class RebalancePlanner {
                 .thenComparingLong(candidate -> -candidate.volume.bytes);
     }
 
-    private RebalancePlanner(ClusterMap map, MemberSizes sizes) {
-        choice = new DiskChoice(map);
+    private RebalancePlanner(ClusterMap map, MemberSizes sizes, DiskClass diskClass) {
+        choice = new DiskChoice(map, diskClass);
         room = new DiskRoom(map, sizes);
         fill = new DiskFill(map, sizes, choice.usable());
         meanFill = fill.mean();
         choice.usable().forEach(disk -> usable.put(disk.id(), disk));
         for (Volume volume : new TreeMap<>(map.volumes()).values()) {
+            if (!volume.diskClass().equals(diskClass)) {
+                continue;
+            }
             choice.count(volume.members());
             if (usable.keySet().containsAll(volume.disks()) && RepairStatus.isHealthy(map, volume)) {
                 PlannedVolume planned = new PlannedVolume(volume, choice, room.memberBytes(volume));
@@ -86,17 +90,22 @@ public final class RebalancePlanner {
 
     /** @param sizes without them, members move only for a wider spread */
     public static RebalancePlan plan(ClusterMap map, MemberSizes sizes, RebalancePreference preference) {
-        RebalancePlanner planner = new RebalancePlanner(map, sizes);
         boolean mayCrowd = preference == RebalancePreference.SPACE;
-        // Where moves may crowd a volume, those that spread it must even out the disks too, or the two could alternate.
-        planner.respread(mayCrowd ? 0 : TOLERANCE / 2);
-        planner.evenOut(false);
-        if (mayCrowd) {
-            planner.evenOut(true);
-        }
+        List<RebalancePlan.Move> moves = new ArrayList<>();
         Map<DiskId, Double> fills = new LinkedHashMap<>();
-        planner.fill.emptiestFirst().forEach(disk -> fills.put(disk, planner.fill.of(disk)));
-        return new RebalancePlan(map, sizes, planner.moves, fills);
+        for (DiskClass diskClass : map.diskClasses()) {
+            RebalancePlanner planner = new RebalancePlanner(map, sizes, diskClass);
+            // Where moves may crowd a volume, those that spread it must even out the disks too, or the two could
+            // alternate.
+            planner.respread(mayCrowd ? 0 : TOLERANCE / 2);
+            planner.evenOut(false);
+            if (mayCrowd) {
+                planner.evenOut(true);
+            }
+            planner.fill.emptiestFirst().forEach(disk -> fills.put(disk, planner.fill.of(disk)));
+            moves.addAll(planner.moves);
+        }
+        return new RebalancePlan(map, sizes, moves, fills);
     }
 
     private void respread(double excess) {

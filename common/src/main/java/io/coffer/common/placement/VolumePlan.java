@@ -55,7 +55,8 @@ public final class VolumePlan {
         this.map = map;
         this.kind = kind;
         this.avoided = map.disks().keySet().stream()
-                .filter(disk -> map.isNearlyFull(disk) || map.isDraining(disk))
+                .filter(disk ->
+                        map.isNearlyFull(disk) || map.isDraining(disk) || map.hasOtherClass(disk, kind.diskClass()))
                 .collect(Collectors.toSet());
         this.room = new DiskRoom(map);
         this.choice = new DiskChoice(map, disk -> kind.filter().admits(map, disk), true);

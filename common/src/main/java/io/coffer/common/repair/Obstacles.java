@@ -12,7 +12,6 @@ import io.coffer.common.cluster.UnsettledMember;
 import io.coffer.common.cluster.UnsettledMember.State;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.id.VolumeId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -170,16 +169,19 @@ final class Obstacles {
         List<UnsettledMember> gone = unsettled.stream()
                 .filter(member -> member.state() == State.GONE && member.spare() >= 0)
                 .toList();
-        long homeless = volumes(gone.stream()
-                .filter(member -> usable.stream().allMatch(disk -> holds(map, member.volume(), disk))));
-        if (homeless > 0) {
-            return Optional.of("no disk to rebuild " + volumesInWords(homeless) + " on: add a node or a disk;"
+        List<Volume> homeless = volumesOf(map, gone.stream())
+                .filter(volume -> usable.stream().noneMatch(disk -> couldJoin(disk, volume)))
+                .toList();
+        if (!homeless.isEmpty()) {
+            return Optional.of(noDisk(map, homeless) + " to rebuild " + volumesInWords(homeless.size())
+                    + " on: add a node or a disk;"
                     + " a new disk at the path of a failed one is used after 'admin disk replace'");
         }
         if (gone.isEmpty() || unsettled.stream().anyMatch(member -> member.state() == State.REBUILDING)) {
             return Optional.empty();
         }
-        return Optional.of("no disk has been chosen yet for " + volumesInWords(volumes(gone.stream()))
+        List<Volume> waiting = volumesOf(map, gone.stream()).toList();
+        return Optional.of(noDisk(map, waiting) + " has been chosen yet for " + volumesInWords(waiting.size())
                 + ": if this lasts, no disk with room is in a failure domain that may take them, so add a node");
     }
 
@@ -188,18 +190,21 @@ final class Obstacles {
         return disk.hasRoom() && node != null && node.state() == Node.State.UP && !map.isDraining(disk.id());
     }
 
-    private static boolean holds(ClusterMap map, VolumeId id, Disk disk) {
-        Volume volume = map.volumes().get(id);
-        return volume != null
-                && volume.members().stream().anyMatch(member -> member.disk().equals(disk.id()));
+    private static boolean couldJoin(Disk disk, Volume volume) {
+        return disk.diskClass().equals(volume.diskClass()) && !volume.disks().contains(disk.id());
+    }
+
+    /** Names the classes of some volumes if the cluster has several. */
+    private static String noDisk(ClusterMap map, List<Volume> volumes) {
+        return map.diskClasses().size() == 1
+                ? "no disk"
+                : "no disk of class "
+                        + names(volumes.stream()
+                                .map(volume -> volume.diskClass().name()));
     }
 
     private static boolean isAbsent(UnsettledMember member) {
         return member.state() == State.GONE || member.state() == State.AWAY;
-    }
-
-    private static long volumes(Stream<UnsettledMember> members) {
-        return members.map(UnsettledMember::volume).distinct().count();
     }
 
     private static Stream<Volume> volumesOf(ClusterMap map, Stream<UnsettledMember> members) {

@@ -19,7 +19,6 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -84,7 +83,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     private final DiskReporter reporter;
     private final VolumeKeeper keeper;
     private final UnusedVolumes unused;
-    private final Sightings<VolumeId> closed;
+    private final Sightings closed;
     private final MemberReplacer replacer;
     private final Rebalancer rebalancer;
     private final Reclaimer reclaimer;

@@ -1,7 +1,6 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -25,12 +24,12 @@ final class MemberReplacer implements Step {
     private final DiskReporter.Statuses statuses;
     private final StalledMembers stalled;
     private boolean waiting;
-    private final Sightings<DiskId> draining;
+    private final Sightings draining;
 
     MemberReplacer(Calls calls, Groups groups, DiskReporter.Statuses statuses, Ticker ticker) {
         this.statuses = statuses;
         this.stalled = new StalledMembers(ticker);
-        this.draining = Sightings.ofDrainingDisks(ticker);
+        this.draining = Sightings.ofDrainingVolumes(ticker);
         this.calls = calls;
         this.groups = groups;
     }
@@ -73,6 +72,6 @@ final class MemberReplacer implements Step {
                 .map(move.before().members()::get)
                 .allMatch(member -> member.isCurrent()
                         && !map.isGone(member.location())
-                        && !draining.hasLasted(member.disk(), Limits.QUIET_BEFORE_MOVE));
+                        && !draining.hasLasted(move.before().id(), Limits.QUIET_BEFORE_MOVE));
     }
 }

@@ -55,7 +55,7 @@ final class Rebalancer implements Step, Measured {
     private final Groups groups;
     private final DiskReporter.Statuses statuses;
     private final Supplier<List<String>> policies;
-    private final Sightings<VolumeId> closed;
+    private final Sightings closed;
     private final EmptyPlan empty;
     private volatile @Nullable RebalancePlan last;
 

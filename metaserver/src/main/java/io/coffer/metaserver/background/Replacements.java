@@ -1,5 +1,6 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Exposure;
@@ -25,10 +26,9 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Plans which volume members move to another disk: those that are gone, those on a disk that is too full, and those on draining disks.
+ * Plans which volume members move to another disk: those that are gone, those on a disk that is too full, and those on disks that are draining or have another class.
  * A pure function of the cluster map, the sizes of members and the stalled members. No move adds a member to a
  * failure domain that already has the maximum.
  *
@@ -45,8 +45,8 @@ final class Replacements {
     private final Map<NodeId, Integer> fillingOnNode = new HashMap<>();
     private final RepairCapacity capacity;
 
-    /** Null until a member needs a disk, because it counts the members of all volumes. */
-    private @Nullable DiskChoice counted;
+    /** A class has no entry until a member needs a disk, because each entry counts the members of all its volumes. */
+    private final Map<DiskClass, DiskChoice> choices = new HashMap<>();
 
     /** New disks for members of one volume, as the argument of UpdateVolume. */
     record Move(Volume before, Volume after) {
@@ -129,13 +129,14 @@ final class Replacements {
         return new Plan(moves, requesting - moves.size());
     }
 
-    private DiskChoice choice() {
-        if (counted == null) {
-            DiskChoice choice = new DiskChoice(map);
-            map.volumes().values().forEach(volume -> choice.count(volume.members()));
-            counted = choice;
-        }
-        return counted;
+    private DiskChoice choice(Volume moving) {
+        return choices.computeIfAbsent(moving.diskClass(), diskClass -> {
+            DiskChoice choice = new DiskChoice(map, diskClass);
+            map.volumes().values().stream()
+                    .filter(volume -> volume.diskClass().equals(diskClass))
+                    .forEach(volume -> choice.count(volume.members()));
+            return choice;
+        });
     }
 
     /** A volume may have several requests, so that a member without a target disk does not block the others. */
@@ -152,7 +153,7 @@ final class Replacements {
             if (isStalled(volume, member)) {
                 tooFull.add(index);
             }
-            if (map.isDraining(member.disk())) {
+            if (map.mustLeave(volume, member)) {
                 draining.add(index);
             }
         }
@@ -321,8 +322,9 @@ final class Replacements {
                 staying.add(member.disk());
             }
         }
-        Spread spread = choice().spread(VolumeKind.of(volume)).at(index);
-        return choice().best(
+        Spread spread = choice(volume).spread(VolumeKind.of(volume)).at(index);
+        return choice(volume)
+                .best(
                         spread,
                         staying,
                         disk -> allowed.test(disk)
@@ -347,7 +349,7 @@ final class Replacements {
         members.set(index, new Member(disk.node(), disk.id()));
         filling.merge(disk.id(), 1, Integer::sum);
         fillingOnNode.merge(disk.node(), 1, Integer::sum);
-        choice().count(disk.id(), members);
+        choice(volume).count(disk.id(), members);
         return new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members);
     }
 }

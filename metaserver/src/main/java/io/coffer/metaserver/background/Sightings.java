@@ -2,7 +2,6 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Volume;
-import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
@@ -12,37 +11,41 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Remembers since when a job has seen volumes or disks in a certain state without interruption. Used by one thread. */
-final class Sightings<K> {
+/** Remembers since when a job has seen volumes in a certain state without interruption. Used by one thread. */
+final class Sightings {
     private final Ticker ticker;
-    private final BiFunction<ClusterMap, ClusterMap, Stream<K>> changed;
-    private final BiPredicate<ClusterMap, K> isInState;
-    private final Map<K, Long> sinceNanos = new HashMap<>();
+    private final BiFunction<ClusterMap, ClusterMap, Stream<VolumeId>> changed;
+    private final BiPredicate<ClusterMap, VolumeId> isInState;
+    private final Map<VolumeId, Long> sinceNanos = new HashMap<>();
     private ClusterMap seen = ClusterMap.EMPTY;
 
     /** @param changed returns the keys whose state may differ between an earlier and a later map */
     private Sightings(
             Ticker ticker,
-            BiFunction<ClusterMap, ClusterMap, Stream<K>> changed,
-            BiPredicate<ClusterMap, K> isInState) {
+            BiFunction<ClusterMap, ClusterMap, Stream<VolumeId>> changed,
+            BiPredicate<ClusterMap, VolumeId> isInState) {
         this.ticker = ticker;
         this.changed = changed;
         this.isInState = isInState;
     }
 
-    static Sightings<VolumeId> ofClosedVolumes(Ticker ticker) {
-        return new Sightings<>(
+    static Sightings ofClosedVolumes(Ticker ticker) {
+        return new Sightings(
                 ticker, (earlier, later) -> later.volumesSince(earlier).keys(), (map, id) -> {
                     Volume volume = map.volumes().get(id);
                     return volume != null && volume.state() == Volume.State.CLOSED;
                 });
     }
 
-    static Sightings<DiskId> ofDrainingDisks(Ticker ticker) {
-        return new Sightings<>(
+    /** Watches the volumes with a member that must leave its disk. */
+    static Sightings ofDrainingVolumes(Ticker ticker) {
+        return new Sightings(
                 ticker,
-                (earlier, later) -> Stream.concat(earlier.disks().keySet().stream(), later.disks().keySet().stream()),
-                ClusterMap::isDraining);
+                (earlier, later) -> Stream.concat(
+                                earlier.unsettledVolumes().stream(), later.unsettledVolumes().stream())
+                        .map(Volume::id),
+                (map, id) -> map.volumes().get(id) instanceof Volume volume
+                        && volume.members().stream().anyMatch(member -> map.mustLeave(volume, member)));
     }
 
     void follow(ClusterMap map) {
@@ -57,7 +60,7 @@ final class Sightings<K> {
         seen = map;
     }
 
-    boolean hasLasted(K key, Duration time) {
+    boolean hasLasted(VolumeId key, Duration time) {
         Long since = sinceNanos.get(key);
         return since != null && ticker.nanos() - since >= time.toNanos();
     }

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
@@ -25,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Marks the disks that are much slower than their peers in the cluster map, and removes the mark once they have recovered. A verdict must last
+ * Marks the disks that are much slower than the others of their class in the cluster map, and removes the mark once they have recovered. A verdict must last
  * before it counts; docs/internals/decisions/0042-slow-disks.md explains the thresholds. Used by one thread.
  */
 final class SlowDisks {
@@ -83,11 +84,19 @@ final class SlowDisks {
         long elapsed = Math.min(now - reviewedNanos, REPORT_NANOS);
         reviewedNanos = now;
         tracks.keySet().retainAll(map.disks().keySet());
+        for (DiskClass diskClass : map.diskClasses()) {
+            review(map, diskClass, statuses, now, elapsed);
+        }
+    }
+
+    private void review(ClusterMap map, DiskClass diskClass, List<DiskStatus> statuses, long now, long elapsed)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
         List<Disk> measured = new ArrayList<>();
         List<Disk> suspects = new ArrayList<>();
         for (DiskStatus status : statuses) {
             Disk disk = map.disks().get(status.disk());
             if (disk != null
+                    && disk.diskClass().equals(diskClass)
                     && status.accessMicros() > 0
                     && disk.isInUse(map.nodes().get(disk.node()))) {
                 Track track = track(disk);
@@ -104,7 +113,9 @@ final class SlowDisks {
             return;
         }
         Times active = times(measured);
-        Times remembered = Times.of(tracks.values().stream());
+        Times remembered = Times.of(tracks.entrySet().stream()
+                .filter(entry -> !map.hasOtherClass(entry.getKey(), diskClass))
+                .map(Map.Entry::getValue));
         Map<NodeId, List<Disk>> byNode = measured.stream().collect(Collectors.groupingBy(Disk::node));
         for (Disk disk : suspects) {
             Track track = track(disk);

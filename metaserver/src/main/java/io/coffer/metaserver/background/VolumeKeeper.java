@@ -47,7 +47,7 @@ final class VolumeKeeper implements Step {
     private final Supplier<List<String>> policies;
     private final boolean isOneProcess;
     private final DiskReporter.Statuses statuses;
-    private final Sightings<VolumeId> closed;
+    private final Sightings closed;
     private final Ticker ticker;
     private final Map<VolumeKind, EmptyPlan> emptyPlans = new HashMap<>();
     private long rounds;

@@ -210,7 +210,12 @@ public final class NodeRules {
     }
 
     private static Reply setClass(Transaction tx, NodeCommand.SetDiskClass c) throws RefusedException {
-        put(tx, requireDisk(tx, c.disk()).withClass(c.diskClass()));
+        Disk disk = requireDisk(tx, c.disk());
+        // A disk is slow only in comparison with its class.
+        put(
+                tx,
+                disk.withSlow(disk.slow() && disk.diskClass().equals(c.diskClass()))
+                        .withClass(c.diskClass()));
         return Reply.DONE;
     }
 

@@ -48,7 +48,7 @@ final class RebalanceOperations {
 
             @Meaning("spread or space.") String prefer,
 
-            @Meaning("The percentage points between the fullest and the emptiest disk.")
+            @Meaning("The percentage points between the fullest and the emptiest disk of a class.")
             long imbalance,
 
             @Meaning("The same after all moves.") long plannedImbalance,
