@@ -47,6 +47,18 @@ final class PolicyOptions {
                     "Whether the writes under a scheme for each site go on while a site is absent: stop or continue. Default: stop")
     private String onSiteLoss = "";
 
+    @Option(
+            names = "--large-class",
+            paramLabel = "CLASS",
+            description = "The class of the disks for large objects. Default: the class named default")
+    private @Nullable String largeClass;
+
+    @Option(
+            names = "--small-class",
+            paramLabel = "CLASS",
+            description = "The class of the disks for small objects. Default: the same as --large-class")
+    private @Nullable String smallClass;
+
     /** The options as the fields of an admin request; the caller may add more. */
     Map<String, String> fields() throws AdminFailure {
         Map<String, String> fields =
@@ -61,6 +73,18 @@ final class PolicyOptions {
         if (!onSiteLoss.isEmpty()) {
             fields.put("onSiteLoss", onSiteLoss);
         }
+        putClass(fields, "large", largeClass);
+        putClass(fields, "small", smallClass);
         return fields;
+    }
+
+    private static void putClass(Map<String, String> fields, String size, @Nullable String name) throws AdminFailure {
+        if (name == null) {
+            return;
+        }
+        if (name.isBlank()) {
+            throw new AdminFailure("--" + size + "-class names no class; give one, or leave the option out");
+        }
+        fields.put(size + "Class", name);
     }
 }

@@ -42,6 +42,8 @@ final class ProtectionCommand extends Noun {
                             "large",
                             "small",
                             "smallBelow",
+                            "largeClass?",
+                            "smallClass?",
                             "across",
                             "sites?",
                             "onSiteLoss?",

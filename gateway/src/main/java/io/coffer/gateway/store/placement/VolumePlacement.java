@@ -8,6 +8,7 @@ import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.SiteOutage;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.VolumeId;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -54,7 +55,7 @@ public final class VolumePlacement {
     /**
      * The volumes of a section, as far as the map says.
      *
-     * @param preferred all members take writes, and none is on a draining, slow or nearly full disk
+     * @param preferred all members take writes, and none is on a draining, relabelled, slow or nearly full disk
      * @param spared the other volumes whose members all take writes
      * @param withQuorum enough members take writes, and the others can catch up; this includes the other two
      */
@@ -230,10 +231,19 @@ public final class VolumePlacement {
 
     private static boolean isSpared(ClusterMap map, Volume volume) {
         for (Member member : volume.members()) {
-            if (map.isDraining(member.disk()) || map.isSlow(member.disk()) || map.isNearlyFull(member.disk())) {
+            if (map.isSlow(member.disk()) || map.isNearlyFull(member.disk())) {
                 return true;
             }
         }
-        return false;
+        return hasLeavingMember(map, volume);
+    }
+
+    /** Whether a member has to move, because its disk is being drained or has got another class. */
+    static boolean hasLeavingMember(ClusterMap map, Volume volume) {
+        DiskClass own = VolumeKind.of(volume).diskClass();
+        return volume.members().stream()
+                .anyMatch(member -> map.isDraining(member.disk())
+                        || map.disks().get(member.disk()) instanceof Disk disk
+                                && !disk.diskClass().equals(own));
     }
 }

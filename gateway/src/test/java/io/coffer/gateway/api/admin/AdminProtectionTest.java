@@ -7,10 +7,12 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairReport;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.api.s3.FakeExchange;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +85,9 @@ final class AdminProtectionTest extends AdminFixture {
             'name':'a','larg':'ec-4+2'                  | 400 | InvalidArgument | there is no field 'larg'
             'name':'a','smallBelow':'big'               | 400 | InvalidArgument | 'smallBelow': 'big' is not a size
             'name':'a','smallBelow':'1GiB'              | 400 | InvalidArgument | at most 64 MiB
+            'name':'a','smallClass':'ssd'               | 400 | InvalidArgument | no disk is in class 'ssd'; the classes are 'default'
+            'name':'a','largeClass':'a~b'               | 400 | InvalidArgument | 'largeClass': 'a~b' is not the name of a disk class
+            'name':'a','smallClass':'b','smallBelow':'0B' | 400 | InvalidArgument | class b would stay empty
             'name':'a','across':'room'                  | 400 | InvalidArgument | site, rack, host, node or disk
             'name':'a','large':'ec-8+3'                 | 409 | ClusterTooSmall | ec-8+3 needs 11 disks; there are 6
             'name':'a','large':'ec-4+2','across':'rack' | 409 | ClusterTooSmall | needs 3 racks
@@ -121,6 +126,31 @@ final class AdminProtectionTest extends AdminFixture {
         assertThat(ok("GET", POLICIES + "/home/plan", "").get("rule").asString())
                 .endsWith("all in site s");
         refused(run("POST", POLICIES, json("{'name':'home'}")), 409, "PolicyExists");
+    }
+
+    @Test
+    void classesNeedTheirVersionAndAreShownOnlyWhereTheyAreUsed() {
+        String definition = json("{'name':'mixed','smallClass':' Flash'}");
+        for (int version = 2; version < KnownVersions.RELEASE_0_4; version++) {
+            group.tell(new ClusterCommand.RaiseClusterVersion(version));
+        }
+        assertRefused(run("POST", POLICIES, definition), 409, "UpgradeUnfinished", "upgrade finish");
+        upgrade();
+        assertThat(ok("GET", POLICIES, "").toString()).doesNotContain("Class");
+        for (int i = 1; i <= 3; i++) {
+            group.tell(new NodeCommand.SetDiskClass(new DiskId(new UUID(1, i)), new DiskClass("flash")));
+        }
+        assertThat(ok("POST", POLICIES, definition).toString())
+                .contains(json("'smallBelow':'128 KiB','largeClass':'default','smallClass':'flash'"));
+        assertThat(ok("POST", "/v1/protection/plan", json("{'largeClass':'flash'}"))
+                        .toString())
+                .contains(json("'smallBelow':'0 B','largeClass':'flash','smallClass':'flash'"));
+        refused(run("POST", POLICIES, json("{'name':'mixed','smallBelow':'128KiB'}")), 409, "PolicyExists");
+        assertRefused(
+                run("POST", POLICIES, json("{'name':'a','large':'ec-4+2','largeClass':'flash'}")),
+                409,
+                "ClusterTooSmall",
+                "in class flash, ec-4+2 needs 6 disks; there are 3");
     }
 
     @Test

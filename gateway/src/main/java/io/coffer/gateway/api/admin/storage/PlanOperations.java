@@ -17,6 +17,7 @@ import io.coffer.gateway.feature.durability.ProtectionPlan;
 import io.coffer.gateway.feature.durability.ProtectionPlan.Outlook;
 import io.coffer.gateway.feature.durability.SiteLoss;
 import io.coffer.gateway.feature.health.RepairSurvey;
+import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -32,10 +33,13 @@ final class PlanOperations {
     /** A model is not more exact than two digits. */
     private static final MathContext MODEL_DIGITS = new MathContext(2);
 
+    private final MetadataService metadata;
     private final Protections protections;
     private final Function<NodeId, Optional<List<DiskStatus>>> disks;
 
-    PlanOperations(Protections protections, Function<NodeId, Optional<List<DiskStatus>>> disks) {
+    PlanOperations(
+            MetadataService metadata, Protections protections, Function<NodeId, Optional<List<DiskStatus>>> disks) {
+        this.metadata = metadata;
         this.disks = disks;
         this.protections = protections;
     }
@@ -46,6 +50,13 @@ final class PlanOperations {
             String large,
             String small,
             String smallBelow,
+
+            @Meaning("The class of the disks for large objects; absent in a store without classes.") @Nullable
+            String largeClass,
+
+            @Meaning("The same for small objects.") @Nullable
+            String smallClass,
+
             String across,
             String sites,
             boolean satisfied,
@@ -88,6 +99,7 @@ final class PlanOperations {
     Plan ofDefinition(AdminRequest request) throws AdminException, RequestException {
         ClusterMap map = protections.currentMap();
         ProtectionPolicy policy = PolicyDefinition.read(request, "planned", protections.configured());
+        PolicyDefinition.requireClassesExist(metadata, map, policy);
         PolicyDefinition.requireSitesExist(map, policy);
         return document(map, policy);
     }
@@ -100,6 +112,8 @@ final class PlanOperations {
                 policy.large().toString(),
                 policy.small().toString(),
                 DataSize.ofBytes(policy.smallBelow()).toString(),
+                PolicyDefinition.shown(map, policy, policy.largeClass()),
+                PolicyDefinition.shown(map, policy, policy.smallClass()),
                 Objects.toString(policy.across(), ""),
                 policy.sites().toString(),
                 plan.lacks().isEmpty(),

@@ -3,6 +3,7 @@ package io.coffer.gateway.api.admin.storage;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
@@ -12,6 +13,8 @@ import io.coffer.common.id.DiskClass;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,10 +23,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the definition of a protection policy from the body of an admin request, and fills in what it leaves out. */
 final class PolicyDefinition {
-    /** For a policy of copies that names another scheme for small objects, and no size. */
+    /** For a policy of copies that names another scheme or class for small objects, and no size. */
     private static final DataSize SMALL_BELOW = DataSize.ofKiB(128);
 
     /** Objects are cut into extents of this size, and the scheme is chosen by an extent's length. */
@@ -41,21 +45,28 @@ final class PolicyDefinition {
         ProtectionPolicy standard = ProtectionPolicy.of(large);
         ProtectionScheme small =
                 field(request, "small", ProtectionScheme::parseWithSites).orElse(standard.small());
+        DiskClass largeClass = field(request, "largeClass", DiskClass::parse).orElse(DiskClass.DEFAULT);
+        DiskClass smallClass = field(request, "smallClass", DiskClass::parse).orElse(largeClass);
+        boolean hasTwoClasses = !smallClass.equals(largeClass);
         long smallBelow = field(request, "smallBelow", DataSize::parse)
                 .map(DataSize::bytes)
                 .orElse(
-                        standard.smallBelow() == 0 && !small.equals(large)
+                        standard.smallBelow() == 0 && (hasTwoClasses || !small.equals(large))
                                 ? SMALL_BELOW.bytes()
                                 : standard.smallBelow());
         if (smallBelow > MAX_SMALL_BELOW.bytes()) {
             throw AdminException.invalid("'smallBelow' must be at most " + MAX_SMALL_BELOW);
         }
+        if (hasTwoClasses && smallBelow <= 1) {
+            throw AdminException.invalid("no object is smaller than 'smallBelow', so class " + smallClass
+                    + " would stay empty; raise 'smallBelow', or leave out 'smallClass'");
+        }
         FailureDomain across = field(request, "across", FailureDomain::parse).orElse(null);
         Sites sites = field(request, "sites", Sites::parse).orElse(standard.sites());
         boolean continues =
                 field(request, "onSiteLoss", PolicyDefinition::continues).orElse(false);
-        ProtectionPolicy policy = new ProtectionPolicy(
-                name, large, small, smallBelow, across, sites, continues, DiskClass.DEFAULT, DiskClass.DEFAULT);
+        ProtectionPolicy policy =
+                new ProtectionPolicy(name, large, small, smallBelow, across, sites, continues, largeClass, smallClass);
         if (continues && perSite(policy).isEmpty()) {
             throw AdminException.invalid("'onSiteLoss' needs a scheme for each site, such as uk:3,us:2");
         }
@@ -99,6 +110,32 @@ final class PolicyDefinition {
                 .filter(PerSiteScheme.class::isInstance)
                 .map(PerSiteScheme.class::cast)
                 .toList();
+    }
+
+    static boolean namesClass(ProtectionPolicy policy) {
+        return !policy.largeClass().isDefault() || !policy.smallClass().isDefault();
+    }
+
+    /** The name of one of a policy's classes; null in a store that does not use classes. */
+    static @Nullable String shown(ClusterMap map, ProtectionPolicy policy, DiskClass diskClass) {
+        return namesClass(policy) || !map.diskClasses().stream().allMatch(DiskClass::isDefault)
+                ? diskClass.name()
+                : null;
+    }
+
+    static void requireClassesExist(MetadataService metadata, ClusterMap map, ProtectionPolicy policy)
+            throws AdminException, RequestException {
+        if (namesClass(policy)) {
+            metadata.requireVersion(KnownVersions.RELEASE_0_4, "Policies with disk classes");
+        }
+        List<String> present = map.diskClasses().stream().map(DiskClass::name).toList();
+        for (DiskClass wanted : List.of(policy.largeClass(), policy.smallClass())) {
+            if (!present.contains(wanted.name()) && !present.isEmpty()) {
+                throw AdminException.invalid(
+                        "no disk is in class '%s'; the classes are '%s'. Name one of them, or give disks the class with 'coffer admin disk class'"
+                                .formatted(wanted, String.join("', '", present)));
+            }
+        }
     }
 
     /** A policy never changes, so a misspelt site would be missing from it for good. */

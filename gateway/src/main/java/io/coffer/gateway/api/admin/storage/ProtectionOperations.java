@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.storage;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.PolicyNames;
@@ -46,11 +47,18 @@ final class ProtectionOperations {
         this.reach = reach;
     }
 
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record ListedProtection(
             String name,
             String large,
             String small,
             String smallBelow,
+
+            @Meaning("The class of the disks for large objects; absent in a store without classes.") @Nullable
+            String largeClass,
+
+            @Meaning("The same for small objects.") @Nullable
+            String smallClass,
 
             @Meaning("Empty for the widest failure domains of which the cluster has enough.")
             String across,
@@ -97,6 +105,7 @@ final class ProtectionOperations {
             }
 
             PolicyDefinition.requireSitesExist(map, policy);
+            PolicyDefinition.requireClassesExist(metadata, map, policy);
         }
         requirePossible(map, policy);
         metadata.submit(new ProtectionCommand.CreatePolicy(policy));
@@ -218,6 +227,8 @@ final class ProtectionOperations {
                 policy.large().toString(),
                 policy.small().toString(),
                 DataSize.ofBytes(policy.smallBelow()).toString(),
+                PolicyDefinition.shown(map, policy, policy.largeClass()),
+                PolicyDefinition.shown(map, policy, policy.smallClass()),
                 Objects.toString(policy.across(), ""),
                 policy.sites().toString(),
                 PolicyDefinition.onSiteLoss(policy),

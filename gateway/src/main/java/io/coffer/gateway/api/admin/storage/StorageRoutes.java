@@ -37,7 +37,7 @@ public final class StorageRoutes {
                         new ConversionRoutes(parts, reach, tiers).all(),
                         protection(
                                 new ProtectionOperations(parts, reach, tiers),
-                                new PlanOperations(parts.protections(), parts.disks())),
+                                new PlanOperations(parts.metadata(), parts.protections(), parts.disks())),
                         keyStore(new MasterKeyOperations(reach, keys, rewraps)))
                 .flatMap(List::stream)
                 .toList();
@@ -108,6 +108,10 @@ public final class StorageRoutes {
             Field.name("large", "The scheme of large objects, such as ec-4+2 or uk:3,us:2:async."),
             Field.name("small", "The scheme of small objects."),
             Field.name("smallBelow", "The size below which an object is small."),
+            Field.name("largeClass", "The class of the disks for large objects; default if it is left out."),
+            Field.name(
+                    "smallClass",
+                    "The class of the disks for small objects; that of the large ones if it is left out."),
             Field.name("across", "The failure domain across which members are spread."),
             Field.name("sites", "A comma-separated list of the sites that may store its objects."),
             Field.name(
