@@ -139,7 +139,8 @@ final class CommandsPageTest {
                         ? argument.required()
                         : argument.arity().min() > 0;
                 String word = spelling(argument, false);
-                words.add((required ? word : "[" + word + "]") + (argument.isMultiValue() ? "..." : ""));
+                words.add((required ? word : "[" + word + "]")
+                        + (argument.isMultiValue() && !argument.hideParamSyntax() ? "..." : ""));
             }
         }
         for (ArgGroupSpec group : command.argGroups()) {

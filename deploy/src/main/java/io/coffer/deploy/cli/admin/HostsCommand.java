@@ -41,7 +41,8 @@ final class HostsCommand extends Noun {
         }
         ArrayNode rows = hosts.arrayNode();
         hosts.forEach(host -> rows.add(row(host)));
-        admin.print(rows, List.of("name", "state", "roles", "disks", "size", "free"));
+        NodeCommand.addClassColumn(rows);
+        admin.print(rows, List.of("name", "state", "roles", "disks", "class?", "size", "free"));
         hosts.valueStream().filter(HostsCommand::hasTask).forEach(host -> admin.print("\n" + task(host)));
         return 0;
     }
@@ -86,7 +87,8 @@ final class HostsCommand extends Noun {
         HostNames.markUnreachable(disks, shown.path("nodes"));
         if (!disks.isEmpty()) {
             admin.print("");
-            admin.print(disks, List.of("path", "serial", "state", "size", "used", "reason?"));
+            NodeCommand.addClassColumn(disks);
+            admin.print(disks, List.of("path", "class?", "serial", "state", "size", "used", "reason?"));
         }
         return 0;
     }

@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin;
 
+import io.coffer.common.id.DiskClass;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,6 +19,21 @@ final class NodeCommand {
     static final String DISK = "The disk as HOST:PATH, or its serial number, path or id.";
 
     private NodeCommand() {}
+
+    /** Gives disks or hosts the column {@code class}, unless all disks have the default class. */
+    static void addClassColumn(JsonNode items) {
+        if (items.valueStream()
+                .map(NodeCommand::classes)
+                .anyMatch(names -> !names.isEmpty() && !names.equals(DiskClass.DEFAULT.name()))) {
+            items.forEach(item -> ((ObjectNode) item).put("class", classes(item)));
+        }
+    }
+
+    private static String classes(JsonNode item) {
+        return item.has("diskClass")
+                ? item.path("diskClass").asString()
+                : item.path("diskClasses").valueStream().map(JsonNode::asString).collect(Collectors.joining(","));
+    }
 
     private static int drainHasBegun(AdminCommand admin, String advice) {
         if (!admin.printsJson()) {
@@ -181,10 +197,20 @@ final class NodeCommand {
                 JsonNode disks = HostNames.forTables(admin, client).addToDisks(client.list(Map.of(), "disks"));
                 if (!admin.printsJson()) {
                     disks.forEach(disk -> ((ObjectNode) disk).put("notes", notes(disk)));
+                    addClassColumn(disks);
                 }
                 admin.print(
                         disks,
-                        List.of("disk", "state", "totalBytes", "freeBytes", "model?", "serial?", "slot?", "notes?"));
+                        List.of(
+                                "disk",
+                                "class?",
+                                "state",
+                                "totalBytes",
+                                "freeBytes",
+                                "model?",
+                                "serial?",
+                                "slot?",
+                                "notes?"));
             }
             return 0;
         }
@@ -215,6 +241,58 @@ final class NodeCommand {
                 throws AdminFailure {
             onDisk(disk, name -> tellForced(force, "POST", "disks", name, "drain"));
             return drainHasBegun(admin, "'coffer admin disk drains' shows its progress.");
+        }
+
+        @Command(
+                name = "class",
+                description = "Change the class of disks. Their data moves to the other disks of its class.")
+        int setClass(
+                @Parameters(
+                                paramLabel = "DISK... CLASS",
+                                hideParamSyntax = true,
+                                arity = "1..*",
+                                description =
+                                        "The disks as HOST:PATH, serial numbers, paths or ids, and then a class such as flash or default.")
+                        List<String> words,
+                @Option(names = "--dry-run", description = "Show the plan, and change nothing.") boolean dryRun,
+                @Option(names = "--force", description = "Proceed even if the data or a policy would lack disks.")
+                        boolean force)
+                throws AdminFailure {
+            if (words.size() < 2) {
+                throw misuse("Give at least one disk, and then the class");
+            }
+            try (AdminClient client = admin.client()) {
+                JsonNode plan = client.sendWith(
+                        "PUT",
+                        Map.of("with", words.subList(1, words.size() - 1), "dryRun", dryRun, "force", force),
+                        Map.of("diskClass", words.getLast()),
+                        "disks",
+                        words.getFirst(),
+                        "class");
+                if (admin.printsJson()) {
+                    admin.print(plan);
+                } else {
+                    admin.print(
+                            HostNames.forTables(admin, client).addTo(plan.path("disks")),
+                            List.of("disk", "formerClass", "members", "movingBytes"));
+                    admin.print("\n" + outcome(plan, dryRun));
+                }
+            }
+            return 0;
+        }
+
+        private static String outcome(JsonNode plan, boolean dryRun) {
+            String obstacle = plan.path("obstacle").asString("");
+            if (dryRun) {
+                return "Nothing was changed."
+                        + (obstacle.isEmpty() ? "" : " The change needs --force, because " + obstacle + ".");
+            }
+            boolean moves = plan.path("disks")
+                    .valueStream()
+                    .anyMatch(disk -> disk.path("members").asInt() > 0);
+            return "The class is now " + plan.path("diskClass").asString() + "."
+                    + (moves ? " 'coffer admin disk drains' shows the progress of the moves." : "")
+                    + (obstacle.isEmpty() ? "" : "\nWarning: it was forced, although " + obstacle + ".");
         }
 
         @Command(name = "drains", description = "Show the progress of all drains, those of nodes included.")

@@ -398,6 +398,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FO        POST nodes/n/resume
             FOR       GET drains
             FO        POST disks/d/drain
+            FO        PUT disks/d/class
             FO        POST disks/d/undrain
             FO        POST nodes/n/lost
             FO        DELETE nodes/n

@@ -384,4 +384,47 @@ final class DrainRoutesTest extends AdminFixture {
         }
         assertThat(maintain(2, "").text()).contains("they need 2 of 3 members in site uk, and at most 1 would be left");
     }
+
+    private FakeExchange setClass(int disk, String name, String query) {
+        return run("PUT", "/v1/disks/" + disk(disk) + "/class" + query, "{\"diskClass\":\"" + name + "\"}");
+    }
+
+    private List<String> classes() {
+        return ok("GET", "/v1/disks", "").findValuesAsString("diskClass");
+    }
+
+    @Test
+    void aChangeOfClassHasAPlanAndIsListedLikeADrain() {
+        dataservers(4);
+        assertThat(setClass(1, "flash", "").text()).contains("upgrade finish");
+        finishTheUpgrade();
+        volume(1, "replica-3", 1, 2, 3);
+        report(1, 4000);
+        assertThat(setClass(1, "flash", "?dryRun=true").text()).contains("\"members\":1", "\"movingBytes\":4000");
+        refused(setClass(1, "no class", ""), 400, "InvalidArgument");
+        refused(setClass(1, "flash", "?with=none"), 404, "NoSuchDisk");
+        assertThat(classes()).containsOnly("default");
+
+        assertThat(setClass(1, "Flash", "").text()).contains("\"obstacle\":\"\"");
+        assertThat(classes()).containsExactly("flash", "default", "default", "default");
+        assertThat(ok("GET", "/v1/hosts", "").at("/items/0/diskClasses/0").asString())
+                .isEqualTo("flash");
+        assertThat(drain().get("leftBytes").asLong()).isEqualTo(4000);
+        volume(1, "replica-3", 4, 2, 3);
+        assertThat(drain().isMissingNode()).isTrue();
+    }
+
+    @Test
+    void disksChangeTheirClassTogetherAndNarrowNoSpreadUnlessForced() {
+        finishTheUpgrade();
+        dataservers(3);
+        disk(4, 1, 60);
+        disk(5, 2, 60);
+        ok("POST", "/v1/protection/policies", "{\"name\":\"gold\",\"large\":\"replica-3\"}");
+        assertThat(setClass(1, "flash", "?dryRun=true").text()).contains("\"obstacle\":\"\"");
+        conflict(setClass(1, "flash", "?with=" + disk(4)), "DiskClassNeeded", "policy gold", "needs 3 hosts");
+        assertThat(classes()).containsOnly("default");
+        assertThat(setClass(1, "flash", "?force=true&with=" + disk(4)).text()).contains("needs 3 hosts");
+        assertThat(classes()).containsExactly("flash", "flash", "default", "default", "default");
+    }
 }

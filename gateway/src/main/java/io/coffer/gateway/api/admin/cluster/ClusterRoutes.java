@@ -63,6 +63,7 @@ public final class ClusterRoutes {
                         tokens(tokens),
                         disks(disks, orphans),
                         DrainRoutes.of(parts, drains),
+                        new DiskClassOperations(parts, drains, names).routes(),
                         new HardwareOperations(parts, health).routes(),
                         new LostVolumeOperations(parts, verifier).routes(),
                         new VerificationOperations(verifier).routes(),

@@ -60,6 +60,7 @@ final class DiskOperations {
             String node,
             String path,
             String state,
+            String diskClass,
 
             @Meaning("Whether it is being drained, alone or with its node.")
             boolean draining,
@@ -130,6 +131,7 @@ final class DiskOperations {
                             ClusterJson.name(map, disk.node()),
                             disk.path(),
                             disk.state().name(),
+                            disk.diskClass().name(),
                             map.isDraining(disk.id()),
                             disk.state() == Disk.State.HEALTHY
                                     ? ""

@@ -8,6 +8,7 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
@@ -62,14 +63,14 @@ final class DrainOperations {
         ClusterMap map = map();
         DrainForecast forecast = forecast(map);
         return Page.all(map.disks().values().stream()
-                .filter(disk -> map.isDraining(disk.id()))
+                .filter(disk -> map.isDraining(disk.id()) || !leaving(map, disk).isEmpty())
                 .map(disk -> listed(map, forecast, disk))
                 .sorted(Comparator.comparing(ListedDrain::node).thenComparing(ListedDrain::path))
                 .toList());
     }
 
     ListedDrain listed(ClusterMap map, DrainForecast forecast, Disk disk) {
-        List<Volume> left = volumesOn(map, disk);
+        List<Volume> left = leaving(map, disk);
         Optional<String> obstacle = left.isEmpty()
                 ? metadataObstacle(disk)
                 : forecast.obstacle(disk::equals).or(() -> absences(map, left));
@@ -84,9 +85,11 @@ final class DrainOperations {
                 obstacle.orElse(""));
     }
 
-    private static List<Volume> volumesOn(ClusterMap map, Disk disk) {
-        return map.volumes().values().stream()
-                .filter(volume -> volume.usedDisks().anyMatch(disk.id()::equals))
+    /** All volumes of a disk that is being drained, or else those of another class. */
+    private static List<Volume> leaving(ClusterMap map, Disk disk) {
+        return map.volumesOn(disk.id()).stream()
+                .filter(volume -> map.isDraining(disk.id())
+                        || !VolumeKind.of(volume).diskClass().equals(disk.diskClass()))
                 .toList();
     }
 
@@ -178,7 +181,7 @@ final class DrainOperations {
         ClusterMap map = map();
         Disk disk = names.failedDisk(map, request.path("disk"));
         if (disk.draining()) {
-            int left = volumesOn(map, disk).size();
+            int left = leaving(map, disk).size();
             Optional<String> need = left > 0
                     ? Optional.of("the drain of this disk has not finished; volumes left: " + left)
                     : metadataObstacle(disk);

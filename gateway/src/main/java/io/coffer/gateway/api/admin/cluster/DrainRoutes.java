@@ -21,7 +21,7 @@ final class DrainRoutes {
                                 "ListDrains",
                                 "GET drains",
                                 READ_ONLY,
-                                "Lists the disks that are being drained, alone or with their node, and their progress.")
+                                "Lists the disks that are being drained, alone or with their node, or that hold members of another class, and their progress.")
                         .lists(DrainOperations.ListedDrain.class, drains::list),
                 route(
                                 "DrainNode",

@@ -16,6 +16,9 @@ final class HostJson {
             int disks,
             int failedDisks,
 
+            @Meaning("The classes of its disks, in alphabetical order.")
+            List<String> diskClasses,
+
             @Meaning("The size of its disks that have not failed.")
             long totalBytes,
 

@@ -58,6 +58,11 @@ final class HostSurvey {
                 host.nodes().stream().map(node -> node.id().toString()).toList(),
                 host.disks().size(),
                 host.disks().size() - working.size(),
+                host.disks().stream()
+                        .map(disk -> disk.diskClass().name())
+                        .distinct()
+                        .sorted()
+                        .toList(),
                 working.stream().mapToLong(Disk::totalBytes).sum(),
                 working.stream().mapToLong(Disk::freeBytes).sum(),
                 task,
