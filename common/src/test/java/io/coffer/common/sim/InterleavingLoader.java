@@ -111,9 +111,10 @@ public final class InterleavingLoader extends ClassLoader {
     }
 
     private byte[] bytes(String name) throws ClassNotFoundException {
+        boolean simulator = name.startsWith(Interleaving.class.getPackageName() + ".");
         boolean interleaved = !name.startsWith(scenario);
         ClassTransform transform = (builder, element) -> {
-            if (element instanceof MethodModel method) {
+            if (!simulator && element instanceof MethodModel method) {
                 builder.transformMethod(method, MethodTransform.transformingCode(transform(method, interleaved)));
             } else {
                 builder.with(element);

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -294,6 +296,33 @@ public final class Simulation implements Threads, Ticker, WallClock {
         Timer timer = new Timer(nanos + Math.max(0, delayNanos), timersMade++, action);
         timers.add(timer);
         return timer;
+    }
+
+    /** Runs an action after a delay, outside all threads. The action must not wait. */
+    public void schedule(long delayNanos, Runnable action) {
+        after(delayNanos, action);
+    }
+
+    /** Runs a task on several threads at once, gives each its number, and waits for all of them. */
+    public void inParallel(int count, Numbered task) throws InterruptedException, ExecutionException {
+        List<FutureTask<Boolean>> all = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            int number = i;
+            all.add(new FutureTask<>(() -> {
+                task.run(number);
+                return true;
+            }));
+            start("client " + i, all.getLast());
+        }
+        for (FutureTask<Boolean> one : all) {
+            one.get();
+        }
+    }
+
+    /** One of several equal tasks. */
+    @FunctionalInterface
+    public interface Numbered {
+        void run(int number) throws Exception;
     }
 
     void cancel(Object timer) {

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Another file system seen from one of its directories. */
-final class SubdirectoryFileSystem implements FileSystem {
+public final class SubdirectoryFileSystem implements FileSystem {
     private final FileSystem whole;
     private final String directory;
 
-    SubdirectoryFileSystem(FileSystem whole, String directory) {
+    public SubdirectoryFileSystem(FileSystem whole, String directory) {
         this.whole = whole;
         this.directory = StoragePaths.requireValid(directory);
     }
