@@ -87,7 +87,7 @@ final class Balancing {
         }
         SimulatedNode grown = cluster.anyNode();
         grown.kill();
-        grown.disks.add(cluster.newDisk(8000L << cluster.random.nextInt(3)));
+        grown.disks.add(cluster.newDisk(grown.disks.getLast().wantedClass(), 8000L << cluster.random.nextInt(3)));
         int quiet = 0;
         for (int rounds = 0; quiet < 3; rounds++) {
             if (rounds == MAX_ROUNDS) {

@@ -6,6 +6,7 @@ import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeMaintenance;
@@ -48,9 +49,14 @@ final class Interventions {
                 .toList();
     }
 
-    /** Drains a node or one of its disks, or stops it for maintenance. Nothing is checked first, as with {@code --force}. */
+    /** Drains a node or one of its disks, gives a disk the wrong class, or stops the node for maintenance. Nothing is checked first, as with {@code --force}. */
     void begin(SimulatedNode node) {
         List<Disk> disks = disksOf(node);
+        if (cluster.hasFlash() && !disks.isEmpty() && cluster.random.nextBoolean()) {
+            Disk disk = disks.get(cluster.random.nextInt(disks.size()));
+            setClass(disk, disk.diskClass().isDefault() ? SimulatedCluster.FLASH : DiskClass.DEFAULT);
+            return;
+        }
         switch (isOffered() && !disks.isEmpty() ? cluster.random.nextInt(3) : 0) {
             case 0 -> cluster.drain(node, true);
             case 1 -> setDraining(disks.get(cluster.random.nextInt(disks.size())), true);
@@ -80,6 +86,22 @@ final class Interventions {
             if (disk.draining()) {
                 setDraining(disk, false);
                 tally.saw(Tally.Seen.DRAIN_CANCELLED);
+            }
+        }
+    }
+
+    /** Gives the disks of a node their proper classes. */
+    void classify(SimulatedNode node) {
+        disksOf(node).forEach(disk -> setClass(disk, node.disk(disk.id()).wantedClass()));
+    }
+
+    private void setClass(Disk disk, DiskClass wanted) {
+        if (!disk.diskClass().equals(wanted)) {
+            cluster.metadata.tell(new NodeCommand.SetDiskClass(disk.id(), wanted));
+            if (!cluster.network.chaos
+                    && map().volumesOn(disk.id()).stream()
+                            .anyMatch(volume -> !volume.diskClass().equals(wanted))) {
+                tally.saw(Tally.Seen.CLASS_CORRECTED);
             }
         }
     }
@@ -137,7 +159,8 @@ final class Interventions {
                         : null);
         cluster.metadata.tell(new NodeCommand.RemoveDisk(disk.id()));
         node.kill();
-        node.disks.replaceAll(content -> content.id.equals(disk.id()) ? cluster.newDisk() : content);
+        node.disks.replaceAll(
+                content -> content.id.equals(disk.id()) ? cluster.newDisk(content.wantedClass()) : content);
         tally.saw(Tally.Seen.DISK_DRAINED);
     }
 }

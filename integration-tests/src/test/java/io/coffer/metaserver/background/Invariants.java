@@ -287,6 +287,13 @@ final class Invariants {
                 }
             }
         }
+        for (Volume volume : map.volumes().values()) {
+            for (Member member : volume.members()) {
+                if (!cluster.content(member.location()).wantedClass().equals(volume.diskClass())) {
+                    return member + " is outside its class in " + volume;
+                }
+            }
+        }
         return map.volumes().isEmpty() ? "there are no volumes" : null;
     }
 

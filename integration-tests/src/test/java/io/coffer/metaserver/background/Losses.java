@@ -30,7 +30,7 @@ final class Losses {
         int index = random.nextInt(node.disks.size());
         if (admit(List.of(node.disks.get(index)), Tally.Seen.DISK_LOST)) {
             node.kill();
-            node.disks.set(index, cluster.newDisk());
+            node.disks.set(index, cluster.newDisk(node.disks.get(index).wantedClass()));
         }
     }
 

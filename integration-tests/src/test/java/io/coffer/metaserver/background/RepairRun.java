@@ -50,7 +50,13 @@ final class RepairRun implements AutoCloseable {
         random = new Random(new SplittableRandom(seed).nextLong());
         network = new SimulatedNetwork(random, this::event);
         CallerTime.NETWORK.set(network);
-        cluster = new SimulatedCluster(random, network, policy, flaw, random.nextInt(32) > 0, version(seed));
+        cluster = new SimulatedCluster(
+                random,
+                network,
+                policy,
+                flaw,
+                random.nextInt(32) > 0,
+                policy.smallClass().isDefault() ? version(seed) : KnownVersions.OWN.newest());
         gateways = List.of(
                 new SimulatedGateway(cluster, 2000),
                 new SimulatedGateway(cluster, 8 << 20),
@@ -356,6 +362,7 @@ final class RepairRun implements AutoCloseable {
     /** Gives every node and every step of the metaserver a turn. */
     void repairRound() {
         cluster.nodes.forEach(SimulatedNode::start);
+        cluster.nodes.forEach(interventions::classify);
         cluster.watchNodes();
         cluster.reportDisks();
         cluster.keepVolumes();

@@ -83,13 +83,14 @@ final class Rewriting {
         }
         for (Ledger.Extent extent : cluster.ledger.extents()) {
             ExtentSlice slice = extent.slice();
+            VolumeKind wanted = current.kindFor(slice.packing() == null ? slice.extentLength() : Long.MAX_VALUE);
             assertThat(
                             slice.standsInFor() != null
                                     ? slice.standsInFor()
                                     : VolumeKind.of(
                                             cluster.metadata.map().volumes().get(slice.volume())))
                     .as("the layout of %s", slice)
-                    .isEqualTo(current.kindFor(slice.packing() == null ? slice.extentLength() : Long.MAX_VALUE));
+                    .isIn(wanted, wanted.on(current.largeClass()));
         }
     }
 

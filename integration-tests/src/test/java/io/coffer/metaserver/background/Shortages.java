@@ -42,7 +42,7 @@ final class Shortages {
             for (SimulatedChunks.Content disk : List.copyOf(node.disks)) {
                 if (disk.isFull() && relieved.add(disk)) {
                     node.kill();
-                    node.disks.add(cluster.newDisk(ADDED_DISK_BYTES));
+                    node.disks.add(cluster.newDisk(disk.wantedClass(), ADDED_DISK_BYTES));
                 }
             }
         }

@@ -11,6 +11,7 @@ import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.MemberBytes;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
@@ -132,6 +133,13 @@ final class SimulatedChunks implements OwnChunks {
                 wantedBytes = length;
             }
             return !isFull();
+        }
+
+        /** The class that the operator gives it, some time after it has registered without one. */
+        DiskClass wantedClass() {
+            return id.value().getMostSignificantBits() == SimulatedCluster.FLASH_IDS
+                    ? SimulatedCluster.FLASH
+                    : DiskClass.DEFAULT;
         }
 
         DiskStatus status() {

@@ -16,6 +16,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -58,6 +59,11 @@ import org.jspecify.annotations.Nullable;
 /** Dataservers in racks, the metadata, and the metaserver's steps that decide; all on the caller's thread. */
 final class SimulatedCluster implements ChunkStores, AutoCloseable {
     static final AccountId OWNER = new AccountId("000000000001");
+    static final DiskClass FLASH = new DiskClass("flash");
+
+    /** The first half of the ids of flash disks. */
+    static final long FLASH_IDS = 4;
+
     static final Duration LOST_AFTER = Duration.ofMinutes(5);
 
     /** The volumes of each kind, in runs that keep to few volumes so that writes and repairs meet often. */
@@ -177,19 +183,27 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     void join(String rack) {
         SimulatedNode node = new SimulatedNode(this, nodes.size() + 1, rack);
         for (int disks = 1 + random.nextInt(2); disks > 0; disks--) {
-            node.disks.add(newDisk());
+            node.disks.add(newDisk(DiskClass.DEFAULT));
+        }
+        if (hasFlash()) {
+            node.disks.add(newDisk(FLASH));
         }
         nodes.add(node);
         nodesById.put(node.self.id(), node);
     }
 
-    /** A disk of one of three sizes, none of which a run fills without a shortage. */
-    SimulatedChunks.Content newDisk() {
-        return newDisk(SMALLEST_DISK_BYTES << random.nextInt(3));
+    boolean hasFlash() {
+        return policy.smallClass().equals(FLASH);
     }
 
-    SimulatedChunks.Content newDisk(long size) {
-        return new SimulatedChunks.Content(new DiskId(new UUID(2, ++diskNumber)), size);
+    /** A disk of one of three sizes, none of which a run fills without a shortage. */
+    SimulatedChunks.Content newDisk(DiskClass diskClass) {
+        return newDisk(diskClass, SMALLEST_DISK_BYTES << random.nextInt(3));
+    }
+
+    SimulatedChunks.Content newDisk(DiskClass diskClass, long size) {
+        return new SimulatedChunks.Content(
+                new DiskId(new UUID(diskClass.equals(FLASH) ? FLASH_IDS : 2, ++diskNumber)), size);
     }
 
     SimulatedNode node(NodeId id) {

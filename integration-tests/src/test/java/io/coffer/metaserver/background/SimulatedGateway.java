@@ -7,6 +7,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
@@ -158,11 +159,22 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
             try (StoredBody stored = writer.write(cluster.bucket, key, body(bytes), digest -> {}, null, false)) {
                 stored.commit(() -> put(key, stored.payload()));
                 network.tally.saw(Tally.Seen.OBJECT_WRITTEN);
+                ledger.extents(key).forEach(extent -> noteClass(extent.slice()));
                 if (ledger.extents(key).stream().anyMatch(extent -> lacksASite(extent.slice()))) {
                     network.tally.saw(Tally.Seen.WRITTEN_WITHOUT_SITE);
                 }
             }
         });
+    }
+
+    private void noteClass(ExtentSlice slice) {
+        DiskClass used = cluster.metadata.map().volumes().get(slice.volume()).diskClass();
+        if (!used.equals(cluster.policy.kindFor(slice.extentLength()).diskClass())) {
+            assertThat(used).isEqualTo(cluster.policy.largeClass());
+            network.tally.saw(Tally.Seen.OVERFLOWED);
+        } else if (!used.isDefault()) {
+            network.tally.saw(Tally.Seen.WRITTEN_TO_FLASH);
+        }
     }
 
     private boolean lacksASite(ExtentSlice slice) {

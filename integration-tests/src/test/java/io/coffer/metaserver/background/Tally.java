@@ -36,6 +36,10 @@ final class Tally {
         SITE_CUT_OFF,
         SITE_LOST,
         WRITTEN_WITHOUT_SITE,
+        /** Only in clusters with flash, as are the next two. The disk had got members of the wrong class. */
+        CLASS_CORRECTED,
+        WRITTEN_TO_FLASH,
+        OVERFLOWED,
         /** A volume became whole only after the orphans were collected. This is rare, and need not happen. */
         WAITED_FOR_ORPHANS,
         /** A volume became whole only after an operator had called the gone targets of its moves lost. This is rare, too. */

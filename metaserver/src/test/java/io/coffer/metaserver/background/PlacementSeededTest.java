@@ -6,6 +6,7 @@ import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Spread;
+import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.suite.Seeds;
 import io.coffer.common.suite.Suite;
@@ -68,6 +69,43 @@ final class PlacementSeededTest {
             assertKept(topology, kind, level, parity);
             assertKept(topology, code, widest(topology, parity, width), parity);
             assertThat(Spread.crowdedVolumes(topology.map())).isZero();
+        }
+    }
+
+    @Test
+    void eachClassIsPlacedAsIfTheOtherDisksWereAbsent() {
+        long seed = Seeds.one();
+        System.out.println("PlacementSeededTest -Dseed=" + seed);
+        RandomGenerator random = new Random(seed);
+        for (int round = 0; round < Integer.getInteger("rounds", 8); round++) {
+            Topology mixed = new Topology();
+            int nodes = random.nextInt(2, 10);
+            for (int node = 1; node <= nodes; node++) {
+                join(mixed, node, random);
+            }
+            Topology alone = new Topology();
+            alone.nodes.putAll(mixed.nodes);
+            for (int disk : List.copyOf(mixed.disks.keySet())) {
+                if (random.nextBoolean()) {
+                    alone.disks.put(disk, mixed.disks.get(disk));
+                    mixed.classify("flash", disk);
+                }
+            }
+            String kind = random.nextBoolean() ? "replica-3" : "ec-2+2";
+            mixed.settle(kind + "~flash");
+            alone.settle(kind);
+            assertThat(mixed.volumes.values().stream().map(Volume::disks))
+                    .containsExactlyElementsOf(
+                            alone.volumes.values().stream().map(Volume::disks).toList());
+
+            mixed.settle("ec-2+1");
+            mixed.set(random.nextInt(1, nodes + 1), Node.State.LOST);
+            join(mixed, nodes + 1, random);
+            mixed.settle(kind + "~flash", "ec-2+1");
+            assertThat(mixed.volumes.values())
+                    .allSatisfy(volume -> assertThat(Topology.disks(volume))
+                            .allMatch(disk -> alone.disks.containsKey(disk)
+                                    == volume.policy().endsWith("~flash")));
         }
     }
 

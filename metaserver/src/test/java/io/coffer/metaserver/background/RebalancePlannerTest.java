@@ -310,4 +310,20 @@ final class RebalancePlannerTest {
         assertThat(plan().state()).isEqualTo(RebalancePlan.State.BALANCED);
         assertThat(Spread.crowdedVolumes(topology.map())).isZero();
     }
+
+    @Test
+    void eachClassIsEvenedOutByItself() {
+        topology = Topology.racks(4, 100, 2);
+        topology.classify("flash", 11, 21, 31, 41);
+        fill("replica-3~flash", 0.35);
+        rebalance();
+        assertThat(fills().getMin()).isZero();
+        assertThat(plan().state()).isEqualTo(RebalancePlan.State.BALANCED);
+
+        addDisk(5, 0, 4 * TIB);
+        assertThat(plan().moves()).isEmpty();
+        topology.classify("flash", 50);
+        assertThat(rebalance()).isGreaterThan(2 * TIB);
+        assertThat(plan().state()).isEqualTo(RebalancePlan.State.BALANCED);
+    }
 }

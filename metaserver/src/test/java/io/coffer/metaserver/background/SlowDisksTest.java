@@ -7,6 +7,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.TestValues;
@@ -115,5 +116,17 @@ class SlowDisksTest {
     void nothingIsMarkedBeforeTheUpgradeIsFinished() throws Exception {
         found(KnownVersions.RELEASE_0_2, 4, 1);
         assertThat(after(120, 200, 8, 8, 8)).isEmpty();
+    }
+
+    @Test
+    void aDiskIsComparedOnlyWithItsClass() throws Exception {
+        found(KnownVersions.RELEASE_0_4, 1, 12);
+        IntStream.range(0, 4)
+                .forEach(i -> metadata.tell(new NodeCommand.SetDiskClass(disk(i), new DiskClass("flash"))));
+        assertThat(after(120, 1, 1, 1, 1, 40)).isEmpty();
+        assertThat(after(120, 40, 1, 1, 1, 40, 40, 40, 40, 40, 40, 40, 40)).containsExactly(0);
+
+        metadata.tell(new NodeCommand.SetDiskClass(disk(0), DiskClass.DEFAULT));
+        assertThat(metadata.map().isSlow(disk(0))).isFalse();
     }
 }

@@ -8,6 +8,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
@@ -158,15 +159,19 @@ final class Topology {
                 disk, (number, before) -> new Disk(before.id(), before.node(), "", Disk.State.FAILED, 0, 0));
     }
 
+    void classify(String name, int... numbers) {
+        for (int disk : numbers) {
+            disks.computeIfPresent(disk, (_, before) -> before.withClass(new DiskClass(name)));
+        }
+    }
+
     void drain(int node) {
         nodes.computeIfPresent(node, (number, before) -> before.withDraining(true));
     }
 
     void set(int disk, Disk.State state) {
         disks.computeIfPresent(
-                disk,
-                (number, before) -> new Disk(
-                        before.id(), before.node(), before.path(), state, before.totalBytes(), before.freeBytes()));
+                disk, (number, before) -> before.withReport(state, before.totalBytes(), before.freeBytes()));
     }
 
     /** Leaves a disk so many of its 1000 bytes. Without any it is full. */
