@@ -11,6 +11,7 @@ import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.CopySources;
 import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
+import io.coffer.gateway.api.s3.operation.NewObjectClasses;
 import io.coffer.gateway.api.s3.operation.NewObjects;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.bucket.BucketConfigurations;
@@ -154,7 +155,8 @@ public final class OperationCatalog {
         AccessLists lists = new AccessLists(metadata, parts.documents(), accounts, parts.blocks());
         CopySources sources = new CopySources(metadata, objects, buckets, parts.access(), parts.switches());
         ObjectEncryption encryption = parts.encryption();
-        NewObjects described = new NewObjects(lists, encryption, parts.classes());
+        NewObjectClasses classes = new NewObjectClasses(parts.classes(), parts.documents());
+        NewObjects described = new NewObjects(lists, encryption, classes);
         ExpiryHeaders expiry = new ExpiryHeaders(parts.documents());
 
         offer(new ListBuckets(parts.buckets(), parts.access()), "");
@@ -183,7 +185,7 @@ public final class OperationCatalog {
         offer(new HeadObject(objects, buckets, parts.access(), encryption, expiry), "");
         offer(new GetObjectAttributes(objects, buckets, encryption), "");
         offer(
-                new CopyObject(objects, buckets, lists, sources, encryption, parts.classes(), expiry),
+                new CopyObject(objects, buckets, lists, sources, encryption, classes, expiry),
                 WRITE_LIMITS + "; the copy of a multipart object keeps its ETag unless a checksum has to be computed");
         offer(new RestoreObject(objects, buckets), "no queries; the retrieval tier is ignored");
         offer(new DeleteObject(objects, buckets, overrides, parts.mfa()), "");

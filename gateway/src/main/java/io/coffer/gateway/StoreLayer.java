@@ -77,7 +77,7 @@ final class StoreLayer {
         coder = writer.standInCoder(metadata);
         buckets = new BucketCache(metadata, clock);
         documents = new BucketDocuments(metadata, buckets);
-        objects = new ObjectService(metadata, reader, writer, parts.random());
+        objects = new ObjectService(metadata, reader, writer, tiers.classes(), parts.random());
         bucketService = new BucketService(metadata, buckets);
         rewrites = new Rewrites(metadata, maps, bucketService, writer, tiers, settings.locks(), rewriting, clock);
         protections = new Protections(

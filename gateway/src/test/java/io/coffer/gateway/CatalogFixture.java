@@ -8,7 +8,7 @@ public final class CatalogFixture {
     @SuppressWarnings("DataFlowIssue")
     public static final OperationCatalog CATALOG = new OperationCatalog(new OperationCatalog.Parts(
             null,
-            new ObjectService(null, null, null, null),
+            new ObjectService(null, null, null, null, null),
             null,
             null,
             null,

@@ -72,6 +72,8 @@ class PrivilegeMatrixTest {
             GetBucketPolicyStatus                       s3:GetBucketPolicyStatus -
             GetBucketReplication                        s3:GetReplicationConfiguration -
             GetBucketRequestPayment                     s3:GetBucketRequestPayment -
+            GetBucketDefaultStorageClass                s3:GetBucketDefaultStorageClass -
+            PutBucketDefaultStorageClass                s3:PutBucketDefaultStorageClass -
             GetBucketTagging                            s3:GetBucketTagging -
             GetBucketVersioning                         s3:GetBucketVersioning -
             GetBucketWebsite                            s3:GetBucketWebsite -

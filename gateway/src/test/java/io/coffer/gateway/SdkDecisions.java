@@ -176,6 +176,7 @@ public final class SdkDecisions {
                     ReplicationConfiguration(Rule(Status=Enabled
                         Destination(Bucket=arn:aws:s3:::other EncryptionConfiguration(UseSourceMultiRegionKey(!Status=Enabled)))))
                     """.formatted(REPLICATED)),
+            Map.entry("PutBucketDefaultStorageClass", "DefaultStorageClassConfiguration(DefaultStorageClass=STANDARD)"),
             Map.entry("PutBucketRequestPayment", "RequestPaymentConfiguration(Payer=BucketOwner)"),
             Map.entry("PutBucketTagging", "Tagging(TagSet(Tag(Key=a Value=b)))"),
             Map.entry("PutBucketVersioning", "VersioningConfiguration(Status=Enabled MfaDelete=Disabled)"),

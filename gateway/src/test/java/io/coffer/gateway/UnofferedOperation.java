@@ -10,11 +10,9 @@ public record UnofferedOperation(String name, String reason) {
         refuse(
                 all,
                 "Coffer lacks this feature",
-                "GetBucketDefaultStorageClass",
                 "GetPart",
                 "PutBucketAbac",
                 "PutBucketAnalyticsConfiguration",
-                "PutBucketDefaultStorageClass",
                 "PutBucketIntelligentTieringConfiguration",
                 "PutBucketMetricsConfiguration");
         refuse(all, "objects are encrypted as they were written", "UpdateObjectEncryption");

@@ -21,7 +21,8 @@ public enum DocumentKind {
     /** The name, the metadata and the link keys that the bucket has as a container. */
     SWIFT,
     /** The consumers of the change log, which the partitions must know too. */
-    SUBSCRIPTIONS;
+    SUBSCRIPTIONS,
+    DEFAULT_STORAGE_CLASS;
 
     public ValueMessages.DocumentKind toMessage() {
         return switch (this) {
@@ -35,6 +36,7 @@ public enum DocumentKind {
             case LOGGING -> ValueMessages.DocumentKind.LOGGING;
             case DELIVERY -> ValueMessages.DocumentKind.DELIVERY;
             case INVENTORY -> ValueMessages.DocumentKind.INVENTORY;
+            case DEFAULT_STORAGE_CLASS -> ValueMessages.DocumentKind.DEFAULT_STORAGE_CLASS;
             case SWIFT -> ValueMessages.DocumentKind.SWIFT;
             case KEEP_WHOLE -> ValueMessages.DocumentKind.KEEP_WHOLE;
             case CUTS_ALLOWED -> ValueMessages.DocumentKind.CUTS_ALLOWED;
@@ -54,6 +56,7 @@ public enum DocumentKind {
             case LOGGING -> DocumentKind.LOGGING;
             case DELIVERY -> DocumentKind.DELIVERY;
             case INVENTORY -> DocumentKind.INVENTORY;
+            case DEFAULT_STORAGE_CLASS -> DocumentKind.DEFAULT_STORAGE_CLASS;
             case SWIFT -> DocumentKind.SWIFT;
             case KEEP_WHOLE -> DocumentKind.KEEP_WHOLE;
             case CUTS_ALLOWED -> DocumentKind.CUTS_ALLOWED;

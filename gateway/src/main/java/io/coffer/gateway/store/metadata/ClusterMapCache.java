@@ -77,13 +77,16 @@ public final class ClusterMapCache {
 
     /** The sites in which a protection policy keeps its data. The empty name stands for the configured scheme, which names none. */
     public Sites sitesOf(String policy) throws RequestException {
+        return policy(policy).map(ProtectionPolicy::sites).orElse(Sites.ANY);
+    }
+
+    /** Finds a policy, even one that another gateway has just created. Empty for the empty name. */
+    public Optional<ProtectionPolicy> policy(String policy) throws RequestException {
         if (policy.isEmpty()) {
-            return Sites.ANY;
+            return Optional.empty();
         }
         Optional<ProtectionPolicy> known = get().policy(policy);
-        return (known.isPresent() ? known : refresh().policy(policy))
-                .map(ProtectionPolicy::sites)
-                .orElse(Sites.ANY);
+        return known.isPresent() ? known : refresh().policy(policy);
     }
 
     /** Returns the number of callers that wait for another caller's fetch. */

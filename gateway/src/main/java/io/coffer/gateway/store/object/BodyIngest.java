@@ -23,6 +23,7 @@ import io.coffer.gateway.store.compression.Compressibility;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.BodyDigests;
 import io.coffer.gateway.store.payload.ObjectBody;
+import io.coffer.gateway.store.tier.ClassCatalog;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +33,10 @@ final class BodyIngest {
     private final MetadataService metadata;
     private final ObjectLookup lookup;
     private final ObjectWriter writer;
+    private final ClassCatalog classes;
 
-    BodyIngest(MetadataService metadata, ObjectLookup lookup, ObjectWriter writer) {
+    BodyIngest(MetadataService metadata, ObjectLookup lookup, ObjectWriter writer, ClassCatalog classes) {
+        this.classes = classes;
         this.lookup = lookup;
         this.metadata = metadata;
         this.writer = writer;
@@ -43,8 +46,14 @@ final class BodyIngest {
      * The destination of an admitted body.
      *
      * @param compress applies to bytes that are written; shared bytes stay as they are
+     * @param policy the protection policy of bytes that are written; empty for the configured one
      */
-    record Target(Bucket bucket, String key, boolean compress) {}
+    record Target(Bucket bucket, String key, boolean compress, String policy) {
+        /** The bucket as the writer has to see it. */
+        Bucket placed() {
+            return bucket.withPolicy(policy);
+        }
+    }
 
     /**
      * The bytes that a write adds. The two lengths differ only for a form upload, and for a body of unknown length, whose maximum is -1.
@@ -89,17 +98,27 @@ final class BodyIngest {
     }
 
     Target admit(NewObject object, Addition bytes) throws RequestException {
-        return admit(target(object), bytes, 1, () -> replacedBy(object));
+        return admit(
+                target(object, classes.policyFor(object.bucket(), object.attributes())),
+                bytes,
+                1,
+                () -> replacedBy(object));
     }
 
     Target admit(NewPart part, Addition bytes) throws RequestException {
         Upload upload = part.upload();
         boolean compress = Compressibility.isWorthTrying(part.switches(), upload.attributes(), metadata);
-        return admit(new Target(part.bucket(), upload.key(), compress), bytes, 0, () -> replacedBy(part));
+        return admit(
+                new Target(
+                        part.bucket(), upload.key(), compress, classes.policyFor(part.bucket(), upload.attributes())),
+                bytes,
+                0,
+                () -> replacedBy(part));
     }
 
+    /** The object may exist with another storage class than the request has. */
     Target admitAppend(NewObject object, Addition bytes) throws RequestException {
-        return admit(target(object), bytes, 0, () -> Quantity.ZERO);
+        return admit(target(object, object.bucket().policy()), bytes, 0, () -> Quantity.ZERO);
     }
 
     /** Applies the quotas and the state of the disks to a write that has no body yet, and returns the most bytes that they are known to admit. */
@@ -111,15 +130,17 @@ final class BodyIngest {
         Quantity growth = new Quantity(check.bytes(), objects, objects).above(freed);
         long left = metadata.allowances().requireRoom(bucket, growth);
         return Math.min(
-                freed.bytes() + Math.min(left, Long.MAX_VALUE - freed.bytes()), writer.room(bucket, check.bytes()));
+                freed.bytes() + Math.min(left, Long.MAX_VALUE - freed.bytes()),
+                writer.room(bucket.withPolicy(classes.policyFor(bucket, object.attributes())), check.bytes()));
     }
 
-    private Target target(NewObject object) throws RequestException {
+    private Target target(NewObject object, String policy) throws RequestException {
         EventHolds.requireStorable(metadata, object.attributes());
         return new Target(
                 object.bucket(),
                 object.key(),
-                Compressibility.isWorthTrying(object.switches(), object.attributes(), metadata));
+                Compressibility.isWorthTrying(object.switches(), object.attributes(), metadata),
+                policy);
     }
 
     private Quantity replacedBy(NewObject object) throws RequestException {
@@ -199,7 +220,7 @@ final class BodyIngest {
         ObjectBody bytes = body.bytes();
         try (BodyDigests digests = body.expected().digestsWith(bytes.length(), encryption.hasMd5Tags(), algorithms);
                 StoredBody stored = writer.write(
-                        target.bucket(),
+                        target.placed(),
                         target.key(),
                         bytes,
                         digests::update,
@@ -218,7 +239,7 @@ final class BodyIngest {
                 || runs.stream().mapToLong(SealedRun::storedLength).sum() != body.length()) {
             throw new RequestException(RequestError.INVALID_REQUEST, "The encrypted runs do not fit the body.");
         }
-        return writer.writeSealed(target.bucket(), target.key(), body, runs);
+        return writer.writeSealed(target.placed(), target.key(), body, runs);
     }
 
     /** Makes the bytes the current version of the object's key. */

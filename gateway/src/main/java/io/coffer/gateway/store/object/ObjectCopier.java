@@ -142,7 +142,7 @@ final class ObjectCopier {
         };
         try (SourceBody body = reader.source(source.bucket(), source.name().key(), found, encryption.keys())) {
             StoredBody stored = writer.write(
-                    target.bucket(),
+                    target.placed(),
                     target.key(),
                     body,
                     watcher,

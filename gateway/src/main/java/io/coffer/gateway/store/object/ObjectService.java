@@ -38,6 +38,7 @@ import io.coffer.gateway.store.extent.RemoteExtents;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.payload.DataKeys;
+import io.coffer.gateway.store.tier.ClassCatalog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -80,13 +81,17 @@ public final class ObjectService {
 
     /** @param random a source for the calling thread */
     public ObjectService(
-            MetadataService metadata, ObjectReader reader, ObjectWriter writer, Supplier<RandomGenerator> random) {
+            MetadataService metadata,
+            ObjectReader reader,
+            ObjectWriter writer,
+            ClassCatalog classes,
+            Supplier<RandomGenerator> random) {
         this.metadata = metadata;
         this.reader = reader;
         this.lookup = new ObjectLookup(metadata, adopted);
         this.lister = new BucketLister(metadata, adopted);
         this.checksums = new ChecksumRules(metadata);
-        this.ingest = new BodyIngest(metadata, lookup, writer);
+        this.ingest = new BodyIngest(metadata, lookup, writer, classes);
         this.appender = new Appender(metadata, lookup, ingest);
         this.versions = new StoredVersions(metadata, reader);
         Shipments shipments = new Shipments(metadata, reader, writer, versions, random);

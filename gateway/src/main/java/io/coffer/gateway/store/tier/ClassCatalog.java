@@ -1,6 +1,7 @@
 package io.coffer.gateway.store.tier;
 
 import io.coffer.common.cluster.Sites;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -89,6 +90,30 @@ public final class ClassCatalog {
                 && (StorageClasses.isLabel(name) || known.all().stream().anyMatch(isSought));
         return (known != null && isKnown ? known.all() : all())
                 .stream().filter(isSought).findFirst();
+    }
+
+    /** Whether a new object of a bucket may name a class. */
+    public boolean takes(Bucket bucket, String name) throws RequestException {
+        if (StorageClasses.isLabel(name)) {
+            return true;
+        }
+        Optional<StorageClass> found = active(name);
+        return found.isPresent() && staysInSites(bucket, found.get());
+    }
+
+    /** The policy under which a new version is written: that of its class if this uses other disks, so that its bytes never fill the disks of the bucket. */
+    public String policyFor(Bucket bucket, ObjectAttributes attributes) throws RequestException {
+        long id = ClassMark.of(attributes).id();
+        String own = id == 0
+                ? ""
+                : placeOf(bucket, recent(), id).map(StorageClass::policy).orElse("");
+        return own.isEmpty() || diskClasses(own).equals(diskClasses(bucket.policy())) ? bucket.policy() : own;
+    }
+
+    private List<DiskClass> diskClasses(String policy) throws RequestException {
+        return maps.policy(policy)
+                .map(known -> List.of(known.largeClass(), known.smallClass()))
+                .orElse(List.of(DiskClass.DEFAULT, DiskClass.DEFAULT));
     }
 
     /** A class that takes the objects of a bucket. The error is InvalidStorageClass. */

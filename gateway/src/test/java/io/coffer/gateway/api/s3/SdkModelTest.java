@@ -36,7 +36,12 @@ final class SdkModelTest {
     /** Operations that other SDKs have already. Delete an entry when this one has it too. */
     private static final List<SdkOperation> NEWER = List.of(
             newer("GetBucketDefaultStorageClass", "GET", "/{Bucket}?default-storage-class"),
-            newer("PutBucketDefaultStorageClass", "PUT", "/{Bucket}?default-storage-class"),
+            newer(
+                    "PutBucketDefaultStorageClass",
+                    "PUT",
+                    "/{Bucket}?default-storage-class",
+                    "DefaultStorageClassConfiguration",
+                    "DefaultStorageClassConfiguration/DefaultStorageClass"),
             newer("GetPart", "GET", "/{Bucket}/{Key+}?part&partNumber=1&uploadId=$UPLOAD"));
 
     private static final String NONSENSE = "nonsense";
@@ -85,8 +90,8 @@ final class SdkModelTest {
         store.finishUpgrade();
     }
 
-    private static SdkOperation newer(String name, String method, String uri) {
-        return new SdkOperation(name, method, uri, List.of(), Set.of());
+    private static SdkOperation newer(String name, String method, String uri, String... elements) {
+        return new SdkOperation(name, method, uri, List.of(), Set.of(elements));
     }
 
     private static List<SdkOperation> all() {

@@ -68,6 +68,7 @@ import io.coffer.gateway.store.payload.ExpectedDigests;
 import io.coffer.gateway.store.payload.StreamBody;
 import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.gateway.store.residency.Residency;
+import io.coffer.gateway.store.tier.ClassCatalog;
 import io.coffer.gateway.store.tier.Tiers;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -147,9 +148,10 @@ final class SimulatedSite implements AutoCloseable {
                 clock,
                 () -> random,
                 new ObjectWriter.Settings(1000, 1 << 20, "replica-3"));
+        ClassCatalog classes = new Tiers(metadata, maps, _ -> null, () -> random, time).classes();
         site = new Site(
                 metadata,
-                new ObjectService(metadata, reader, writer, () -> random),
+                new ObjectService(metadata, reader, writer, classes, () -> random),
                 new Subscriptions(buckets, new BucketDocuments(metadata, cache)),
                 new ObjectEncryption(
                         new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, new SecureRandom()),
@@ -160,7 +162,7 @@ final class SimulatedSite implements AutoCloseable {
                 (_, _, _) -> {},
                 TestSwitches.supplied(() -> Switches.DEFAULT),
                 new Remotes(metadata, new Sealer(new byte[32], new SecureRandom()), Outbound.DEFAULT.tenants()),
-                new Tiers(metadata, maps, _ -> null, () -> random, time).classes(),
+                classes,
                 new Residency(metadata, maps, new Subscriptions(buckets, new BucketDocuments(metadata, cache))),
                 TestShares.standard(),
                 new S3Acts(new Safeguards(new Safeguards.Parts(

@@ -39,7 +39,8 @@ final class LargeCopiesTest extends SplitFixture {
     private static final int PIECES = 860;
 
     private final ObjectWriter longExtents = writer("replica-3", 64 << 20);
-    private final ObjectService service = new ObjectService(metadata, reader, longExtents, () -> random);
+    private final ObjectService service =
+            new ObjectService(metadata, reader, longExtents, tiers.classes(), () -> random);
 
     private final DataKeys opening = new DataKeys(name -> name.isCustomer() ? KEY : keyStore.wrapping(name, ""));
 
@@ -48,7 +49,7 @@ final class LargeCopiesTest extends SplitFixture {
         byte[] bytes = new byte[PIECE];
         bytes[PIECE - 1] = 7;
         try (StoredBody stored = longExtents.write(bucket, "a", body(bytes, 70_001), _ -> {}, chosen.sealer(), true)) {
-            new BodyIngest(metadata, objects.lookup(), writer)
+            new BodyIngest(metadata, objects.lookup(), writer, tiers.classes())
                     .commitObject(object(bucket, "a", chosen), stored, "e", PIECE, null);
         }
         join(bucket, "a", chosen, Collections.nCopies(PIECES, "a").toArray(String[]::new));

@@ -46,7 +46,7 @@ final class PartCopyQuotaTest extends ObjectDataFixture {
                         new QuotaHolder.OfAccount(owner),
                         new QuotaLimits(new Quantity(100, 9), 9, 0, QuotaLimits.Authority.OPERATOR));
         Bucket bucket = group.bucket("photos");
-        ObjectService objects = new ObjectService(metadata, reader, writer, () -> random);
+        ObjectService objects = new ObjectService(metadata, reader, writer, tiers.classes(), () -> random);
         UploadId id = UploadId.create(System.currentTimeMillis(), random);
         // The checksum makes the copy read its source.
         metadata.submit(

@@ -67,7 +67,7 @@ abstract class SplitFixture extends RewriteFixture {
             null,
             keyStore,
             secure);
-    final ObjectService objects = new ObjectService(metadata, reader, writer, () -> random);
+    final ObjectService objects = new ObjectService(metadata, reader, writer, tiers.classes(), () -> random);
     private int created;
 
     Bucket unversioned() {

@@ -355,7 +355,7 @@ final class SplitRequestsTest extends SplitFixture {
         objects.replicas().note(bucket, List.of(), entries);
 
         MetadataService stale = new MetadataService(group, InstantSource.system(), () -> random, Duration.ofSeconds(1));
-        assertThat(new ObjectService(stale, reader, writer, () -> random)
+        assertThat(new ObjectService(stale, reader, writer, tiers.classes(), () -> random)
                         .replicas()
                         .seen(bucket, entries))
                 .containsOnlyKeys(entries);

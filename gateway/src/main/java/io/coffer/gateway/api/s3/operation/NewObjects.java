@@ -9,10 +9,9 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.object.NewObject;
 import io.coffer.gateway.store.object.WriteEncryption;
-import io.coffer.gateway.store.tier.ClassCatalog;
 
 /** Completes the description of a new object with the owner, the ACL, the storage class and the encryption that its sender may have. Thread-safe. */
-public record NewObjects(AccessLists lists, ObjectEncryption encryption, ClassCatalog classes) {
+public record NewObjects(AccessLists lists, ObjectEncryption encryption, NewObjectClasses classes) {
     /** @param given the attributes in the request's headers */
     public NewObject of(Request request, Bucket bucket, ObjectAttributes given, WriteCondition condition)
             throws RequestException {
@@ -22,7 +21,7 @@ public record NewObjects(AccessLists lists, ObjectEncryption encryption, ClassCa
                 bucket,
                 request.key(),
                 written.owner(),
-                written.onto(classes.assign(bucket, given)),
+                written.onto(classes.assign(request, bucket, given)),
                 chosen,
                 condition,
                 request.switches());

@@ -6,6 +6,7 @@ import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.NewObjectClasses;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
@@ -101,6 +102,13 @@ public final class BucketConfigurations {
         removable("cors", new CorsCodec(documents, changes), "DeleteBucketCors", "s3:PutBucketCORS")
                 .get("GetBucketCors", "s3:GetBucketCORS", RequestError.NO_SUCH_CORS_CONFIGURATION)
                 .put("PutBucketCors", "s3:PutBucketCORS", Documents::readPromised, MAX_CORS_BYTES);
+        entry("default-storage-class", new DefaultClassCodec(new NewObjectClasses(parts.classes(), documents), changes))
+                .get("GetBucketDefaultStorageClass", "s3:GetBucketDefaultStorageClass", null)
+                .put(
+                        "PutBucketDefaultStorageClass",
+                        "s3:PutBucketDefaultStorageClass",
+                        Documents::readRequired,
+                        S3Limits.MAX_SETTING_BYTES);
         removable(
                         "encryption",
                         new BucketEncryptionCodec(parts.encryption(), changes),

@@ -13,6 +13,7 @@ import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.ChecksumRequest;
 import io.coffer.gateway.api.s3.operation.CopySources;
 import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
+import io.coffer.gateway.api.s3.operation.NewObjectClasses;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
@@ -36,7 +37,6 @@ import io.coffer.gateway.store.object.ObjectCopy;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.Replan;
 import io.coffer.gateway.store.object.SourceVersion;
-import io.coffer.gateway.store.tier.ClassCatalog;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -62,7 +62,7 @@ public final class CopyObject implements Operation {
     private final AccessLists lists;
     private final CopySources sources;
     private final ObjectEncryption encryption;
-    private final ClassCatalog classes;
+    private final NewObjectClasses classes;
     private final ExpiryHeaders expiry;
 
     public CopyObject(
@@ -71,7 +71,7 @@ public final class CopyObject implements Operation {
             AccessLists lists,
             CopySources sources,
             ObjectEncryption encryption,
-            ClassCatalog classes,
+            NewObjectClasses classes,
             ExpiryHeaders expiry) {
         this.classes = classes;
         this.objects = objects;
@@ -152,7 +152,9 @@ public final class CopyObject implements Operation {
                 request.key(),
                 change.written().owner(),
                 classes.assign(
-                        bucket, ContentHeaders.withManifestOf(source.version().attributes(), attributes, ontoItself)),
+                        request,
+                        bucket,
+                        ContentHeaders.withManifestOf(source.version().attributes(), attributes, ontoItself)),
                 encrypted.chosen(),
                 change.condition(),
                 request.switches());

@@ -1,0 +1,35 @@
+package io.coffer.gateway.api.s3.operation;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.tier.ClassMark;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.StorageClasses;
+import io.coffer.gateway.core.xml.DefaultStorageClassConfiguration;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.tier.ClassCatalog;
+import java.util.Optional;
+
+/** Chooses the storage class of a new object: the one that its request names, or else the default of its bucket. Thread-safe. */
+public record NewObjectClasses(ClassCatalog catalog, BucketDocuments documents) {
+    /** Marks the attributes with the class. The error is InvalidStorageClass. */
+    public ObjectAttributes assign(Request request, Bucket bucket, ObjectAttributes given) throws RequestException {
+        // The attributes omit STANDARD, which overrides the default too.
+        Optional<String> usual =
+                defaultOf(bucket).filter(_ -> !request.headers().contains(StorageClasses.HEADER));
+        return catalog.assign(
+                bucket, usual.map(name -> ClassMark.NONE.onto(given, name)).orElse(given));
+    }
+
+    /** Empty for STANDARD. A default lapses with its class, because uploads that name no class must not fail for it. */
+    public Optional<String> defaultOf(Bucket bucket) throws RequestException {
+        DefaultStorageClassConfiguration stored = documents.find(
+                bucket,
+                DocumentKind.DEFAULT_STORAGE_CLASS,
+                DefaultStorageClassConfiguration.class,
+                DefaultStorageClassConfiguration::parse);
+        return stored != null && catalog.takes(bucket, stored.name()) ? Optional.of(stored.name()) : Optional.empty();
+    }
+}

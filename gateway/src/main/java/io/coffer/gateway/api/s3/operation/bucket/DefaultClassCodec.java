@@ -1,0 +1,44 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.NewObjectClasses;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.StorageClasses;
+import io.coffer.gateway.core.xml.DefaultStorageClassConfiguration;
+import io.coffer.gateway.store.object.BucketService;
+import java.nio.ByteBuffer;
+
+/** The default storage class of a bucket. A bucket without the document has STANDARD. */
+record DefaultClassCodec(NewObjectClasses classes, BucketService changes)
+        implements ConfigurationCodec<DefaultStorageClassConfiguration> {
+    @Override
+    public DefaultStorageClassConfiguration parse(ByteBuffer document, Request request) throws RequestException {
+        return DefaultStorageClassConfiguration.parse(document);
+    }
+
+    @Override
+    public DefaultStorageClassConfiguration find(Bucket bucket) throws RequestException {
+        return new DefaultStorageClassConfiguration(classes.defaultOf(bucket).orElse(StorageClasses.STANDARD));
+    }
+
+    @Override
+    public void put(Bucket bucket, DefaultStorageClassConfiguration asked, Request request) throws RequestException {
+        changes.requireVersion(KnownVersions.RELEASE_0_4, "Default storage classes");
+        if (asked.name().equals(StorageClasses.STANDARD)) {
+            changes.remove(bucket, DocumentKind.DEFAULT_STORAGE_CLASS);
+            return;
+        }
+        if (!StorageClasses.isLabel(asked.name())) {
+            classes.catalog().require(bucket, asked.name());
+        }
+        changes.put(bucket, DocumentKind.DEFAULT_STORAGE_CLASS, asked.toXml());
+    }
+
+    @Override
+    public ByteBuffer toXml(DefaultStorageClassConfiguration found) {
+        return found.toXml();
+    }
+}
