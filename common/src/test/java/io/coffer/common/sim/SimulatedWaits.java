@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
@@ -150,6 +151,18 @@ public final class SimulatedWaits {
             }
         });
         return inTime ? taken[0] : pool.acquire(Duration.ZERO);
+    }
+
+    @InsteadOf(Thread.Builder.OfVirtual.class)
+    public static Thread start(Thread.Builder.OfVirtual builder, Runnable task) {
+        Simulation simulation = Simulation.ofCurrentThread();
+        return simulation == null ? builder.start(task) : simulation.start("virtual", task);
+    }
+
+    @InsteadOf(Thread.Builder.OfVirtual.class)
+    public static ThreadFactory factory(Thread.Builder.OfVirtual builder) {
+        Simulation simulation = Simulation.ofCurrentThread();
+        return simulation == null ? builder.factory() : task -> simulation.unstarted("virtual", task);
     }
 
     @InsteadOf(Thread.class)

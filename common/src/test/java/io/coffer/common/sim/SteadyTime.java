@@ -55,7 +55,7 @@ public final class SteadyTime implements InvocationInterceptor, ParameterResolve
     }
 
     /** Is called on the second copy of this class. */
-    public static synchronized void run(Method original, Object[] arguments) throws Throwable {
+    public static void run(Method original, Object[] arguments) throws Throwable {
         Class<?> type = Class.forName(original.getDeclaringClass().getName());
         Class<?>[] parameters = original.getParameterTypes();
         parameters[parameters.length - 1] = Simulation.class;

@@ -27,7 +27,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,22 +106,7 @@ public final class ChunkServer implements AutoCloseable, Measured {
             @Nullable SslContext tls,
             ChunkServerOptions options)
             throws IOException {
-        BooleanSupplier severalDisks = () -> store.diskIds().size() > 1;
-        MetricSet metrics = new MetricSet();
-        ChunkService service = new ChunkService(
-                cluster,
-                node,
-                store,
-                new InProcessChunkStore(store, options.threadsPerDisk(), Threads.PLATFORM),
-                options,
-                severalDisks,
-                new DiskBudget(options.writeBytes(), severalDisks),
-                new DiskBudget(options.readBytes(), severalDisks),
-                new DiskBudget(options.maxStreams(), severalDisks),
-                metrics.counter("coffer.chunks.requests", "Requests accepted"),
-                metrics.counter("coffer.chunks.turned.away", "Requests refused during overload or shutdown"),
-                metrics);
-        return new ChunkServer(service, address, tls);
+        return new ChunkServer(ChunkService.of(store, cluster, node, options, Threads.PLATFORM), address, tls);
     }
 
     private final class Setup extends ChannelInitializer<Channel> {

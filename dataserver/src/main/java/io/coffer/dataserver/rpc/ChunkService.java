@@ -1,5 +1,6 @@
 package io.coffer.dataserver.rpc;
 
+import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metric.MetricSet;
@@ -32,6 +33,25 @@ record ChunkService(
         LongAdder requests,
         LongAdder turnedAway,
         MetricSet metrics) {
+
+    static ChunkService of(
+            LocalChunkStore store, ClusterId cluster, NodeId node, ChunkServerOptions options, Threads threads) {
+        BooleanSupplier severalDisks = () -> store.diskIds().size() > 1;
+        MetricSet metrics = new MetricSet();
+        return new ChunkService(
+                cluster,
+                node,
+                store,
+                new InProcessChunkStore(store, options.threadsPerDisk(), threads),
+                options,
+                severalDisks,
+                new DiskBudget(options.writeBytes(), severalDisks),
+                new DiskBudget(options.readBytes(), severalDisks),
+                new DiskBudget(options.maxStreams(), severalDisks),
+                metrics.counter("coffer.chunks.requests", "Requests accepted"),
+                metrics.counter("coffer.chunks.turned.away", "Requests refused during overload or shutdown"),
+                metrics);
+    }
 
     DiskThreads threads() {
         return dispatching.threads();
