@@ -8,6 +8,7 @@ import io.coffer.common.cluster.MemberProgress;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
@@ -425,7 +426,7 @@ public final class DataServer implements AutoCloseable, Measured {
     }
 
     /** Opens a disk that was missing; empty if it still is. It isn't served before {@link #join}. */
-    Optional<ChunkDisk> openMissing(DiskConfig config) {
+    Optional<ChunkDisk> openMissing(DiskConfig config, Optional<DiskClass> predecessor) {
         DiskDirectory directory;
         try {
             if (maintenance.isReleasing(config.path())) {
@@ -442,6 +443,7 @@ public final class DataServer implements AutoCloseable, Measured {
             return Optional.empty();
         }
         retried.remove(config.path());
+        predecessor.ifPresent(directory.label()::inherit);
         DiskId id = directory.identity().disk();
         if (disks.stream().anyMatch(disk -> disk.id().equals(id))) {
             closeQuietly(directory);

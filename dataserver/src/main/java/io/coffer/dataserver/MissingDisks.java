@@ -3,6 +3,7 @@ package io.coffer.dataserver;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.concurrent.Threads;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -13,8 +14,10 @@ import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.dataserver.chunk.ChunkDisk;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -39,6 +42,9 @@ final class MissingDisks implements AutoCloseable {
 
     /** The thread that searches now. Guarded by this. */
     private @Nullable Thread thread;
+
+    /** The class of the disk that was last expected at each path. The map forgets the path of a disk that is declared lost. */
+    private final Map<String, DiskClass> predecessors = new HashMap<>();
 
     /** Opened, and not known to the cluster yet. */
     private final List<ChunkDisk> joining = new ArrayList<>();
@@ -87,7 +93,16 @@ final class MissingDisks implements AutoCloseable {
             // Asked for, not the newest that was heard of: an old map may not know yet which disk was where.
             ClusterMap map = group.map();
             for (String path : missing) {
-                server.openMissing(DiskConfig.of(path, node, map)).ifPresent(joining::add);
+                DiskConfig config = DiskConfig.of(path, node, map);
+                config.expected()
+                        .map(map.disks()::get)
+                        .filter(disk -> !disk.isPlaceholder())
+                        .ifPresent(disk -> predecessors.put(path, disk.diskClass()));
+                server.openMissing(config, Optional.ofNullable(predecessors.get(path)))
+                        .ifPresent(disk -> {
+                            predecessors.remove(path);
+                            joining.add(disk);
+                        });
             }
             join(map);
         } catch (MetadataUnavailableException | RefusedException e) {

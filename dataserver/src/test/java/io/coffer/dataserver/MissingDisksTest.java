@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.CrashableFileSystem;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.background.NodeRegistration;
@@ -18,6 +22,7 @@ import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import io.coffer.metaserver.memory.MetadataCall;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +33,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks that the cluster map knows at a path where there is nothing. */
 final class MissingDisksTest {
     private static final ClusterId CLUSTER = new ClusterId(new UUID(1, 1));
     private static final NodeId NODE = new NodeId(new UUID(2, 2));
+
+    private static final DiskClass FLASH = new DiskClass("flash");
 
     private final Map<String, FileSystem> mounted =
             new HashMap<>(Map.of("/a", new CrashableFileSystem(), "/b", new CrashableFileSystem()));
@@ -173,5 +182,48 @@ final class MissingDisksTest {
         assertThat(server.unavailable())
                 .singleElement()
                 .satisfies(disk -> assertThat(disk.missing()).isFalse());
+    }
+
+    private void addLabelled(String path, String text) throws Exception {
+        mounted.put(path, new CrashableFileSystem());
+        mounted.get(path).replace("class", text.getBytes(StandardCharsets.US_ASCII));
+        server.lookFor(path);
+        missing().look();
+    }
+
+    private DiskClass classOfNewest() {
+        return known.map().disks().get(served().getLast()).diskClass();
+    }
+
+    @Test
+    void aNewDiskRegistersWithTheClassOfItsFileOnceTheClusterHasClasses() throws Exception {
+        server = open();
+        addLabelled("/c", "flash");
+        assertThat(classOfNewest()).isEqualTo(DiskClass.DEFAULT);
+        known.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        addLabelled("/d", "Flash\r\n");
+        assertThat(classOfNewest()).isEqualTo(FLASH);
+        addLabelled("/e", "very fast");
+        assertThat(served()).hasSize(4);
+        assertThat(server.chunkStore().hardware().unusable().get("/e")).contains("one word");
+        assertThat(mounted.get("/e").list("")).containsExactly("class");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplacementGetsTheClassOfItsPredecessor(boolean isForgottenMeanwhile) throws Exception {
+        known.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        known.tell(new NodeCommand.SetDiskClass(lost, FLASH));
+        mounted.put("/b", new CrashableFileSystem());
+        server = open();
+        MissingDisks missing = missing();
+        if (isForgottenMeanwhile) {
+            missing.look();
+            known.tell(new NodeCommand.RemoveDisk(lost));
+        } else {
+            known.tell(new RegisterDisk(new Disk(lost, NODE, "", Disk.State.FAILED, 100, 50), 0));
+        }
+        missing.look();
+        assertThat(classOfNewest()).isEqualTo(FLASH);
     }
 }

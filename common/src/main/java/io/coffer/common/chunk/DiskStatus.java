@@ -3,7 +3,9 @@ package io.coffer.common.chunk;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.cluster.RepairReport;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import java.util.Map;
 
@@ -19,6 +21,7 @@ import java.util.Map;
  * @param repair the report of the disk's node, which comes with the first of its disks; {@link RepairReport#IDLE} with the others
  * @param members the bytes of each volume that has any on the disk; empty if the node's release does not report them
  * @param accessMicros the recent time that the disk has needed for one access; 0 if it is unknown
+ * @param diskClass the class that the disk remembers, which counts only at its first registration and in a restore
  */
 public record DiskStatus(
         DiskId disk,
@@ -32,7 +35,8 @@ public record DiskStatus(
         long obeyedRevision,
         RepairReport repair,
         Map<VolumeId, MemberBytes> members,
-        long accessMicros) {
+        long accessMicros,
+        DiskClass diskClass) {
     public DiskStatus {
         members = Map.copyOf(members);
     }
@@ -60,7 +64,8 @@ public record DiskStatus(
                 obeyedRevision,
                 RepairReport.IDLE,
                 Map.of(),
-                0);
+                0,
+                DiskClass.DEFAULT);
     }
 
     public DiskStatus withRepair(RepairReport report) {
@@ -76,7 +81,8 @@ public record DiskStatus(
                 obeyedRevision,
                 report,
                 members,
-                accessMicros);
+                accessMicros,
+                diskClass);
     }
 
     public DiskStatus withMembers(Map<VolumeId, MemberBytes> bytes) {
@@ -92,7 +98,8 @@ public record DiskStatus(
                 obeyedRevision,
                 repair,
                 bytes,
-                accessMicros);
+                accessMicros,
+                diskClass);
     }
 
     public DiskStatus withAccessMicros(long micros) {
@@ -108,6 +115,30 @@ public record DiskStatus(
                 obeyedRevision,
                 repair,
                 members,
-                micros);
+                micros,
+                diskClass);
+    }
+
+    public DiskStatus withClass(DiskClass other) {
+        return new DiskStatus(
+                disk,
+                path,
+                state,
+                totalBytes,
+                freeBytes,
+                liveBytes,
+                sequence,
+                reason,
+                obeyedRevision,
+                repair,
+                members,
+                accessMicros,
+                other);
+    }
+
+    /** The disk as its node registers it. A cluster of an earlier version would refuse a class. */
+    public Disk toDisk(NodeId node, boolean withClass) {
+        return new Disk(disk, node, path, state, totalBytes, freeBytes)
+                .withClass(withClass ? diskClass : DiskClass.DEFAULT);
     }
 }

@@ -4,12 +4,14 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
@@ -81,11 +83,9 @@ public final class NodeRegistration {
     /** Registers a disk that has appeared since the start. Can be repeated when it failed. */
     public void add(NodeId node, DiskStatus status)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        group.tell(new RegisterDisk(disk(node, status), status.sequence()));
-    }
-
-    private static Disk disk(NodeId node, DiskStatus status) {
-        return new Disk(status.disk(), node, status.path(), status.state(), status.totalBytes(), status.freeBytes());
+        boolean withClass = !status.diskClass().isDefault()
+                && group.ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_4;
+        group.tell(new RegisterDisk(status.toDisk(node, withClass), status.sequence()));
     }
 
     private void fence(ClusterMap map, NodeId node) {

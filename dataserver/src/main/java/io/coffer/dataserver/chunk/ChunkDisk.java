@@ -539,7 +539,7 @@ public final class ChunkDisk implements AutoCloseable {
         if (disk.directory().isGivenAway(map)) {
             disk.health().failed("another node has adopted it");
         } else {
-            disk.directory().obey(map.revision());
+            disk.directory().obey(map);
         }
     }
 

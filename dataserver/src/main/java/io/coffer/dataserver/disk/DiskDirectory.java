@@ -4,6 +4,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.AlreadyLockedException;
@@ -33,7 +34,7 @@ public final class DiskDirectory implements AutoCloseable {
     private static final String LOCK = "lock";
     private static final int MAX_IDENTITY_BYTES = 4096;
     private static final Set<String> HARMLESS =
-            Set.of(LOCK, "lost+found", DiskIdentity.FILE_NAME + FileSystem.TEMPORARY_SUFFIX);
+            Set.of(LOCK, DiskLabel.FILE_NAME, "lost+found", DiskIdentity.FILE_NAME + FileSystem.TEMPORARY_SUFFIX);
 
     private final FileSystem files;
     private final String path;
@@ -43,6 +44,7 @@ public final class DiskDirectory implements AutoCloseable {
     private final FileSystem.@Nullable Lock lock;
 
     private final ObeyedRevision obeyed;
+    private final DiskLabel label;
     private final CheckCursors cursors;
     private final HangWatch hangWatch;
 
@@ -51,8 +53,10 @@ public final class DiskDirectory implements AutoCloseable {
             String path,
             DiskIdentity identity,
             FileSystem.@Nullable Lock lock,
-            ObeyedRevision obeyed) {
+            ObeyedRevision obeyed,
+            DiskLabel label) {
         this.obeyed = obeyed;
+        this.label = label;
         this.cursors = new CheckCursors(files, path);
         this.files = files;
         this.path = path;
@@ -91,6 +95,7 @@ public final class DiskDirectory implements AutoCloseable {
         } else {
             requireEmpty(files, path);
             requireMayBecomeDisk(files, path, owner);
+            requireReadableLabel(files, path);
         }
         FileSystem.Lock lock = lock(files, path);
         boolean opened = false;
@@ -100,10 +105,14 @@ public final class DiskDirectory implements AutoCloseable {
             }
             DiskIdentity identity = read(files, path);
             requireOwn(identity, obeyed, path, owner);
-            obeyed.raise(owner.map().revision());
+            Disk mapped = owner.map().disks().get(identity.disk());
+            DiskLabel label =
+                    new DiskLabel(files, path, !known, mapped == null ? DiskClass.DEFAULT : mapped.diskClass());
+            label.inherit(classOfLostDisks(owner));
             DiskIdentity own =
                     new DiskIdentity(identity.cluster(), owner.node(), identity.disk(), identity.createdMillis());
-            DiskDirectory directory = new DiskDirectory(files, path, own, lock, obeyed);
+            DiskDirectory directory = new DiskDirectory(files, path, own, lock, obeyed, label);
+            directory.obey(owner.map());
             if (!own.equals(identity)) {
                 directory.noteAdoption(identity.node());
             }
@@ -126,12 +135,31 @@ public final class DiskDirectory implements AutoCloseable {
         }
     }
 
+    private static void requireReadableLabel(FileSystem files, String path) throws DiskRefusedException {
+        try {
+            DiskLabel.read(files);
+        } catch (IOException e) {
+            throw new DiskRefusedException(path, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Disks that were declared lost have no path, so their successor gets their class only if they agree. */
+    private static DiskClass classOfLostDisks(Owner owner) {
+        List<DiskClass> classes = owner.map().disks().values().stream()
+                .filter(disk -> disk.node().equals(owner.node()) && disk.path().isEmpty())
+                .map(Disk::diskClass)
+                .distinct()
+                .toList();
+        return classes.size() == 1 ? classes.getFirst() : DiskClass.DEFAULT;
+    }
+
     /** The map has decided already, so a disk that cannot be written is used all the same. */
     private void noteAdoption(NodeId former) {
         LOG.info("disk {} at {} was adopted from node {}", identity.disk(), path, former);
         if (readOnly()) {
             return;
         }
+        label.store();
         obeyed.store();
         try {
             files.replace(DiskIdentity.FILE_NAME, identity.encode());
@@ -160,7 +188,13 @@ public final class DiskDirectory implements AutoCloseable {
         if (lock != null) {
             lock.close();
         }
-        return new DiskDirectory(files, path, identity, null, ObeyedRevision.read(files, path));
+        return new DiskDirectory(
+                files,
+                path,
+                identity,
+                null,
+                ObeyedRevision.read(files, path),
+                new DiskLabel(files, path, false, DiskClass.DEFAULT));
     }
 
     private static DiskIdentity read(FileSystem files, String path) throws DiskRefusedException, IOException {
@@ -264,14 +298,26 @@ public final class DiskDirectory implements AutoCloseable {
         return obeyed.revision();
     }
 
-    /** Takes note that a cluster map was obeyed. */
-    public void obey(long revision) {
-        obeyed.raise(revision);
+    public DiskLabel label() {
+        return label;
     }
 
-    /** Has the disk remember the highest revision that was obeyed; returns whether that is a new one. */
+    /** Takes note that a cluster map was obeyed. An older one, as that of a backup is, does not change the class. */
+    public void obey(ClusterMap map) {
+        Disk mapped = map.disks().get(identity.disk());
+        if (mapped != null && map.revision() >= obeyed.revision()) {
+            label.follow(mapped.diskClass());
+        }
+        obeyed.raise(map.revision());
+    }
+
+    /** Has the disk remember its class and the highest revision that was obeyed; returns whether either is new. */
     public boolean storeObeyed() {
-        return !isRemoved() && obeyed.store();
+        if (isRemoved()) {
+            return false;
+        }
+        boolean relabelled = label.store();
+        return obeyed.store() || relabelled;
     }
 
     public CheckCursors cursors() {

@@ -408,6 +408,7 @@ public final class LocalDisk implements AutoCloseable {
                         durableBefore(),
                         health.reason(),
                         directory.obeyedRevision())
+                .withClass(directory.label().diskClass())
                 .withAccessMicros(speed.timer().accessMicros());
     }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
@@ -17,6 +19,7 @@ import io.coffer.dataserver.format.DiskIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -183,5 +186,31 @@ final class DiskDirectoryTest {
     @Test
     void aPowerCutWhileADiskIsMadeDoesNoHarm() {
         assertThat(CrashPoints.atEveryOperation(5, 8, Creation::new)).isGreaterThan(3);
+    }
+
+    private static ClusterMap mapWith(DiskDirectory directory, long revision, String diskClass) {
+        Disk disk = new Disk(directory.identity().disk(), NODE, "/disk", Disk.State.HEALTHY, 1, 1);
+        return ClusterMap.of(revision, List.of(), List.of(disk.withClass(new DiskClass(diskClass))), List.of());
+    }
+
+    @Test
+    void theStoredClassFollowsTheMapButNotAnOlderOne() throws Exception {
+        try (DiskDirectory directory = open(files, OWNER)) {
+            directory.obey(mapWith(directory, 5, "default"));
+            directory.storeObeyed();
+            assertThat(files.exists("class")).isFalse();
+            directory.obey(mapWith(directory, 6, "flash"));
+        }
+        files.crashLosingAllUnsynced();
+        assertThat(files.readSmall("class", 100)).asString().isEqualTo("flash\n");
+        try (DiskDirectory directory = open(files, OWNER)) {
+            directory.obey(mapWith(directory, 5, "default"));
+            assertThat(directory.label().diskClass()).hasToString("flash");
+        }
+        files.replace("class", new byte[3]);
+        try (DiskDirectory directory = open(files, OWNER)) {
+            directory.obey(mapWith(directory, 7, "default"));
+        }
+        assertThat(files.readSmall("class", 100)).asString().isEqualTo("default\n");
     }
 }

@@ -99,7 +99,7 @@ final class LocalDiskTest {
             disk.checkSpace();
             assertThat(disk.health().reason()).contains("removed, emptied or unmounted");
             assertThat(disk.health().isReadable()).isFalse();
-            disk.directory().obey(7);
+            disk.directory().obey(ClusterMap.of(7, List.of(), List.of(), List.of()));
             assertThat(disk.directory().storeObeyed()).isFalse();
         }
         assertThat(files.list("")).as("what the next start finds").isEmpty();

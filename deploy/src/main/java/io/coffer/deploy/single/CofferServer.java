@@ -3,7 +3,9 @@ package io.coffer.deploy.single;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.IsolatedCalls;
@@ -41,6 +43,7 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,9 +160,10 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                     config.storage().scrubPeriod());
             this.data = data;
             ChunkStores stores = node -> node.equals(identity.node()) ? Optional.of(data.chunks()) : Optional.empty();
-            int usable = usableDirectories(group.map());
-            StoreProtection protection =
-                    new StoreProtection(meta.client(), config.storage().protection(), usable, directories.isNew());
+            int classed = classedDirectories(group.map(), disks);
+            int usable = usableDirectories(group.map(), classed);
+            StoreProtection protection = new StoreProtection(
+                    meta.client(), config.storage().protection(), usable, classed > 0, directories.isNew());
             String policy = protection.scheme().toString();
             ClusterBootstrap.Ready ready = new ClusterBootstrap(meta.client(), WallClock.SYSTEM, secure)
                     .run(identity.cluster(), node(identity), data.disks(), policy);
@@ -365,12 +369,26 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         resources.close();
     }
 
+    /** The configured directories outside the default class. The map tells the class of those that are absent. */
+    private int classedDirectories(ClusterMap map, List<String> answering) {
+        Map<String, DiskClass> byPath = new HashMap<>();
+        map.disks().values().forEach(disk -> byPath.put(disk.path(), disk.diskClass()));
+        data.disks().forEach(disk -> byPath.put(disk.path(), disk.diskClass()));
+        return (int) Stream.concat(
+                        answering.stream(),
+                        paths.stream().map(path -> new File(path, StoreDirectory.DISK).getAbsolutePath()))
+                .distinct()
+                .filter(path -> !byPath.getOrDefault(path, DiskClass.DEFAULT).isDefault())
+                .count();
+    }
+
     /** An empty mount point must not raise the number of copies, which would stop the start, nor lower the number that the store has had. */
-    private int usableDirectories(ClusterMap map) {
-        int given = config.directories().size();
+    private int usableDirectories(ClusterMap map, int classed) {
+        int given = Math.max(1, config.directories().size() - classed);
         int unmounted = (int)
                 directories.all().stream().filter(StoreDirectory::awaitsMount).count();
         int widest = map.volumes().values().stream()
+                .filter(volume -> VolumeKind.of(volume).diskClass().isDefault())
                 .mapToInt(volume -> volume.scheme().width())
                 .max()
                 .orElse(1);

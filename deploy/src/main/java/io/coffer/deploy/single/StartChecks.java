@@ -21,12 +21,20 @@ final class StartChecks {
             ServerConfig config, Map<String, String> environment, StoreDirectories directories, SecureRandom random)
             throws StartException {
         if (directories.isNew()) {
+            int inDefaultClass = 0;
             for (StoreDirectory directory : directories.all()) {
                 directory.requireMounted();
+                inDefaultClass += directory.diskClass().isDefault() ? 1 : 0;
+            }
+            if (inDefaultClass == 0) {
+                throw new StartException(
+                        "no directory is in the class default, which the built-in policies use: delete 'disk/class' in the directories for most of the data");
             }
             RegionName.require(Switches.of(config.switches()).get(Switch.REGION));
             StoreProtection.ofNewStore(
-                    config.storage().protection(), config.directories().size());
+                    config.storage().protection(),
+                    inDefaultClass,
+                    inDefaultClass < config.directories().size());
             RootCredentials.given(environment);
             EncryptionRoots.given(config.encryption(), random);
         }

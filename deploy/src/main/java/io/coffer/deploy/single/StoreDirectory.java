@@ -1,6 +1,7 @@
 package io.coffer.deploy.single;
 
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.DirectoryNames;
@@ -10,6 +11,7 @@ import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.StorageFile;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.dataserver.disk.DiskLabel;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.deploy.backup.BackupSource;
 import io.coffer.deploy.config.RootCredentials;
@@ -96,6 +98,10 @@ public final class StoreDirectory {
             }
             FileSystem files = root.subdirectory(relative);
             for (String name : root.exists(relative) ? files.list("") : List.<String>of()) {
+                if (name.equals(DiskLabel.FILE_NAME)) {
+                    throw new StartException(
+                            "move the file '" + name + "' from " + path + " into its subdirectory '" + DISK + "'");
+                }
                 if (!EXPECTED.contains(name)) {
                     throw new StartException(
                             path + " holds '" + name + "', which is not Coffer's: give an empty directory");
@@ -211,6 +217,11 @@ public final class StoreDirectory {
         }
     }
 
+    /** The class that its disk gets in a new store. */
+    DiskClass diskClass() throws StartException {
+        return reading(() -> DiskLabel.read(existing(DISK)).orElse(DiskClass.DEFAULT));
+    }
+
     /** Refuses to begin a store or its metadata in an empty mount point. */
     void requireMounted() throws StartException {
         for (String name : List.of(DISK, META, KEYS)) {
@@ -256,7 +267,7 @@ public final class StoreDirectory {
         for (String name : List.of(DISK, META, KEYS)) {
             // The directory itself may be where a disk is mounted.
             for (String inside : files.exists(name) ? files.list(name) : List.<String>of()) {
-                if (!inside.equals(LOST_AND_FOUND)) {
+                if (!inside.equals(LOST_AND_FOUND) && !inside.equals(DiskLabel.FILE_NAME)) {
                     files.deleteRecursively(name + "/" + inside);
                 }
             }

@@ -33,42 +33,46 @@ final class StoreProtection {
 
     /**
      * @param configured empty if the configuration names none
+     * @param directories the number of those in the default class
+     * @param hasClasses whether there are others
      * @throws StartException if the store can't have the configured scheme
      */
-    StoreProtection(MetadataClient client, String configured, int directories, boolean isNew)
+    StoreProtection(MetadataClient client, String configured, int directories, boolean hasClasses, boolean isNew)
             throws StartException, RequestException {
         this.metadata = new MetadataService(client, WallClock.SYSTEM::now, ThreadLocalRandom::current, TIMEOUT);
         this.defaultPolicy = NamedValue.ofText(metadata, ValueNames.DEFAULT_POLICY);
         this.noted = Optional.of(defaultPolicy.read().value()).filter(text -> !text.isEmpty());
         if (isNew) {
-            this.scheme = ofNewStore(configured, directories);
+            this.scheme = ofNewStore(configured, directories, hasClasses);
         } else if (configured.isEmpty()) {
             this.scheme = noted.map(ProtectionScheme::parse)
                     .filter(ProtectionScheme.ErasureCoded.class::isInstance)
                     .orElse(ProtectionScheme.automaticCopies(directories));
         } else {
             this.scheme = ProtectionScheme.parse(configured);
-            requirePossibleCode(directories);
+            requirePossibleCode(directories, hasClasses);
         }
     }
 
     /** @throws StartException if there are too few directories for the configured scheme */
-    static ProtectionScheme ofNewStore(String configured, int directories) throws StartException {
+    static ProtectionScheme ofNewStore(String configured, int directories, boolean hasClasses) throws StartException {
         ProtectionScheme scheme =
                 configured.isEmpty() ? ProtectionScheme.automatic(directories) : ProtectionScheme.parse(configured);
-        requireDirectories(scheme, directories);
+        requireDirectories(scheme, directories, hasClasses);
         return scheme;
     }
 
-    private static void requireDirectories(ProtectionScheme scheme, int directories) throws StartException {
+    private static void requireDirectories(ProtectionScheme scheme, int directories, boolean hasClasses)
+            throws StartException {
         if (scheme.width() > directories) {
             throw new StartException("storage.protection is " + scheme + ", which takes " + scheme.width()
-                    + " directories on different disks; there " + (directories == 1 ? "is 1" : "are " + directories));
+                    + " directories on different disks; there " + (directories == 1 ? "is 1" : "are " + directories)
+                    + (hasClasses ? " in the class default" : ""));
         }
     }
 
     /** A store that has the code already starts with fewer directories, too: it may have lost some. */
-    private void requirePossibleCode(int directories) throws StartException, RequestException {
+    private void requirePossibleCode(int directories, boolean hasClasses) throws StartException, RequestException {
         if (!(scheme instanceof ProtectionScheme.ErasureCoded) || isNoted()) {
             return;
         }
@@ -78,7 +82,7 @@ final class StoreProtection {
                     + " of the store: start it with the protection that it had, and finish"
                     + " the upgrade with 'coffer admin upgrade finish' first");
         }
-        requireDirectories(scheme, directories);
+        requireDirectories(scheme, directories, hasClasses);
     }
 
     ProtectionScheme scheme() {

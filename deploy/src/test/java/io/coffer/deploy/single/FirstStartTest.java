@@ -132,4 +132,12 @@ final class FirstStartTest {
             all.setLevel(before);
         }
     }
+
+    @Test
+    void aStoreNeedsADirectoryInTheDefaultClass() throws Exception {
+        Files.writeString(Files.createDirectories(temp.resolve("data/disk")).resolve("class"), "flash");
+        assertThatThrownBy(() -> CofferServer.start(config(FREE, FREE, ""), Map.of(), AcceptedLosses.NONE))
+                .hasMessageContaining("no directory is in the class default");
+        assertThat(temp.resolve("data/meta")).doesNotExist();
+    }
 }

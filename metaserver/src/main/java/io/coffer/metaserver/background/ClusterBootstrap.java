@@ -16,6 +16,7 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.cluster.ClusterCommand.InitializeCluster;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
@@ -62,11 +63,12 @@ public final class ClusterBootstrap {
                 .policy(policy)
                 .orElseThrow(() -> new IllegalArgumentException("there is no protection policy '" + policy + "'"));
         // First: each command raises the revision of the cluster map.
+        long startRevision = calls.map().revision();
         new OrphanNotes(calls).compare(disks);
         GroupVersions.begin(calls, KnownVersions.OWN);
         calls.tell(GroupId.SYSTEM, new InitializeCluster(cluster));
         Account root = new RootAccount(calls, random).find();
-        register(node, disks);
+        register(node, disks, startRevision);
         List<Volume> wider = VolumeWidening.of(calls.map(), configured);
         for (Volume volume : wider) {
             calls.tell(GroupId.SYSTEM, new UpdateVolume(volume, volume.epoch()));
@@ -76,7 +78,13 @@ public final class ClusterBootstrap {
         }
         WantedVolumes.create(calls, calls.map(), List.of(configured), Limits.VOLUMES_PER_START);
         ClusterMap map = calls.map();
-        requireRoom(map, configured, disks.size());
+        int inClass = (int) disks.stream()
+                .filter(disk -> configured.kindFor(0).filter().admits(map, disk.disk()))
+                .count();
+        // If an operator has forced all disks into other classes, only a running store can undo that.
+        if (inClass > 0 || disks.isEmpty()) {
+            requireRoom(map, configured, inClass);
+        }
         return new Ready(root, map);
     }
 
@@ -93,20 +101,25 @@ public final class ClusterBootstrap {
         }
     }
 
-    private void register(Node node, List<DiskStatus> disks)
+    /** @param startRevision the revision of the map at the start. A disk that has obeyed a later one knows its class better than these older metadata */
+    private void register(Node node, List<DiskStatus> disks, long startRevision)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         ClusterMap map = calls.map();
         if (!node.equals(map.nodes().get(node.id()))) {
             calls.tell(GroupId.SYSTEM, new RegisterNode(node));
         }
+        boolean hasClasses = calls.hasReached(KnownVersions.RELEASE_0_4);
         for (DiskStatus status : disks) {
-            Disk disk = new Disk(
-                    status.disk(), node.id(), status.path(), status.state(), status.totalBytes(), status.freeBytes());
+            Disk disk = status.toDisk(node.id(), hasClasses);
             if (!map.disks().containsKey(status.disk())) {
                 LOG.info("registering disk {} at {}", disk.id(), disk.path());
             }
             // Known or not: it may have been away, or be an old image of itself, so its members compare themselves.
             calls.tell(GroupId.SYSTEM, new RegisterDisk(disk, status.sequence()));
+            Disk known = map.disks().getOrDefault(disk.id(), disk);
+            if (status.obeyedRevision() > startRevision && !known.diskClass().equals(disk.diskClass())) {
+                calls.tell(GroupId.SYSTEM, new NodeCommand.SetDiskClass(disk.id(), disk.diskClass()));
+            }
         }
         giveUpAbsent(map, node, disks);
     }

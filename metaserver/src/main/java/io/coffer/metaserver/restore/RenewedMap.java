@@ -1,7 +1,9 @@
 package io.coffer.metaserver.restore;
 
+import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -14,10 +16,15 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.metaserver.state.account.AccessKeyRules;
 import io.coffer.metaserver.state.cluster.ClusterRows;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.cluster.DiskReport;
 import io.coffer.metaserver.store.Transaction;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the cluster map of a restored system group say what there is now, instead of what there was at the time of the backup. */
 final class RenewedMap {
@@ -70,7 +77,7 @@ final class RenewedMap {
     /**
      * Takes in the nodes and disks that were found, and puts each volume where its chunks are.
      *
-     * @param needed coded volumes that are added unless the backup has them
+     * @param needed coded volumes that are added unless the backup has them; their disks decide their class
      * @return all volumes, with their new members
      */
     Map<VolumeId, Volume> adopt(DiskSurvey survey, Map<VolumeId, VolumeKind> needed) {
@@ -89,7 +96,7 @@ final class RenewedMap {
                             disk.freeBytes(),
                             known != null && known.draining(),
                             false,
-                            known == null ? DiskClass.DEFAULT : known.diskClass()));
+                            classOf(disk, known)));
             if (known == null) {
                 tx.put(
                         ClusterRows.DISK_REPORTS,
@@ -98,9 +105,34 @@ final class RenewedMap {
             }
         });
         Map<VolumeId, Volume> volumes = survey.relocate(before.volumes().values());
-        needed.forEach((id, kind) -> volumes.computeIfAbsent(id, later -> survey.discover(id, kind)));
+        needed.forEach(
+                (id, kind) -> volumes.computeIfAbsent(id, later -> inClassOfItsDisks(survey.discover(id, kind))));
         volumes.values().forEach(this::put);
         return volumes;
+    }
+
+    /** The disk's own memory counts unless the backup is newer, or is from a cluster version without classes. */
+    private DiskClass classOf(DiskStatus disk, @Nullable Disk known) {
+        if (known != null && disk.obeyedRevision() < before.revision()) {
+            return known.diskClass();
+        }
+        return ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4) ? disk.diskClass() : DiskClass.DEFAULT;
+    }
+
+    /** Chunks name no class. The majority decides, because a member may still have to leave a disk whose class was changed. */
+    private Volume inClassOfItsDisks(Volume volume) {
+        List<DiskClass> classes = volume.disks().stream()
+                .flatMap(id -> Stream.ofNullable(tx.get(ClusterRows.DISKS, ClusterRows.disk(id))))
+                .filter(disk -> !disk.path().isEmpty())
+                .map(Disk::diskClass)
+                .toList();
+        VolumeKind assumed = VolumeKind.of(volume);
+        VolumeKind kind = classes.stream()
+                .max(Comparator.comparingInt(one -> Collections.frequency(classes, one)))
+                .map(assumed::on)
+                .orElse(assumed);
+        return new Volume(
+                volume.id(), volume.epoch(), kind.toString(), volume.scheme(), volume.state(), volume.members());
     }
 
     private void put(Volume volume) {
@@ -114,7 +146,11 @@ final class RenewedMap {
             byte[] row = ClusterRows.disk(member.disk());
             if (tx.get(ClusterRows.DISKS, row) == null) {
                 // A made-up disk is like one that an operator has called lost: it is replaced, and then forgotten.
-                tx.put(ClusterRows.DISKS, row, new Disk(member.disk(), member.node(), "", Disk.State.FAILED, 0, 0));
+                tx.put(
+                        ClusterRows.DISKS,
+                        row,
+                        new Disk(member.disk(), member.node(), "", Disk.State.FAILED, 0, 0)
+                                .withClass(VolumeKind.of(volume).diskClass()));
             }
         }
     }

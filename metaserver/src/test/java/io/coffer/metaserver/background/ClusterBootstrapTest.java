@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
@@ -24,6 +26,7 @@ import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -333,5 +336,20 @@ final class ClusterBootstrapTest {
                 .flatMap(volume -> volume.members().stream())
                 .map(Member::disk)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+    }
+
+    @Test
+    void volumesAreMadeAndWidenedOnlyInTheDefaultClass() throws Exception {
+        List<DiskStatus> disks = new ArrayList<>(disks(3));
+        disks.set(0, disks.getFirst().withClass(new DiskClass("flash")));
+        startAndCatchUp(disks.subList(0, 2), "replica-1");
+        ClusterMap map = startAndCatchUp(disks, "replica-2").map();
+        assertThat(map.volumes().values())
+                .isNotEmpty()
+                .allSatisfy(volume -> assertThat(volume.disks())
+                        .hasSize(2)
+                        .doesNotContain(disks.getFirst().disk()));
+        assertThatThrownBy(() -> startAndCatchUp(disks, "replica-3"))
+                .hasMessageContaining("wants 3 disks, there are 2");
     }
 }

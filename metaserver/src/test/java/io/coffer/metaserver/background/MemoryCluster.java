@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster for background work: the metadata in memory, and disks that only remember which chunks they have. */
 public final class MemoryCluster implements ChunkStores, AutoCloseable {
-    final MemoryMetadata metadata;
+    public final MemoryMetadata metadata;
     final Groups groups;
     final Map<DiskId, Map<ExtentId, ChunkDescriptor>> chunks = new HashMap<>();
 
@@ -80,7 +80,7 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
     BooleanSupplier diskCallFails = () -> false;
 
     /** The revision of the cluster map that the disks remember. */
-    long obeyedRevision;
+    public long obeyedRevision;
 
     Predicate<GroupId> leads = group -> true;
 
@@ -323,17 +323,18 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
             return metadata.map().disks().values().stream()
                     .filter(disk -> disk.node().equals(node))
                     .map(disk -> new DiskStatus(
-                            disk.id(),
-                            disk.path(),
-                            disk.state(),
-                            disk.totalBytes(),
-                            disk.freeBytes(),
-                            chunks.get(disk.id()).values().stream()
-                                    .mapToLong(ChunkDescriptor::length)
-                                    .sum(),
-                            7,
-                            "",
-                            obeyedRevision))
+                                    disk.id(),
+                                    disk.path(),
+                                    disk.state(),
+                                    disk.totalBytes(),
+                                    disk.freeBytes(),
+                                    chunks.get(disk.id()).values().stream()
+                                            .mapToLong(ChunkDescriptor::length)
+                                            .sum(),
+                                    7,
+                                    "",
+                                    obeyedRevision)
+                            .withClass(disk.diskClass()))
                     .toList();
         }
     }

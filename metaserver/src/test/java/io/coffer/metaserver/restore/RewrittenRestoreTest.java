@@ -10,11 +10,14 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.erasure.PackIndex;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
@@ -219,5 +222,28 @@ final class RewrittenRestoreTest extends RestoreFixture {
                 .singleElement()
                 .matches(conversion -> conversion.progress().equals(ConversionProgress.START))
                 .matches(conversion -> conversion.bucket().policyChange().converting());
+    }
+
+    @Test
+    void disksKeepTheirClassAndALaterVolumeGetsThatOfMostOfItsDisks() throws Exception {
+        DiskClass flash = new DiskClass("flash");
+        try (TestGroup system = openSystem()) {
+            system.pass(1000);
+            system.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        }
+        disks.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        for (int disk = 4; disk <= 6; disk++) {
+            disks.metadata.tell(new NodeCommand.SetDiskClass(member(disk).disk(), flash));
+        }
+        disks.obeyedRevision = 1000;
+        Volume later = volume(4, VolumeKind.parse("replica-3"), 7, 5, 6);
+        store(later, successor(put("moved", extent(CODED))), 7, 5, 6);
+
+        assertThat(restore()).isEmpty();
+        assertThat(restored.map().disks().values())
+                .filteredOn(disk -> disk.diskClass().equals(flash))
+                .hasSize(3);
+        assertThat(restored.map().volumes().get(later.id()).policy()).isEqualTo("replica-3~flash");
+        assertThat(restored.map().volumes().get(CODED.id()).policy()).isEqualTo(CODED.policy());
     }
 }

@@ -15,6 +15,7 @@ import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.codec.IdCodec;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.proto.rpc.ChunkMessages;
@@ -114,6 +115,7 @@ public final class ChunkCodec {
                     .setReason(status.reason())
                     .setObeyedRevision(status.obeyedRevision())
                     .setAccessMicros(status.accessMicros())
+                    .setDiskClass(status.diskClass().stored())
                     .setMembers(MemberBytes.toMessage(status.members()))
                     .setRepair(status.repair().toMessage());
         }
@@ -134,7 +136,8 @@ public final class ChunkCodec {
                         status.getObeyedRevision(),
                         RepairReport.fromMessage(status.getRepair()),
                         MemberBytes.fromMessage(status.getMembers()),
-                        status.getAccessMicros()))
+                        status.getAccessMicros(),
+                        DiskClass.fromStored(status.getDiskClass())))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
@@ -77,6 +78,7 @@ public final class RpcCodec {
                     .setReason(disk.reason())
                     .setObeyedRevision(disk.obeyedRevision())
                     .setAccessMicros(disk.accessMicros())
+                    .setDiskClass(disk.diskClass().stored())
                     .setMembers(MemberBytes.toMessage(disk.members()))
                     .setRepair(disk.repair().toMessage()));
         }
@@ -100,7 +102,8 @@ public final class RpcCodec {
                                 disk.getObeyedRevision(),
                                 RepairReport.fromMessage(disk.getRepair()),
                                 MemberBytes.fromMessage(disk.getMembers()),
-                                disk.getAccessMicros())),
+                                disk.getAccessMicros(),
+                                DiskClass.fromStored(disk.getDiskClass()))),
                 m.getMillis(),
                 known(m.getOldestVersion(), m.getNewestVersion()),
                 m.hasSelf() ? Optional.of(Node.fromMessage(m.getSelf())) : Optional.empty());
