@@ -33,6 +33,9 @@ public record ProtectionPolicy(
         boolean continuesOnSiteLoss,
         DiskClass largeClass,
         DiskClass smallClass) {
+    /** The limit of small objects in a policy of copies that names another scheme or class for them, and no size. */
+    public static final long SMALL_COPIES_BELOW = 128 << 10;
+
     private static final Map<String, ProtectionPolicy> BUILT_IN = allBuiltIn();
 
     /** A policy on the default class whose writes need every synchronous site. */

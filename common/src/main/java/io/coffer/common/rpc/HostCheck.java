@@ -2,6 +2,7 @@ package io.coffer.common.rpc;
 
 import io.coffer.common.codec.Messages;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.id.DiskClass;
 import io.coffer.proto.rpc.JoinMessages.CheckHostResponse;
 import java.util.List;
 
@@ -11,6 +12,7 @@ import java.util.List;
  * @param nowMillis the cluster's time
  * @param needsMetaserver whether the host would get a metaserver now
  * @param unreachable the reason for each of the host's ports that the metaserver could not reach
+ * @param diskClasses the default class and those of the disks; none if the cluster version has no classes
  */
 public record HostCheck(
         long nowMillis,
@@ -20,7 +22,8 @@ public record HostCheck(
         List<HostPort> dataservers,
         List<String> unreachable,
         List<String> sharedAddresses,
-        String sharedName) {
+        String sharedName,
+        List<DiskClass> diskClasses) {
     public CheckHostResponse toMessage() {
         return CheckHostResponse.newBuilder()
                 .setNowMillis(nowMillis)
@@ -31,6 +34,7 @@ public record HostCheck(
                 .addAllUnreachable(unreachable)
                 .addAllSharedAddresses(sharedAddresses)
                 .setSharedName(sharedName)
+                .addAllDiskClasses(Messages.map(diskClasses, DiskClass::name))
                 .build();
     }
 
@@ -43,6 +47,7 @@ public record HostCheck(
                 Messages.map(m.getDataserversList(), HostPort::parse),
                 List.copyOf(m.getUnreachableList()),
                 List.copyOf(m.getSharedAddressesList()),
-                m.getSharedName());
+                m.getSharedName(),
+                Messages.map(m.getDiskClassesList(), DiskClass::new));
     }
 }

@@ -4,6 +4,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.config.GivenKeys;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.config.KeysOf;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.access.federation.FederationSettings;
 import io.coffer.gateway.api.swift.SwiftSettings;
@@ -113,17 +114,19 @@ public record MetaserverConfig(
      * The settings with which a cluster is founded.
      *
      * @param protection the scheme of buckets without a protection policy. It is read only when the cluster is founded. See docs/concepts/protection.md
+     * @param smallClass the disk class for small objects. With another than {@code default}, a new cluster gets the default policy {@code mixed}. See docs/concepts/disk-classes.md
      * @param bucketGroups the number of Raft groups that share the buckets at first, 1 to 64. Raising it later adds empty groups, and lowering it has no effect
      */
-    public record Founding(String protection, int bucketGroups) {
+    public record Founding(String protection, String smallClass, int bucketGroups) {
         private static final int MAX_BUCKET_GROUPS = 64;
 
         public Founding() {
-            this("replica-3", 3);
+            this("replica-3", DiskClass.DEFAULT.name(), 3);
         }
 
         public Founding {
             protection = ProtectionScheme.parse(protection).toString();
+            smallClass = DiskClass.parse(smallClass).name();
             if (bucketGroups < 1 || bucketGroups > MAX_BUCKET_GROUPS) {
                 throw new IllegalArgumentException("bucket-groups must be 1 to " + MAX_BUCKET_GROUPS);
             }

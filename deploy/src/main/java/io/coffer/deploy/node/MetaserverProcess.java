@@ -6,6 +6,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
@@ -255,7 +256,10 @@ public final class MetaserverProcess implements RoleProcess {
             try {
                 foundation.handOver(metadata, node.clusterKey());
                 return policies.decide(
-                                config.founding().protection(), node.clock().millis(), random)
+                                config.founding().protection(),
+                                new DiskClass(config.founding().smallClass()),
+                                node.clock().millis(),
+                                random)
                         ? Optional.of(true)
                         : Optional.empty();
             } catch (MetadataUnavailableException e) {

@@ -1,10 +1,14 @@
 package io.coffer.deploy.role;
 
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Sites;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.time.WallClock;
@@ -38,10 +42,28 @@ public final class DefaultPolicy {
         }
     }
 
+    /** The standard policy of a scheme, with its small objects in another class. */
+    public static ProtectionPolicy mixed(ProtectionScheme scheme, DiskClass smallClass) {
+        ProtectionPolicy standard = ProtectionPolicy.of(scheme);
+        long smallBelow = standard.smallBelow() == 0 ? ProtectionPolicy.SMALL_COPIES_BELOW : standard.smallBelow();
+        return new ProtectionPolicy(
+                "mixed", scheme, standard.small(), smallBelow, null, Sites.ANY, false, DiskClass.DEFAULT, smallClass);
+    }
+
     /** Stores the policy unless one is stored. Returns whether one is stored now. */
-    public boolean decide(String policy, long nowMillis, SecureRandom random) throws InterruptedException {
+    public boolean decide(String policy, DiskClass smallClass, long nowMillis, SecureRandom random)
+            throws InterruptedException {
         try {
-            value(() -> nowMillis, random).replace(0, policy);
+            NamedValue<String, MetadataUnavailableException> value = value(() -> nowMillis, random);
+            // The value comes last and ends the founding, so a later start does not undo an operator's choice.
+            if (!smallClass.isDefault() && value.read().revision() == 0) {
+                ProtectionPolicy mixed = mixed(ProtectionScheme.parse(policy), smallClass);
+                TimedCalls<MetadataUnavailableException> calls =
+                        TimedCalls.of(metadata, () -> nowMillis, random, TIMEOUT);
+                calls.submit(new ProtectionCommand.CreatePolicy(mixed));
+                calls.submit(new ProtectionCommand.SetDefaultPolicy(null, mixed.name()));
+            }
+            value.replace(0, policy);
             return true;
         } catch (RefusedException | MetadataUnavailableException e) {
             throwIfInterrupted();

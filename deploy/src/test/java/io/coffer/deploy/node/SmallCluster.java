@@ -306,7 +306,7 @@ final class SmallCluster implements AutoCloseable {
                 new Listen(rpc, ""),
                 new Listen(raft, ""),
                 new ServerConfig.Admin(metaserverAdmin),
-                new MetaserverConfig.Founding("replica-1", 1),
+                new MetaserverConfig.Founding("replica-1", "default", 1),
                 defaults.liveness(),
                 defaults.split(),
                 defaults.memory(),

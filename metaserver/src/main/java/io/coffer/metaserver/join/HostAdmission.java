@@ -3,8 +3,10 @@ package io.coffer.metaserver.join;
 import io.coffer.common.address.SharedAddress;
 import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.MetadataClient;
@@ -12,6 +14,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand.ExchangeToken;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterMap;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetDocument;
 import io.coffer.common.metadata.cluster.ClusterQuery.ListTokens;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,25 +62,36 @@ public final class HostAdmission {
     /** Describes the cluster to a host, and tries to reach it at some addresses. It changes nothing. */
     public CompletableFuture<HostCheck> check(Host host, List<HostPort> addresses) {
         return admit(host)
-                .thenCompose(state -> Reachability.problems(addresses)
-                        .thenCombine(
-                                sharedAddresses(),
-                                (problems, shared) -> new HostCheck(
-                                        clock.millis(),
-                                        JoinToken.needsMetaserver(
-                                                state.map.nodes().values(),
-                                                state.tokens,
-                                                Invitation.idOfHost(host.name),
-                                                state.map.removed()::containsKey,
-                                                clock.millis()),
-                                        addresses(state.map, Node.Role.METASERVER, Node::address),
-                                        addresses(state.map, Node.Role.METASERVER, Node::peerAddress),
-                                        addresses(state.map, Node.Role.DATASERVER, Node::address),
-                                        problems,
-                                        shared.addresses().stream()
-                                                .map(SharedAddress::address)
-                                                .toList(),
-                                        shared.name())));
+                .thenCompose(state -> metadata.query(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
+                        .thenCompose(cluster -> describe(host, addresses, state, cluster.version())));
+    }
+
+    private CompletableFuture<HostCheck> describe(Host host, List<HostPort> addresses, State state, int version) {
+        List<DiskClass> classes = version < KnownVersions.RELEASE_0_4
+                ? List.of()
+                : Stream.concat(Stream.of(DiskClass.DEFAULT), state.map.diskClasses().stream())
+                        .distinct()
+                        .toList();
+        return Reachability.problems(addresses)
+                .thenCombine(
+                        sharedAddresses(),
+                        (problems, shared) -> new HostCheck(
+                                clock.millis(),
+                                JoinToken.needsMetaserver(
+                                        state.map.nodes().values(),
+                                        state.tokens,
+                                        Invitation.idOfHost(host.name),
+                                        state.map.removed()::containsKey,
+                                        clock.millis()),
+                                addresses(state.map, Node.Role.METASERVER, Node::address),
+                                addresses(state.map, Node.Role.METASERVER, Node::peerAddress),
+                                addresses(state.map, Node.Role.DATASERVER, Node::address),
+                                problems,
+                                shared.addresses().stream()
+                                        .map(SharedAddress::address)
+                                        .toList(),
+                                shared.name(),
+                                classes));
     }
 
     private CompletableFuture<SharedAddresses> sharedAddresses() {

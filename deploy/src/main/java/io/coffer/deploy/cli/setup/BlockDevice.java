@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.setup;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -18,6 +19,7 @@ record BlockDevice(
         String serial,
         long bytes,
         boolean readOnly,
+        Optional<Boolean> rotates,
         String content,
         String label,
         String uuid,
@@ -47,6 +49,9 @@ record BlockDevice(
                 text(node.path("serial")),
                 node.path("size").asLong(0),
                 List.of("true", "1").contains(text(node.path("ro"))),
+                Optional.of(text(node.path("rota")))
+                        .filter(value -> !value.isEmpty())
+                        .map(List.of("true", "1")::contains),
                 text(node.path("fstype")),
                 text(node.path("label")),
                 text(node.path("uuid")),

@@ -5,6 +5,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.rpc.NodeIdentity;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The cluster's view of this host's disks. It uses the admin API if the host has a key, so that the audit log has the changes. Otherwise it has only
@@ -40,13 +42,24 @@ sealed interface ClusterDisks extends AutoCloseable {
      * @param volumes the number of volumes that need it
      * @param unreadable the number of those that cannot be read completely now
      */
-    record Known(String id, Path path, String serial, Disk.State state, boolean draining, int volumes, int unreadable) {
+    record Known(
+            String id,
+            Path path,
+            String serial,
+            DiskClass diskClass,
+            Disk.State state,
+            boolean draining,
+            int volumes,
+            int unreadable) {
         boolean hasFailed() {
             return state == Disk.State.FAILED;
         }
     }
 
     List<Known> list() throws SetupException, InterruptedException;
+
+    /** The classes of the disks of all hosts. */
+    List<DiskClass> classes() throws SetupException, InterruptedException;
 
     void declareLost(Known disk) throws SetupException, InterruptedException;
 
@@ -146,6 +159,7 @@ sealed interface ClusterDisks extends AutoCloseable {
                                 disk.path("diskId").asString(),
                                 directory(disk.path("path").asString()),
                                 disk.path("serial").asString(""),
+                                classOf(disk),
                                 Disk.State.valueOf(disk.path("state").asString()),
                                 disk.path("draining").asBoolean(),
                                 disk.path("volumes").asInt(),
@@ -154,6 +168,23 @@ sealed interface ClusterDisks extends AutoCloseable {
             } catch (AdminFailure e) {
                 throw new SetupException(String.valueOf(e.getMessage()));
             }
+        }
+
+        @Override
+        public List<DiskClass> classes() throws SetupException {
+            try {
+                return admin.list(Map.of(), "disks")
+                        .valueStream()
+                        .map(ByAdmin::classOf)
+                        .distinct()
+                        .toList();
+            } catch (AdminFailure e) {
+                throw new SetupException(String.valueOf(e.getMessage()));
+            }
+        }
+
+        private static DiskClass classOf(JsonNode disk) {
+            return DiskClass.fromStored(disk.path("diskClass").asString(""));
         }
 
         /** A single-node deployment keeps its chunks in a subdirectory of the configured path. */
@@ -202,6 +233,7 @@ sealed interface ClusterDisks extends AutoCloseable {
                                 disk.id().toString(),
                                 Path.of(disk.path()),
                                 "",
+                                disk.diskClass(),
                                 disk.state(),
                                 map.isDraining(disk.id()),
                                 map.volumesOn(disk.id()).size(),
@@ -231,6 +263,15 @@ sealed interface ClusterDisks extends AutoCloseable {
         @Override
         public void remove(Known disk) throws SetupException {
             throw needsKey("remove", disk);
+        }
+
+        @Override
+        public List<DiskClass> classes() throws SetupException, InterruptedException {
+            try {
+                return voice.map().diskClasses();
+            } catch (IOException e) {
+                throw new SetupException(String.valueOf(e.getMessage()));
+            }
         }
 
         private static SetupException needsKey(String verb, Known disk) {

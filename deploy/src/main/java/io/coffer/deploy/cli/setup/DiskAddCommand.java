@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -51,6 +50,9 @@ final class DiskAddCommand implements Callable<Integer> {
             description = "An empty directory to use as a disk.")
     private List<String> directories = new ArrayList<>();
 
+    @Option(names = "--disk-class", paramLabel = "DISK=CLASS", split = ",", description = ClassChoice.HELP)
+    private List<String> diskClasses = new ArrayList<>();
+
     @Option(
             names = "--replace",
             paramLabel = "DISK",
@@ -83,7 +85,8 @@ final class DiskAddCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Dialogue dialogue = new Dialogue(spec.commandLine().getOut(), json, Optional.empty());
+        Dialogue dialogue = new Dialogue(
+                spec.commandLine().getOut(), json, machine.terminal().filter(_ -> !yes && !json));
         dialogue.document().put("dryRun", dryRun);
         boolean lists = format.isEmpty() && wipe.isEmpty() && directories.isEmpty() && replace.isEmpty();
         try {
@@ -109,7 +112,7 @@ final class DiskAddCommand implements Callable<Integer> {
         DiskUnit unit = DiskUnit.find(machine.with(code));
         try (ClusterDisks cluster = ClusterDisks.open(unit)) {
             DiskChange change = new DiskChange(unit, cluster, dialogue, force);
-            DiskChange.Plan plan = change.plan(directories, format, wipe, replace);
+            DiskChange.Plan plan = change.plan(directories, format, wipe, diskClasses, replace);
             if (lists) {
                 dialogue.say("Name a disk with --format SERIAL, --wipe SERIAL or --disk DIRECTORY.");
             } else if (HostCommand.confirm(

@@ -2,10 +2,12 @@ package io.coffer.deploy.cli.setup;
 
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.config.ConfigException;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.io.MountPoints;
 import io.coffer.common.time.Ticker;
 import io.coffer.deploy.config.NodeConfig;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,8 +70,8 @@ final class DiskChange {
     }
 
     /** Lists all disks with the decision about each, and changes nothing. */
-    Plan plan(List<String> directories, List<String> format, List<String> wipe, String replace)
-            throws SetupException, ConfigException, IOException {
+    Plan plan(List<String> directories, List<String> format, List<String> wipe, List<String> classes, String replace)
+            throws SetupException, ConfigException, IOException, InterruptedException {
         List<DiskSurvey.Verdict> verdicts = new ArrayList<>();
         List<String> fresh = new ArrayList<>();
         for (String name : directories) {
@@ -97,7 +99,36 @@ final class DiskChange {
             checkLastCopies(known, plan.old.get());
             describe(plan.old.get());
         }
-        return plan;
+        return withClasses(plan, classes);
+    }
+
+    /** A directory that is configured already keeps its class. */
+    private Plan withClasses(Plan plan, List<String> given) throws SetupException, IOException, InterruptedException {
+        List<DiskSurvey.Verdict> disks = new ArrayList<>(plan.disks);
+        List<DiskSurvey.Verdict> fresh = disks.stream()
+                .filter(disk -> !configured.containsKey(disk.directory().orElseThrow()))
+                .toList();
+        if (fresh.isEmpty() && !given.isEmpty()) {
+            dialogue.warn(
+                    "classes",
+                    "no disk is new, so --disk-class has no effect. 'coffer admin disk class' changes the class of a disk in use");
+        }
+        disks.removeAll(fresh);
+        disks.addAll(new ClassChoice(survey, cluster.classes(), dialogue)
+                .choose(fresh, given, false, disk -> precedent(disk, plan.old.filter(_ -> fresh.size() == 1))));
+        return new Plan(disks, plan.old);
+    }
+
+    /** The class of the disk that it replaces, or else the one that all disks of its kind on this host have. */
+    private Optional<DiskClass> precedent(DiskSurvey.Verdict disk, Optional<Path> old) {
+        List<DiskClass> alike = known.stream()
+                .filter(other -> survey.rotates(other.path()).equals(survey.rotates(disk)))
+                .map(ClusterDisks.Known::diskClass)
+                .distinct()
+                .toList();
+        return old.flatMap(path -> at(known, path).stream().findFirst())
+                .map(ClusterDisks.Known::diskClass)
+                .or(() -> alike.stream().findFirst().filter(_ -> alike.size() == 1));
     }
 
     private List<String> entries(List<Path> paths) {
@@ -246,8 +277,14 @@ final class DiskChange {
         if (unit.edit(entries(plan.directories()), entries(failed))) {
             dialogue.change("Changed the disks in " + unit.configuration());
         }
-        for (Path directory : plan.directories()) {
-            awaitHealthy(directory);
+        for (DiskSurvey.Verdict disk : plan.disks) {
+            Path directory = disk.directory().orElseThrow();
+            DiskClass actual = awaitHealthy(directory).diskClass();
+            if (!disk.diskClass().orElse(actual).equals(actual)) {
+                throw new SetupException(
+                        "%s was added, but in the class %s. Run 'coffer admin upgrade finish', and then 'coffer admin disk class'"
+                                .formatted(directory, actual));
+            }
             dialogue.document().withArrayProperty("healthy").add(directory.toString());
             dialogue.say("The cluster lists " + directory + " as healthy.");
         }
@@ -270,19 +307,24 @@ final class DiskChange {
         if (unmounted.isPresent()) {
             throw new SetupException(unmounted.get());
         }
+        Path chunks = unit.isSingle() ? directory.resolve("disk") : directory;
+        ClassChoice.label(disk, chunks);
+        if (unit.isSingle() && Files.exists(chunks)) {
+            machine.programs().run("chown", "-h", "coffer:", chunks.toString());
+        }
         machine.programs().run("chown", "coffer:", directory.toString());
         unit.allow(directory);
         unit.requireInReach(directory);
     }
 
-    private void awaitHealthy(Path directory) throws SetupException, InterruptedException {
+    private ClusterDisks.Known awaitHealthy(Path directory) throws SetupException, InterruptedException {
         long start = Ticker.SYSTEM.nanos();
         while (true) {
             String state;
             try {
                 List<ClusterDisks.Known> there = at(cluster.list(), directory);
                 if (there.stream().anyMatch(disk -> disk.state() == Disk.State.HEALTHY)) {
-                    return;
+                    return there.getFirst();
                 }
                 state = there.isEmpty()
                         ? "the cluster does not list it"

@@ -1,12 +1,16 @@
 package io.coffer.deploy.cli.setup;
 
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.dataserver.disk.DiskLabel;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.dataserver.format.FormatException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +30,7 @@ final class DiskSurvey {
     private static final Pattern PLAIN_PATH = Pattern.compile("(/[A-Za-z0-9_.-]+)+");
 
     /** Stands for the serial numbers of all blank disks. */
-    private static final String ALL = "all";
+    static final String ALL = "all";
 
     enum Action {
         LEAVE,
@@ -42,8 +46,29 @@ final class DiskSurvey {
         }
     }
 
-    /** @param device empty for a directory whose device {@code lsblk} does not show */
-    record Verdict(Optional<BlockDevice> device, Optional<Path> directory, long bytes, Action action, String reason) {}
+    /**
+     * @param device empty for a directory whose device {@code lsblk} does not show
+     * @param diskClass empty if the store does not use classes
+     */
+    record Verdict(
+            Optional<BlockDevice> device,
+            Optional<Path> directory,
+            long bytes,
+            Action action,
+            String reason,
+            Optional<DiskClass> diskClass) {
+        Verdict(Optional<BlockDevice> device, Optional<Path> directory, long bytes, Action action, String reason) {
+            this(device, directory, bytes, action, reason, Optional.empty());
+        }
+
+        Verdict in(DiskClass chosen) {
+            return new Verdict(device, directory, bytes, action, reason, Optional.of(chosen));
+        }
+
+        DiskClass classOrDefault() {
+            return diskClass.orElse(DiskClass.DEFAULT);
+        }
+    }
 
     private final Machine machine;
     private final DiskFormatter formatter;
@@ -68,6 +93,41 @@ final class DiskSurvey {
                                 .map(Path::of),
                         formatter.mountPointOf(serial).stream())
                 .toList();
+    }
+
+    /** Whether the service would have both flash and hard disks. */
+    boolean hasBothKindsWith(List<Verdict> taken) {
+        return Stream.concat(taken.stream().map(this::rotates), inUse.stream().map(this::rotates))
+                        .flatMap(Optional::stream)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /** Whether a disk that is taken is a hard disk according to Linux; empty if that is unknown. */
+    Optional<Boolean> rotates(Verdict disk) {
+        return disk.action == Action.TAKE
+                ? rotates(disk.directory.orElseThrow())
+                : disk.device.flatMap(BlockDevice::rotates);
+    }
+
+    /** The same for the file system of a path. A volume or array rotates if any of its drives does. */
+    Optional<Boolean> rotates(Path path) {
+        List<BlockDevice> drives = devices.stream()
+                .filter(device -> device.allMountPoints().contains(path.toString()))
+                .toList();
+        Path parent = path.getParent();
+        try {
+            if (drives.isEmpty()
+                    && parent != null
+                    && !inUse.contains(path)
+                    && (Files.notExists(path) || !isMountPoint(path))) {
+                return rotates(parent);
+            }
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+        return drives.stream().flatMap(drive -> drive.rotates().stream()).reduce(Boolean::logicalOr);
     }
 
     /** @throws SetupException if a named directory or disk cannot be used */
@@ -233,7 +293,7 @@ final class DiskSurvey {
                 return Optional.of("it has data of the cluster "
                         + DiskIdentity.decode(identity).cluster());
             }
-            if (entries.anyMatch(entry -> !entry.endsWith("lost+found"))) {
+            if (entries.anyMatch(entry -> !entry.endsWith("lost+found") && !isLabel(entry))) {
                 return Optional.of("it is not empty");
             }
             return Files.getFileStore(directory).isReadOnly()
@@ -244,6 +304,15 @@ final class DiskSurvey {
         } catch (IOException e) {
             return Optional.of("it cannot be read: " + e);
         }
+    }
+
+    /** An interrupted run may have written the class, which a single-node deployment keeps in a subdirectory. */
+    private static boolean isLabel(Path entry) {
+        return entry.endsWith(DiskLabel.FILE_NAME)
+                ? Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)
+                : entry.endsWith("disk")
+                        && !Files.isSymbolicLink(entry)
+                        && Arrays.equals(entry.toFile().list(), new String[] {DiskLabel.FILE_NAME});
     }
 
     private Verdict ofSerial(BlockDevice device, boolean wipe, Set<Path> occupied) throws SetupException, IOException {

@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.setup;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -12,10 +13,13 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.unit.DataSize;
+import io.coffer.deploy.role.DefaultPolicy;
 import io.coffer.gateway.feature.durability.Losses;
 import io.coffer.gateway.feature.durability.ProtectionPlan;
+import io.coffer.gateway.store.placement.UsableSpace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -23,19 +27,34 @@ import java.util.UUID;
  *
  * @param diskLosses the disks that may fail at once while everything stays readable
  * @param hostLosses the same for hosts
+ * @param policy the default policy, which keeps small objects on flash if there is enough
+ * @param smallBytes the capacity of its class for small objects
  */
-record Forecast(long diskBytes, long usableBytes, int diskLosses, int hostLosses) {
+record Forecast(
+        long diskBytes,
+        long usableBytes,
+        int diskLosses,
+        int hostLosses,
+        ProtectionPolicy policy,
+        long smallBytes,
+        List<String> warnings) {
     /** @throws SetupException if the cluster would be too small for the scheme */
-    static Forecast of(int hosts, List<Long> diskBytes, ProtectionScheme scheme) throws SetupException {
+    static Forecast of(int hosts, List<DiskSurvey.Verdict> taken, ProtectionScheme scheme) throws SetupException {
         List<Node> nodes = new ArrayList<>();
         List<Disk> disks = new ArrayList<>();
         for (int host = 0; host < hosts; host++) {
             String location = "site/rack/host-" + host;
             NodeId dataserver = new NodeId(new UUID(1, host));
             nodes.add(new Node(dataserver, location, ""));
-            for (long bytes : diskBytes) {
+            for (DiskSurvey.Verdict disk : taken) {
                 disks.add(new Disk(
-                        new DiskId(new UUID(2, disks.size())), dataserver, "", Disk.State.HEALTHY, bytes, bytes));
+                                new DiskId(new UUID(2, disks.size())),
+                                dataserver,
+                                "",
+                                Disk.State.HEALTHY,
+                                disk.bytes(),
+                                disk.bytes())
+                        .withClass(disk.classOrDefault()));
             }
             if (host < GroupSize.FOR_TWO_LOSSES) {
                 nodes.add(new Node(
@@ -50,16 +69,28 @@ record Forecast(long diskBytes, long usableBytes, int diskLosses, int hostLosses
             }
         }
         MetadataGroup founded = new MetadataGroup(GroupId.SYSTEM, List.of(new NodeId(new UUID(3, 0))));
-        ProtectionPlan plan = ProtectionPlan.of(
-                ClusterMap.of(1, nodes, disks, List.of(), List.of(founded)),
-                MemberSizes.UNKNOWN,
-                ProtectionPolicy.of(scheme),
-                scheme.toString());
+        ClusterMap map = ClusterMap.of(1, nodes, disks, List.of(), List.of(founded));
+        FailureDomains domains = new FailureDomains(map);
+        ProtectionPolicy mixed = DefaultPolicy.mixed(scheme, ClassChoice.FLASH);
+        Optional<String> lack = domains.lacks(mixed.kindFor(0));
+        ProtectionPolicy policy = lack.isEmpty() ? mixed : ProtectionPolicy.of(scheme);
+        List<String> warnings = map.diskClasses().stream()
+                .filter(one -> !one.isDefault() && !one.equals(policy.smallClass()))
+                .map(one -> "the class " + one + " stays empty until a protection policy names it"
+                        + (one.equals(ClassChoice.FLASH) ? ": " + lack.orElseThrow() : ""))
+                .toList();
+        ProtectionPlan plan = ProtectionPlan.of(map, MemberSizes.UNKNOWN, policy, scheme.toString());
         ProtectionPlan.Outlook outlook = plan.outlook()
                 .orElseThrow(() -> new SetupException("the cluster would be too small: "
                         + plan.lacks().getFirst() + ". Change --protection or --hosts"));
         return new Forecast(
-                outlook.diskBytes(), outlook.space().total(), reads(outlook, "disk"), reads(outlook, "host"));
+                outlook.diskBytes(),
+                outlook.space().total(),
+                reads(outlook, "disk"),
+                reads(outlook, "host"),
+                policy,
+                UsableSpace.of(domains, policy.kindFor(0)).total(),
+                warnings);
     }
 
     private static int reads(ProtectionPlan.Outlook outlook, String domain) {
@@ -80,6 +111,19 @@ record Forecast(long diskBytes, long usableBytes, int diskLosses, int hostLosses
                 "Usable capacity",
                 DataSize.ofBytes(usableBytes).rounded() + " of "
                         + DataSize.ofBytes(diskBytes).rounded());
+        if (!policy.smallClass().isDefault()) {
+            dialogue.document().put("smallUsableBytes", smallBytes);
+            dialogue.fact(
+                    "smallObjects",
+                    "Small objects",
+                    "%s more on %s, as %s below %s (default policy '%s')"
+                            .formatted(
+                                    DataSize.ofBytes(smallBytes).rounded(),
+                                    policy.smallClass(),
+                                    policy.small(),
+                                    DataSize.ofBytes(policy.smallBelow()),
+                                    policy.name()));
+        }
         dialogue.fact(
                 "survives",
                 "Survives",
@@ -87,6 +131,7 @@ record Forecast(long diskBytes, long usableBytes, int diskLosses, int hostLosses
                         ? "no failure of a host or of a disk with metadata"
                         : "the loss of any " + count(diskLosses, "disk")
                                 + (hostLosses == 0 ? ", but not of a host" : " or any " + count(hostLosses, "host")));
+        warnings.forEach(warning -> dialogue.warn("classes", warning));
     }
 
     private static String count(int count, String thing) {

@@ -5,9 +5,11 @@ import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.HostCheck;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.deploy.config.CombinedConfig;
@@ -111,6 +113,9 @@ abstract class HostCommand implements Callable<Integer> {
             split = ",",
             description = "Like --format, but erase whatever the disk contains.")
     private List<String> wipe = new ArrayList<>();
+
+    @Option(names = "--disk-class", paramLabel = "DISK=CLASS", split = ",", description = ClassChoice.HELP)
+    private List<String> diskClasses = new ArrayList<>();
 
     @Option(
             names = "--port",
@@ -279,6 +284,7 @@ abstract class HostCommand implements Callable<Integer> {
                 disks.isEmpty() ? file.disks() : disks,
                 format.isEmpty() ? file.format() : format,
                 wipe.isEmpty() ? file.wipe() : wipe,
+                diskClasses.isEmpty() ? file.diskClasses() : diskClasses,
                 file.hosts(),
                 file.protection(),
                 file.sharedAddresses(),
@@ -325,8 +331,12 @@ abstract class HostCommand implements Callable<Integer> {
         return value;
     }
 
-    /** Lists all disks, and adds the taken ones to the plan. */
-    final HostPlan chooseDisks(HostPlan plan, Answers answers, Dialogue dialogue)
+    /**
+     * Lists all disks, and adds the taken ones to the plan.
+     *
+     * @param cluster empty on the first host
+     */
+    final HostPlan chooseDisks(HostPlan plan, Optional<HostCheck> cluster, Answers answers, Dialogue dialogue)
             throws SetupException, IOException, InterruptedException {
         boolean serials = !answers.format().isEmpty() || !answers.wipe().isEmpty();
         if (!plan.runs(Node.Role.DATASERVER)) {
@@ -377,7 +387,19 @@ abstract class HostCommand implements Callable<Integer> {
                                     ? ". For a host without disks, leave the dataserver out of --roles"
                                     : ""));
         }
-        return plan.withDisks(taken);
+        // Only a person or an option introduces classes, so that unattended command lines keep their result.
+        List<DiskSurvey.Verdict> classed = new ClassChoice(
+                        survey, cluster.map(HostCheck::diskClasses).orElse(List.of(DiskClass.DEFAULT)), dialogue)
+                .choose(taken, answers.diskClasses(), cluster.isEmpty() && dialogue.asks(), _ -> Optional.empty());
+        if (plan.runs(Node.Role.METASERVER)
+                && survey.rotates(files.state()).orElse(false)
+                && taken.stream().anyMatch(disk -> !survey.rotates(disk).orElse(true))) {
+            dialogue.warn(
+                    "classes",
+                    "the metadata would be on a hard disk, which delays every write: mount flash at " + files.state()
+                            + " first");
+        }
+        return plan.withDisks(classed);
     }
 
     static void show(HostPlan plan, Dialogue dialogue) {
@@ -422,6 +444,7 @@ abstract class HostCommand implements Callable<Integer> {
                 new DiskFormatter(machine)
                         .prepare(serial, disk.action(), disk.directory().orElseThrow());
             }
+            ClassChoice.label(disk, disk.directory().orElseThrow());
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.setup;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.common.config.HostPort;
@@ -130,7 +131,7 @@ final class HostFiles {
     }
 
     /** @param protection present on the host that founds the cluster */
-    void writeConfiguration(HostPlan plan, List<HostPort> metaservers, Optional<String> protection)
+    void writeConfiguration(HostPlan plan, List<HostPort> metaservers, Optional<ProtectionPolicy> protection)
             throws SetupException, IOException, InterruptedException {
         for (Path disk : plan.directories()) {
             machine.programs().run("chown", OWNER, disk.toString());
@@ -159,7 +160,7 @@ final class HostFiles {
     }
 
     /** Every value has passed a check that allows neither quotes nor backslashes. */
-    private String yaml(HostPlan plan, List<HostPort> metaservers, Optional<String> protection) {
+    private String yaml(HostPlan plan, List<HostPort> metaservers, Optional<ProtectionPolicy> protection) {
         Answers.PortNumbers ports = plan.ports();
         Path identity = keys(Node.Role.GATEWAY).resolve(NodeIdentity.FILE);
         return """
@@ -188,25 +189,26 @@ final class HostFiles {
                 dataserver:
                   admin: "%s"
                 """.formatted(
-                        String.join(", ", plan.roleNames()),
-                        plan.name(),
-                        plan.location(),
-                        state,
-                        list(metaservers),
-                        protection
-                                .map(scheme -> "initialize: true\nfounding:\n  protection: " + scheme)
-                                .orElse("  token-file: \"" + token() + "\""),
-                        plan.disks().isEmpty() ? "" : "disks: " + list(plan.directories()) + "\n",
-                        plan.address(),
-                        plan.bound(ports.s3()),
-                        plan.bound(ports.console()),
-                        identity,
-                        identity,
-                        listener("rpc", plan, ports.rpc()),
-                        listener("raft", plan, ports.raft()),
-                        listener("chunks", plan, ports.chunks()),
-                        HostPlan.loopback(ports.metaserverAdmin()),
-                        HostPlan.loopback(ports.dataserverAdmin()));
+                String.join(", ", plan.roleNames()),
+                plan.name(),
+                plan.location(),
+                state,
+                list(metaservers),
+                protection
+                        .map(policy -> "initialize: true\nfounding:\n  protection: " + policy.large()
+                                + (policy.smallClass().isDefault() ? "" : "\n  small-class: " + policy.smallClass()))
+                        .orElse("  token-file: \"" + token() + "\""),
+                plan.disks().isEmpty() ? "" : "disks: " + list(plan.directories()) + "\n",
+                plan.address(),
+                plan.bound(ports.s3()),
+                plan.bound(ports.console()),
+                identity,
+                identity,
+                listener("rpc", plan, ports.rpc()),
+                listener("raft", plan, ports.raft()),
+                listener("chunks", plan, ports.chunks()),
+                HostPlan.loopback(ports.metaserverAdmin()),
+                HostPlan.loopback(ports.dataserverAdmin()));
     }
 
     private static String listener(String section, HostPlan plan, int port) {

@@ -91,7 +91,7 @@ public final class JoinCommand extends HostCommand {
         SharedAddressChecks.ofCluster(cluster, plan, dialogue);
         ClusterChecks.outward(plan, cluster, dialogue);
         ClusterChecks.inward(plan, client, dialogue);
-        plan = chooseDisks(plan, answers, dialogue);
+        plan = chooseDisks(plan, Optional.of(cluster), answers, dialogue);
         show(plan, dialogue);
         if (!confirm(dialogue)) {
             return false;

@@ -78,19 +78,25 @@ public final class SetupCommand extends HostCommand {
         HostChecks.ports(plan, dialogue);
         SharedAddresses shared = shared(answers);
         SharedAddressChecks.ofNew(shared, plan, dialogue);
-        plan = chooseDisks(plan, answers, dialogue);
+        plan = chooseDisks(plan, Optional.empty(), answers, dialogue);
+        List<DiskSurvey.Verdict> disks = plan.disks();
+        int inDefaultClass = (int)
+                disks.stream().filter(disk -> disk.classOrDefault().isDefault()).count();
+        if (inDefaultClass == 0) {
+            throw new IllegalArgumentException(
+                    "no disk is in the class default, which the built-in policies use: leave the disks for most of the data in it");
+        }
         int count = hostCount(answers, dialogue);
-        List<Long> sizes = plan.disks().stream().map(DiskSurvey.Verdict::bytes).toList();
         ProtectionScheme scheme = dialogue.ask(
                 protection.isEmpty() ? answers.protection() : protection,
                 "Protection (replica-N or ec-K+M)",
-                ProtectionScheme.automatic(count * sizes.size()).toString(),
+                ProtectionScheme.automatic(count * inDefaultClass).toString(),
                 reply -> {
                     ProtectionScheme named = ProtectionScheme.parse(reply);
-                    Forecast.of(count, sizes, named); // Refuses a scheme for which the cluster is too small.
+                    Forecast.of(count, disks, named); // Refuses a scheme for which the cluster is too small.
                     return named;
                 });
-        Forecast forecast = Forecast.of(count, sizes, scheme);
+        Forecast forecast = Forecast.of(count, disks, scheme);
         show(plan, dialogue);
         show(shared, dialogue);
         dialogue.fact("protection", "Protection", scheme.toString());
@@ -102,7 +108,7 @@ public final class SetupCommand extends HostCommand {
         prepareDisks(plan, dialogue);
         dialogue.change("Writing " + files.configuration());
         files.writeRootKey(rootKey);
-        files.writeConfiguration(plan, List.of(plan.reachedAt(plan.ports().rpc())), Optional.of(scheme.toString()));
+        files.writeConfiguration(plan, List.of(plan.reachedAt(plan.ports().rpc())), Optional.of(forecast.policy()));
         return true;
     }
 

@@ -158,4 +158,26 @@ final class JoinCommandTest {
         assertThat(run.exitCode()).as(run.err()).isZero();
         return run.json();
     }
+
+    @Test
+    void aHostWithOnlyFlashJoinsTheFlashOfAMixedCluster() throws Exception {
+        try (FakeHost first = new FakeHost(directory, "store-1");
+                FakeHost second = new FakeHost(directory, "store-2")) {
+            first.device("A").put("rota", true);
+            first.device("B").put("rota", false);
+            second.device("C").put("rota", false);
+            JsonNode founded =
+                    succeed(first.setup("--yes", "--json", "--hosts=2", "--format=all", "--disk-class=auto"));
+            second.environment.put("COFFER_JOIN_LINE", founded.path("joinLine").asString());
+            succeed(second.join("--yes", "--json", "--format=all", "--roles=dataserver"));
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(succeed(first.admin("disk", "list", "--json"))
+                                    .findValuesAsString("diskClass"))
+                            .containsExactly("default", "flash", "flash"));
+            assertThat(succeed(first.admin("protection", "show", "mixed", "--json"))
+                            .path("defaultFor")
+                            .toString())
+                    .contains("cluster");
+        }
+    }
 }

@@ -442,4 +442,77 @@ final class SetupCommandTest {
                 .contains("Root on a host with a metaserver needs no key", "key create --account root")
                 .doesNotContain("A store of one process");
     }
+
+    private void addBothKinds() {
+        List.of("H1", "H2").forEach(serial -> host.device(serial).put("rota", true));
+        host.device("F").put("rota", "0").put("size", 100L << 30);
+    }
+
+    @Test
+    void classesAreProposedToAPersonButNeedAnOptionOtherwise() throws IOException {
+        addBothKinds();
+        JsonNode unattended =
+                host.setup("--dry-run", "--json", "--format", "all").json();
+        assertThat(unattended.findValuesAsString("diskClass")).containsOnly("default");
+        assertThat(unattended.path("protection").asString()).isEqualTo("ec-4+2");
+        assertThat(unattended.toString()).contains("--disk-class auto");
+
+        host.replies.addAll(List.of("yes", "H2=archive", ""));
+        String asked = host.setupByHand(withPorts(
+                        "--dry-run",
+                        "--format=all",
+                        "--name=a",
+                        "--location=s/r/a",
+                        "--address=127.0.0.1",
+                        "--hosts=3"))
+                .out();
+        assertThat(asked)
+                .containsPattern("F +flash +flash")
+                .contains("not 'yes'", "class archive stays empty", "policy 'mixed'");
+
+        JsonNode plan = host.setup("--yes", "--json", "--format", "all", "--disk-class", "auto")
+                .json();
+        assertThat(plan.path("protection").asString()).isEqualTo("replica-3");
+        assertThat(plan.path("usableBytes").asLong()).isEqualTo(2L << 40);
+        assertThat(plan.path("smallUsableBytes").asLong()).isEqualTo(100L << 30);
+        assertThat(host.root.resolve("disks/3/class")).hasContent("flash");
+        assertThat(host.root.resolve("etc/coffer/node.yaml")).content().contains("small-class: flash");
+    }
+
+    @Test
+    void badClassesChangeNothingAndTooLittleFlashGetsNoPolicy() throws IOException {
+        addBothKinds();
+        assertRefused("'X' is not the serial number", "--yes", "--format=all", "--disk-class=X=flash");
+        assertRefused("not the name of a disk class", "--yes", "--format=all", "--disk-class=F=");
+        assertRefused("no disk is in the class default", "--yes", "--format=all", "--disk-class=all=flash");
+        assertThat(host.setup("--dry-run", "--format=all", "--hosts=1", "--disk-class=auto")
+                        .out())
+                .contains("class flash stays empty", "needs 2 disks")
+                .doesNotContain("mixed");
+    }
+
+    private void addBelow(String serial, boolean rotates, String mountPoint) throws IOException {
+        host.device(serial)
+                .put("rota", rotates)
+                .putArray("children")
+                .addObject()
+                .put("type", "part")
+                .putArray("children")
+                .addObject()
+                .put("type", "lvm")
+                .put("rota", false)
+                .putArray("mountpoints")
+                .add(Files.createDirectories(host.root.resolve(mountPoint)).toString());
+    }
+
+    @Test
+    void aVolumeIsFlashOnlyIfAllItsDrivesAre() throws IOException {
+        addBelow("CACHE", false, "disks/1");
+        addBelow("ORIGIN", true, "disks/1");
+        addBelow("FAST", false, "disks/2");
+        addBelow("STATE", true, "var");
+        JsonNode plan = host.setup("--dry-run", "--json", "--disk-class=auto").json();
+        assertThat(plan.findValuesAsString("diskClass")).containsExactly("default", "flash");
+        assertThat(plan.toString()).contains("the metadata would be on a hard disk");
+    }
 }

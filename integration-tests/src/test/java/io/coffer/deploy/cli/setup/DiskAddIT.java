@@ -103,6 +103,39 @@ final class DiskAddIT {
         assertThat(host.starts).isOne();
     }
 
+    @Test
+    void newDisksGetTheClassOfTheirKindOrOfTheirPredecessor() throws Exception {
+        LoopHost host = host("node");
+        host.plug(true, "A");
+        host.plug(false, "B");
+        Path answers = Files.writeString(
+                host.path("answers.yaml"),
+                "name: store-1\naddress: 127.0.0.1\nlisten: 127.0.0.1\nhosts: 1\nformat: [all]\ndisk-classes: [auto]\n"
+                        + "ports: {s3: %d, console: %d, rpc: %d, raft: %d, chunks: %d, metaserver-admin: %d, dataserver-admin: %d}"
+                                .formatted(port(), port(), port(), port(), port(), port(), port()));
+        assertThat(succeed(LoopHost.run(
+                        new CommandLine(new SetupCommand(host.machine())), "--yes", "--answers", answers.toString())))
+                .contains("policy 'mixed'");
+        host.plug(false, "C");
+        host.plug(true, "D", "E");
+        host.failing = command -> command.startsWith("chown");
+        assertThat(host.add("--yes", "--format", "C,D").err()).contains("it broke");
+        host.failing = _ -> false;
+        succeed(host.add("--yes", "--format", "C,D"));
+        succeed(host.add("--yes", "--format", "E", "--replace", "B"));
+        assertThat(host.admin(environment, "disk", "list").findValuesAsString("diskClass"))
+                .containsExactly("default", "flash", "flash", "default", "flash");
+
+        host.admin(
+                environment,
+                "disk",
+                "class",
+                host.path("disks/4").toString(),
+                host.path("disks/5").toString(),
+                "spare");
+        patiently().untilAsserted(() -> assertThat(host.path("disks/5/class")).hasContent("spare"));
+    }
+
     private void theLastCopiesAreGivenUpOnlyByForce(LoopHost host) throws Exception {
         LoopHost.REAL.run("xfs_io", "-x", "-c", "shutdown", host.path("disks/1").toString());
         fail(host, "disks/2");

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -42,6 +43,7 @@ final class LoopHost {
 
     private final String role;
     private final Map<String, String> devices = new LinkedHashMap<>();
+    private final Map<Path, String> formerFlags = new LinkedHashMap<>();
     private @Nullable Process service;
 
     record Run(int exitCode, String out, String err) {}
@@ -69,6 +71,17 @@ final class LoopHost {
             }
             devices.put(
                     serial, REAL.run("losetup", "--find", "--show", path(serial).toString()));
+        }
+    }
+
+    /** Makes Linux report loop devices as hard disks or as flash, until {@link #remove}. */
+    void plug(boolean rotates, String... serials) throws IOException, SetupException, InterruptedException {
+        plug(serials);
+        for (String serial : serials) {
+            Path flag = Path.of(devices.getOrDefault(serial, "").replace("/dev/", "/sys/block/"), "queue/rotational");
+            Assumptions.assumeTrue(Files.isWritable(flag), "/sys is read-only");
+            formerFlags.put(flag, Files.readAllLines(flag).getFirst());
+            Files.writeString(flag, rotates ? "1" : "0");
         }
     }
 
@@ -196,6 +209,9 @@ final class LoopHost {
     void remove() throws InterruptedException, IOException {
         stop();
         Files.delete(path("proc"));
+        for (Map.Entry<Path, String> flag : formerFlags.entrySet()) {
+            Files.writeString(flag.getKey(), flag.getValue());
+        }
         for (String device : devices.values()) {
             REAL.attempt(List.of("umount", "--lazy", device));
             REAL.attempt(List.of("losetup", "--detach", device));

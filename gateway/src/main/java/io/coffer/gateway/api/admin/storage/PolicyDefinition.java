@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the definition of a protection policy from the body of an admin request, and fills in what it leaves out. */
 final class PolicyDefinition {
-    /** For a policy of copies that names another scheme or class for small objects, and no size. */
-    private static final DataSize SMALL_BELOW = DataSize.ofKiB(128);
 
     /** Objects are cut into extents of this size, and the scheme is chosen by an extent's length. */
     private static final DataSize MAX_SMALL_BELOW = DataSize.ofMiB(64);
@@ -52,7 +50,7 @@ final class PolicyDefinition {
                 .map(DataSize::bytes)
                 .orElse(
                         standard.smallBelow() == 0 && (hasTwoClasses || !small.equals(large))
-                                ? SMALL_BELOW.bytes()
+                                ? ProtectionPolicy.SMALL_COPIES_BELOW
                                 : standard.smallBelow());
         if (smallBelow > MAX_SMALL_BELOW.bytes()) {
             throw AdminException.invalid("'smallBelow' must be at most " + MAX_SMALL_BELOW);

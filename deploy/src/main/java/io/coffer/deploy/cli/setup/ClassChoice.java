@@ -1,0 +1,152 @@
+package io.coffer.deploy.cli.setup;
+
+import io.coffer.common.id.DiskClass;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.dataserver.disk.DiskLabel;
+import io.coffer.deploy.cli.admin.Table;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import tools.jackson.databind.node.ArrayNode;
+
+/** Proposes a class for each new disk, and lets the operator correct it, because virtual machines and controllers often report the wrong kind of disk. */
+final class ClassChoice {
+    static final DiskClass FLASH = new DiskClass("flash");
+
+    static final String HELP =
+            "The class of a new disk, which is named by its serial number or directory, or 'all'. 'auto' separates flash from hard disks.";
+
+    private static final String AUTO = "auto";
+
+    private final DiskSurvey survey;
+    private final List<DiskClass> present;
+    private final Dialogue dialogue;
+
+    /** @param present the classes that the cluster has; none if its version does not support them */
+    ClassChoice(DiskSurvey survey, List<DiskClass> present, Dialogue dialogue) {
+        this.survey = survey;
+        this.present = present;
+        this.dialogue = dialogue;
+    }
+
+    /**
+     * Returns the disks with their classes, or unchanged if neither they nor the cluster use classes.
+     *
+     * @param introduces whether to propose the class flash to a cluster that lacks it
+     * @param precedent the class that other disks of this host suggest
+     */
+    List<DiskSurvey.Verdict> choose(
+            List<DiskSurvey.Verdict> disks,
+            List<String> given,
+            boolean introduces,
+            Function<DiskSurvey.Verdict, Optional<DiskClass>> precedent)
+            throws SetupException, IOException {
+        boolean isMixed = survey.hasBothKindsWith(disks);
+        boolean hasClasses = !present.stream().allMatch(DiskClass::isDefault);
+        boolean isLabelled = false;
+        Map<DiskSurvey.Verdict, DiskClass> proposed = new LinkedHashMap<>();
+        for (DiskSurvey.Verdict disk : disks) {
+            Optional<DiskClass> label = disk.action() == DiskSurvey.Action.TAKE
+                    ? DiskLabel.read(RealFileSystem.at(disk.directory().orElseThrow()))
+                    : Optional.empty();
+            isLabelled |= label.isPresent();
+            proposed.put(disk, label.or(() -> precedent.apply(disk)).orElse(byKind(disk, isMixed && introduces)));
+        }
+        if (disks.isEmpty() || (given.isEmpty() && !isMixed && !hasClasses && !isLabelled)) {
+            return disks;
+        }
+        boolean asks = given.isEmpty() && dialogue.asks();
+        if (asks) {
+            show(proposed);
+        }
+        Map<DiskSurvey.Verdict, DiskClass> chosen = dialogue.ask(
+                String.join(",", given),
+                "Corrections as DISK=CLASS or all=CLASS, separated by commas (none if empty)",
+                "",
+                reply -> corrected(proposed, reply, isMixed));
+        if (!asks || !chosen.equals(proposed)) {
+            show(chosen);
+        }
+        boolean staysPlain = !hasClasses && chosen.values().stream().allMatch(DiskClass::isDefault);
+        if (isMixed && staysPlain) {
+            dialogue.warn(
+                    "classes",
+                    "flash and hard disks share a class, so the flash will be no faster. Separate them with '--disk-class auto' or '--disk-class DISK=CLASS'");
+        } else if (hasClasses && !present.containsAll(chosen.values())) {
+            dialogue.warn(
+                    "classes",
+                    "the cluster has only the classes " + present
+                            + ". Another one stays empty until a protection policy names it");
+        }
+        if (staysPlain && !isLabelled) {
+            return disks;
+        }
+        return disks.stream()
+                .map(disk -> disk.in(chosen.getOrDefault(disk, DiskClass.DEFAULT)))
+                .toList();
+    }
+
+    /** In a cluster that has only flash, the disks stay in the default class, which the built-in policies use. */
+    private DiskClass byKind(DiskSurvey.Verdict disk, boolean separates) {
+        return (separates || present.contains(FLASH)) && !survey.rotates(disk).orElse(true) ? FLASH : DiskClass.DEFAULT;
+    }
+
+    private Map<DiskSurvey.Verdict, DiskClass> corrected(
+            Map<DiskSurvey.Verdict, DiskClass> proposed, String reply, boolean isMixed) throws SetupException {
+        Map<DiskSurvey.Verdict, DiskClass> chosen = new LinkedHashMap<>(proposed);
+        for (String word : reply.isEmpty() ? new String[0] : reply.split(",", -1)) {
+            int equals = word.lastIndexOf('=');
+            if (word.strip().equals(AUTO)) {
+                chosen.replaceAll((disk, _) -> byKind(disk, isMixed));
+                continue;
+            }
+            String name = word.substring(0, Math.max(0, equals)).strip();
+            if (name.isEmpty()) {
+                throw new IllegalArgumentException("write DISK=CLASS, all=CLASS or auto, not '" + word + "'");
+            }
+            DiskClass named = DiskClass.parse(word.substring(equals + 1));
+            if (chosen.keySet().stream().noneMatch(disk -> isCalled(disk, name))) {
+                throw new IllegalArgumentException(
+                        "'" + name + "' is not the serial number or directory of a disk that is taken");
+            }
+            chosen.replaceAll((disk, before) -> isCalled(disk, name) ? named : before);
+        }
+        if (present.isEmpty() && !chosen.values().stream().allMatch(DiskClass::isDefault)) {
+            throw new SetupException(
+                    "this cluster has no disk classes yet: run 'coffer admin upgrade finish' first, or choose all=default");
+        }
+        return chosen;
+    }
+
+    private static boolean isCalled(DiskSurvey.Verdict disk, String name) {
+        return name.equals(DiskSurvey.ALL)
+                || disk.device().filter(device -> device.serial().equals(name)).isPresent()
+                || disk.directory().orElseThrow().equals(DiskPaths.canonical(name));
+    }
+
+    private void show(Map<DiskSurvey.Verdict, DiskClass> classes) {
+        ArrayNode rows = dialogue.document().putArray("classes");
+        classes.forEach((disk, diskClass) -> rows.addObject()
+                .put("directory", disk.directory().orElseThrow().toString())
+                .put("serial", disk.device().map(BlockDevice::serial).orElse(""))
+                .put(
+                        "detected",
+                        survey.rotates(disk)
+                                .map(rotates -> rotates ? "hard disk" : "flash")
+                                .orElse("unknown"))
+                .put("diskClass", diskClass.name()));
+        dialogue.say(Table.of(rows, List.of("directory", "serial?", "detected", "diskClass")));
+    }
+
+    /** Writes the class into the directory that will become the disk. */
+    static void label(DiskSurvey.Verdict disk, Path directory) throws IOException {
+        if (disk.diskClass().isPresent()) {
+            HostFiles.write(
+                    directory.resolve(DiskLabel.FILE_NAME), disk.diskClass().get() + "\n", "rw-r--r--");
+        }
+    }
+}
