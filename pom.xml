@@ -131,7 +131,7 @@
     <coffer.unit.flags>${coffer.test.flags} --add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false -XX:TieredStopAtLevel=${coffer.test.compiler} -Dio.netty.leakDetection.level=paranoid -Dcoffer.test.log=${coffer.test.log}</coffer.unit.flags>
     <!-- Half of a core, which the servers need, would go into compiling well what runs for a minute. -->
     <!-- Two classes run at a time where they say that they may (OwnStore, OwnCluster): each leaves a part of two cores idle. -->
-    <coffer.integration.flags>${coffer.test.flags} -XX:TieredStopAtLevel=1 -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=2</coffer.integration.flags>
+    <coffer.integration.flags>${coffer.test.flags} --add-opens=java.base/java.lang=ALL-UNNAMED -XX:TieredStopAtLevel=1 -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=2</coffer.integration.flags>
     <coffer.test.log>WARN</coffer.test.log>
     <!-- Builds that want the program only set it. -->
     <coffer.skipTestCompile>false</coffer.skipTestCompile>

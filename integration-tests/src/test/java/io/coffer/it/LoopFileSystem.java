@@ -181,7 +181,7 @@ public final class LoopFileSystem implements AutoCloseable {
         return Files.readAllLines(Path.of("/proc/mounts")).stream().anyMatch(line -> line.contains(" " + root + " "));
     }
 
-    private static void run(List<String> command) throws IOException {
+    public static void run(List<String> command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try {
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

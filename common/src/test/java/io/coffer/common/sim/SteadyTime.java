@@ -44,18 +44,23 @@ public final class SteadyTime implements InvocationInterceptor, ParameterResolve
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> test, ExtensionContext context)
             throws Throwable {
         invocation.skip();
+        call(test.getExecutable(), test.getArguments().toArray());
+    }
+
+    /** Calls a method as if it were such a test, and returns its result. The last argument is replaced by the simulation. */
+    public static Object call(Method method, Object... arguments) throws Throwable {
         try {
-            Loaded.CLASSES
+            return Loaded.CLASSES
                     .loadClass(SteadyTime.class.getName())
                     .getMethod("run", Method.class, Object[].class)
-                    .invoke(null, test.getExecutable(), test.getArguments().toArray());
+                    .invoke(null, method, arguments);
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
     }
 
     /** Is called on the second copy of this class. */
-    public static void run(Method original, Object[] arguments) throws Throwable {
+    public static Object run(Method original, Object[] arguments) throws Throwable {
         Class<?> type = Class.forName(original.getDeclaringClass().getName());
         Class<?>[] parameters = original.getParameterTypes();
         parameters[parameters.length - 1] = Simulation.class;
@@ -64,10 +69,11 @@ public final class SteadyTime implements InvocationInterceptor, ParameterResolve
         test.setAccessible(true);
         constructor.setAccessible(true);
         AtomicReference<Throwable> failure = new AtomicReference<>();
+        AtomicReference<Object> result = new AtomicReference<>();
         new Simulation(1).run(simulation -> {
             arguments[arguments.length - 1] = simulation;
             try {
-                test.invoke(constructor.newInstance(), arguments);
+                result.set(test.invoke(constructor.newInstance(), arguments));
             } catch (ReflectiveOperationException e) {
                 failure.set(e.getCause() == null ? e : e.getCause());
             }
@@ -75,5 +81,6 @@ public final class SteadyTime implements InvocationInterceptor, ParameterResolve
         if (failure.get() != null) {
             throw failure.get();
         }
+        return result.get();
     }
 }

@@ -54,12 +54,10 @@ final class HardDiskFile implements StorageFile {
     public boolean readCached(ByteBuffer target, long position) throws IOException {
         requireOpen();
         long end = position + target.remaining();
-        for (int page = floor(position); page < ceiling(end); page++) {
-            if (!pages.isCached(page) || pages.arrival(page) != null) {
-                return false;
-            }
-        }
-        return target.isDirect() && end <= inode.size && read(target, position) >= 0;
+        return target.isDirect()
+                && end <= inode.size
+                && readAhead.tryRead(floor(position), ceiling(end), ceiling(inode.size))
+                && read(target, position) >= 0;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.coffer.common.io.model;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The read-ahead of one open file, which behaves like that of Linux. All numbers are pages. */
 final class KernelReadAhead {
@@ -19,18 +21,27 @@ final class KernelReadAhead {
     /** Waits until the pages are in the cache. */
     void read(int from, int to, int filePages) {
         for (int page = from; page < to; page++) {
-            if (!file.isCached(page)) {
-                missed(page, to - page, filePages);
-            }
-            if (file.takeMark(page)) {
-                reachedMark(page, to - page, filePages);
-            }
-            CompletableFuture<Void> arrival = file.arrival(page);
+            CompletableFuture<Void> arrival = request(page, to - page, filePages);
             if (arrival != null) {
                 arrival.join();
             }
         }
         previous = to - 1;
+    }
+
+    /** Returns whether the pages are in the cache. Like RWF_NOWAIT in current kernels, it begins to read the missing ones. */
+    boolean tryRead(int from, int to, int filePages) {
+        return IntStream.range(from, to).allMatch(page -> request(page, to - page, filePages) == null);
+    }
+
+    private @Nullable CompletableFuture<Void> request(int page, int wanted, int filePages) {
+        if (!file.isCached(page)) {
+            missed(page, wanted, filePages);
+        }
+        if (file.takeMark(page)) {
+            reachedMark(page, wanted, filePages);
+        }
+        return file.arrival(page);
     }
 
     private int limit(int wanted) {
