@@ -30,6 +30,7 @@ final class Libc {
     static final int O_EXCL = 0x80;
     static final int O_CLOEXEC = 0x80000;
     static final int O_DIRECT = System.getProperty("os.arch", "").equals("aarch64") ? 0x10000 : 0x4000;
+    static final int O_TMPFILE = System.getProperty("os.arch", "").equals("aarch64") ? 0x404000 : 0x410000;
     static final int FALLOC_FL_KEEP_SIZE = 1;
     static final int FALLOC_FL_PUNCH_HOLE = 2;
 

@@ -136,6 +136,13 @@ public final class RealFileSystem implements FileSystem {
         return translated(() -> new PortableStorageFile(openChannel(real, mode), real.toString(), mode.writable()));
     }
 
+    /** Creates a file that no directory lists. The system frees it when it is closed, also after a kill or a power cut. */
+    public StorageFile createUnnamed() throws IOException {
+        Libc calls = libc.orElseThrow(() -> new IOException("a temporary file without a name needs Linux"));
+        return new NativeStorageFile(
+                calls, calls.open(root, Libc.O_RDWR | Libc.O_TMPFILE), root.toString(), true, false);
+    }
+
     private NativeStorageFile openNative(Libc calls, Path real, OpenMode mode) throws IOException {
         int flags = switch (mode) {
             case READ -> Libc.O_RDONLY;

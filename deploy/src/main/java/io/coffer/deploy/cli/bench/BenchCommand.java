@@ -3,11 +3,17 @@ package io.coffer.deploy.cli.bench;
 import io.coffer.common.unit.DataSize;
 import io.coffer.common.unit.Durations;
 import io.coffer.deploy.cli.Progress;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -20,17 +26,29 @@ import picocli.CommandLine.TypeConversionException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer bench}: exits with 1 if nothing succeeded or the server gave something wrong for right. */
-@Command(name = "bench", description = "Benchmark an S3 endpoint.", sortOptions = false)
+@Command(
+        name = "bench",
+        description = "Benchmark an S3 endpoint, or check this host's disks or network.",
+        sortOptions = false)
 public final class BenchCommand implements Callable<Integer> {
     private static final int MAX_BATCH = 1000;
+    private static final long DEFAULT_FILE_BYTES = 1L << 30;
+    private static final long MAX_FILE_BYTES = 64L << 30;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "put|get|mixed|list|delete", description = "The workload.")
+    @Parameters(
+            index = "0",
+            paramLabel = "put|get|mixed|list|delete|disks|network",
+            description =
+                    "The workload. The last two compare this host's disks, or its network to the endpoint, with the model of a hard disk.")
     @SuppressWarnings("NullAway.Init")
     private Workload workload;
+
+    @Parameters(index = "1..*", paramLabel = "DIR", description = "For disks: a directory on each disk.")
+    private List<String> directories = new ArrayList<>();
 
     @Option(
             names = "--endpoint",
@@ -73,7 +91,8 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "SIZE",
             defaultValue = "64KiB",
             converter = Size.class,
-            description = "The object size. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "The object size. Default: ${DEFAULT-VALUE}. For disks, the size of each temporary file, by default 1GiB.")
     @SuppressWarnings("NullAway.Init")
     private DataSize size;
 
@@ -199,10 +218,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        BenchSettings settings = settings();
-        Optional<ServerProcess> server = Optional.ofNullable(serverPid).map(ServerProcess::new);
-        Optional<PrintStream> live = Progress.isWatched() ? Optional.of(System.err) : Optional.empty();
-        BenchResult result = new BenchRun(settings, InstantSource.system(), server, live).run();
+        Report result = workload == Workload.DISKS ? checkDisks() : sendRequests();
         PrintStream out = System.out;
         if (json) {
             out.println(new JsonMapper().writeValueAsString(result.toMap()));
@@ -211,6 +227,38 @@ public final class BenchCommand implements Callable<Integer> {
         }
         out.flush();
         return result.failed() ? 1 : 0;
+    }
+
+    private Report checkDisks() throws IOException, InterruptedException {
+        require(!directories.isEmpty(), "give a directory on each disk");
+        refuseOptions(name -> !Set.of("--size", "--json").contains(name));
+        long bytes = spec.commandLine().getParseResult().hasMatchedOption("--size") ? size.bytes() : DEFAULT_FILE_BYTES;
+        require(bytes >= DiskProbe.STEP_BYTES && bytes <= MAX_FILE_BYTES, "--size must be 4MiB to 64GiB for disks");
+        return DiskCheck.run(directories, bytes, System.err::println);
+    }
+
+    private Report sendRequests() throws IOException, InterruptedException {
+        require(directories.isEmpty(), "only the workload disks takes directories: " + String.join(" ", directories));
+        if (workload == Workload.NETWORK) {
+            refuseOptions(Set.of("--size", "--objects", "--no-prepare")::contains);
+            size = DataSize.ofBytes(NetworkCheck.OBJECT_BYTES);
+            objects = NetworkCheck.OBJECTS;
+            prefix += "network-" + UUID.randomUUID() + "/";
+        }
+        BenchSettings settings = settings();
+        Optional<ServerProcess> server = Optional.ofNullable(serverPid).map(ServerProcess::new);
+        Optional<PrintStream> live = Progress.isWatched() ? Optional.of(System.err) : Optional.empty();
+        BenchRun run = new BenchRun(settings, InstantSource.system(), server, live);
+        return workload == Workload.NETWORK ? NetworkCheck.run(settings, run) : run.run();
+    }
+
+    private void refuseOptions(Predicate<String> isUnused) {
+        spec.commandLine()
+                .getParseResult()
+                .matchedOptions()
+                .forEach(option -> require(
+                        !isUnused.test(option.longestName()),
+                        option.longestName() + " does not apply to this workload"));
     }
 
     private BenchSettings settings() {

@@ -20,7 +20,8 @@ record BenchResult(
         Tally tally,
         double clientCpuSeconds,
         double serverCpuSeconds,
-        long serverResidentBytes) {
+        long serverResidentBytes)
+        implements Report {
     private static final double NANOS_PER_MILLI = 1e6;
     private static final double MEGA = 1e6;
     private static final double GIGA = 1e9;
@@ -33,11 +34,13 @@ record BenchResult(
         return tally.bytes() / seconds / MEGA;
     }
 
-    boolean failed() {
+    @Override
+    public boolean failed() {
         return tally.lied() || tally.operations() == 0;
     }
 
-    Map<String, Object> toMap() {
+    @Override
+    public Map<String, Object> toMap() {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("workload", workload.name().toLowerCase(Locale.ROOT));
         map.put("concurrency", concurrency);
@@ -63,7 +66,8 @@ record BenchResult(
         return map;
     }
 
-    String toText() {
+    @Override
+    public String toText() {
         Formatter out = new Formatter(Locale.ROOT);
         out.format("%s, %d connections, %.1f s%n", workload.name().toLowerCase(Locale.ROOT), concurrency, seconds);
         out.format(

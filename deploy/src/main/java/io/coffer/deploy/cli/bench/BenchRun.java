@@ -245,7 +245,7 @@ final class BenchRun {
     private Step step() {
         return switch (settings.workload()) {
             case PUT -> (client, _) -> put(client, Math.floorMod(next.getAndIncrement(), settings.objects()));
-            case GET -> (client, random) -> get(client, random.nextInt(settings.objects()));
+            case GET, NETWORK -> (client, random) -> get(client, random.nextInt(settings.objects()));
             case MIXED ->
                 (client, random) -> {
                     int index = random.nextInt(settings.objects());
@@ -253,6 +253,7 @@ final class BenchRun {
                 };
             case DELETE -> (client, _) -> delete(client);
             case LIST -> list();
+            case DISKS -> throw new IllegalStateException("the check of disks sends no requests");
         };
     }
 

@@ -9,10 +9,14 @@ enum Workload {
     /** Pages of ListObjectsV2, from the first to the last and again. */
     LIST,
     /** DeleteObject, or DeleteObjects in batches; ends when nothing is left. */
-    DELETE;
+    DELETE,
+    /** GET, for a {@link NetworkCheck}. */
+    NETWORK,
+    /** A {@link DiskCheck}, which sends no requests. */
+    DISKS;
 
     /** Whether the objects must be there first. */
     boolean readsObjects() {
-        return this == GET || this == MIXED || this == DELETE;
+        return this == GET || this == MIXED || this == DELETE || this == NETWORK;
     }
 }

@@ -1,5 +1,5 @@
 /**
- * A load generator for any S3 endpoint.
+ * A load generator for any S3 endpoint, and checks of a host's disks and network.
  *
  * <p>May use: picocli, Jackson.
  */

@@ -77,6 +77,18 @@ final class BenchRunTest {
         assertThat(result.serverResidentBytes()).isPositive();
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, of the model's hard disks", "true, says nothing about the network"})
+    void theNetworkCheckDeletesItsObjects(boolean lying, String verdict) throws Exception {
+        store.lying = lying;
+        BenchSettings settings = settings(Workload.NETWORK, 1000, true, 1, true);
+        NetworkCheck check = NetworkCheck.run(
+                settings, new BenchRun(settings, InstantSource.system(), Optional.empty(), Optional.empty()));
+        assertThat(check.failed()).isEqualTo(lying);
+        assertThat(check.toText()).contains(verdict);
+        assertThat(store.objects).isEmpty();
+    }
+
     @Test
     void eachRequestCanHaveItsOwnConnection() throws Exception {
         BenchResult result = run(settings(Workload.GET, 100, false, 1, true));
