@@ -106,6 +106,11 @@ public record ProtectionPolicy(
                 : new VolumeKind(large, across, sites, largeClass);
     }
 
+    /** The kind in which an extent of this length stays unless it is packed. A separate class for small extents holds only new ones. */
+    public VolumeKind lastingKindFor(long extentLength) {
+        return kindFor(extentLength).on(largeClass);
+    }
+
     /** The kind that takes the extents of another while the class for small ones cannot. Empty for a kind in the class for large ones. */
     public Optional<VolumeKind> overflowFor(VolumeKind kind) {
         return kind.diskClass().equals(largeClass) ? Optional.empty() : Optional.of(kind.on(largeClass));

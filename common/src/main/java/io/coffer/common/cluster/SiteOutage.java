@@ -14,11 +14,11 @@ import java.util.stream.Stream;
  * @param kinds the kinds of volume that store new extents meanwhile, the better one first
  */
 public record SiteOutage(ProtectionPolicy policy, Sites absent, List<VolumeKind> kinds) {
-    /** The outages of all policies; one that has two schemes may have two. */
+    /** The outages of all policies; one that has two schemes may have two. Small extents go to the large class meanwhile. */
     public static List<SiteOutage> of(ClusterMap map) {
         return map.policies().values().stream()
                 .filter(ProtectionPolicy::continuesOnSiteLoss)
-                .flatMap(policy -> Stream.of(policy.kindFor(Long.MAX_VALUE), policy.kindFor(0))
+                .flatMap(policy -> Stream.of(policy.kindFor(Long.MAX_VALUE), policy.lastingKindFor(0))
                         .distinct()
                         .flatMap(kind -> of(map, policy, kind).stream()))
                 .toList();

@@ -49,6 +49,12 @@ record Durability(Duration rebuild, double annualLoss, String weakest, double an
         double chunks = annualLoss(large.scheme().width(), large.scheme().losses(), exposed);
         parts.put(Losses.LARGE, chunks);
         parts.put(Losses.SMALL, annualLoss(small.width(), small.losses(), exposed));
+        VolumeKind first = policy.kindFor(0);
+        if (policy.overflowFor(first).isPresent()) {
+            boolean hasPlace = Losses.hasSpare(layout, first);
+            Duration own = RebuildTime.of(layout, reports, first, hasPlace).plus(hasPlace ? DETECTION : OPERATOR);
+            parts.merge(Losses.SMALL, annualLoss(small.width(), small.losses(), own), Math::max);
+        }
         parts.put(
                 Losses.METADATA,
                 annualLoss(members, layout.isOneProcess() ? members - 1 : (members - 1) / 2, OPERATOR));

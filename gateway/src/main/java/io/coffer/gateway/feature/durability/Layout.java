@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.durability;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.GroupSites;
@@ -31,6 +32,7 @@ final class Layout {
 
     private final ClusterMap map;
     private final FailureDomains domains;
+    private final List<Disk> disks;
     private final Map<VolumeKind, List<Volume>> volumes = new HashMap<>();
     private final List<List<Node>> groups;
 
@@ -46,8 +48,12 @@ final class Layout {
                         List.copyOf(now.volumes().values()),
                         List.copyOf(now.groups().values()))
                 .withPolicies(List.copyOf(policies.values()));
-        this.domains =
-                new FailureDomains(map).within(policy.kindFor(Long.MAX_VALUE).filter());
+        this.domains = new FailureDomains(map);
+        this.disks = policy.kinds().stream()
+                .map(VolumeKind::filter)
+                .distinct()
+                .flatMap(filter -> domains.within(filter).serving().stream())
+                .toList();
         int size = GroupSize.wanted(map, List.of(configured));
         GroupSites sites = new GroupSites(map);
         this.groups = map.groups().values().stream()
@@ -83,6 +89,16 @@ final class Layout {
 
     FailureDomains domains() {
         return domains;
+    }
+
+    /** The serving disks in the sites and classes of the policy. */
+    List<Disk> disks() {
+        return disks;
+    }
+
+    /** The number of domains of a level whose loss leaves all volumes of a kind readable. */
+    int tolerated(VolumeKind kind, FailureDomain level) {
+        return Quorum.borneByAll(reading(kind, level));
     }
 
     /** Whether it is a store of one process, in which every directory has a copy of the metadata. */

@@ -37,15 +37,22 @@ public record Losses(
         kinds.put(LARGE, policy.kindFor(Long.MAX_VALUE));
         kinds.put(SMALL, policy.kindFor(0));
         Map<String, Integer> parts = new LinkedHashMap<>();
-        kinds.forEach((part, kind) -> parts.put(part, Quorum.borneByAll(layout.reading(kind, level))));
+        kinds.forEach((part, kind) -> parts.put(part, layout.tolerated(kind, level)));
+        policy.overflowFor(policy.kindFor(0))
+                .ifPresent(overflow -> parts.merge(SMALL, layout.tolerated(overflow, level), Math::min));
         parts.put(METADATA, Quorum.borneByAll(layout.metadata(level)));
         int reads = parts.values().stream().reduce(Integer.MAX_VALUE, Math::min);
 
         int writes = reads;
         int asCopies = reads;
         int rebuilds = reads;
-        for (VolumeKind kind : kinds.values()) {
+        for (VolumeKind first : kinds.values()) {
+            VolumeKind kind = first.on(policy.largeClass());
             List<Quorum> writable = new ArrayList<>(layout.writing(kind, level));
+            if (!first.equals(kind)) {
+                writable.addAll(layout.writing(first, level));
+                rebuilds = rebuilds(layout.domains(), first, level, rebuilds);
+            }
             writes = Quorum.borneByAny(writable, writes);
             policy.standInFor(kind).ifPresent(copies -> writable.addAll(layout.writing(copies, level)));
             for (String site : level == FailureDomain.SITE ? layout.sites() : List.<String>of()) {
@@ -56,7 +63,7 @@ public record Losses(
             asCopies = Quorum.borneByAny(writable, asCopies);
             rebuilds = rebuilds(layout.domains(), kind, level, rebuilds);
         }
-        List<DiskId> disks = layout.domains().serving().stream().map(Disk::id).toList();
+        List<DiskId> disks = layout.disks().stream().map(Disk::id).toList();
         return new Losses(
                 level.toString(),
                 split(layout.domains(), level, disks).size(),
@@ -78,6 +85,11 @@ public record Losses(
         return kind.parts().stream()
                 .mapToInt(part -> rebuildsOfPart(domains.within(part.filter()), part, level, atMost))
                 .reduce(atMost, Math::min);
+    }
+
+    /** Whether the other disks of a kind have a place for the members of any lost one. */
+    static boolean hasSpare(Layout layout, VolumeKind kind) {
+        return rebuilds(layout.domains(), kind, FailureDomain.DISK, 1) > 0;
     }
 
     private static int rebuildsOfPart(FailureDomains domains, VolumeKind kind, FailureDomain level, int atMost) {

@@ -28,10 +28,10 @@ import java.util.stream.Stream;
 public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
     /**
      * @param rule how the members of a volume of large objects are spread
-     * @param diskBytes the size of all serving disks
+     * @param diskBytes the size of the serving disks of the large class
      * @param metadataMembers the size of the smallest metadata group once it has grown; in a single-node deployment,
      *     the copies of the metadata
-     * @param rebuildSeconds for a full disk
+     * @param rebuildSeconds for a full disk of the large class
      * @param annualLoss the modelled probability that one object is lost within a year
      * @param leastDurable the part that decides that probability
      * @param notes further remarks for the operator, in sentences
@@ -65,13 +65,14 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
         List<Losses> losses = Stream.of(FailureDomain.DISK, FailureDomain.HOST, FailureDomain.RACK, FailureDomain.SITE)
                 .map(level -> Losses.of(layout, policy, level))
                 .toList();
-        Durability durability =
-                Durability.of(layout, reports, policy, Losses.rebuilds(domains, large, FailureDomain.DISK, 1) > 0);
+        Durability durability = Durability.of(layout, reports, policy, Losses.hasSpare(layout, large));
         return new ProtectionPlan(
                 lacks,
                 Optional.of(new Outlook(
                         large.parts().stream().map(part -> rule(domains, part)).collect(Collectors.joining("; ")),
-                        domains.serving().stream().mapToLong(Disk::totalBytes).sum(),
+                        domains.within(large.filter()).serving().stream()
+                                .mapToLong(Disk::totalBytes)
+                                .sum(),
                         UsableSpace.of(domains, large),
                         layout.metadataMembers(),
                         losses,
@@ -79,10 +80,13 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
                         durability.rebuild().toSeconds(),
                         durability.annualLoss(),
                         durability.weakest(),
-                        notes(layout, policy, losses))));
+                        Stream.concat(
+                                        SmallClassNotes.of(layout, reports, policy).stream(),
+                                        notes(layout, policy, losses).stream())
+                                .toList())));
     }
 
-    private static String rule(FailureDomains domains, VolumeKind kind) {
+    static String rule(FailureDomains domains, VolumeKind kind) {
         Spread spread = domains.spread(kind);
         return "at most %d of the %d members of a volume in one %s%s"
                 .formatted(
@@ -135,7 +139,7 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
         return notes;
     }
 
-    private static String count(int count, String thing) {
+    static String count(int count, String thing) {
         return count + " " + thing + (count == 1 ? "" : "s");
     }
 }

@@ -47,11 +47,17 @@ public record SiteLoss(String site, boolean metadataMajority, Reads reads, Write
     }
 
     private static SiteLoss of(Layout layout, ProtectionPolicy policy, String site) {
-        List<VolumeKind> kinds = Stream.of(policy.kindFor(Long.MAX_VALUE), policy.kindFor(0))
+        List<VolumeKind> kinds = Stream.of(policy.kindFor(Long.MAX_VALUE), policy.kindFor(0), policy.lastingKindFor(0))
                 .distinct()
                 .toList();
         Reads reads = reads(layout, kinds, site);
-        Writes writes = writes(layout, policy, kinds, site);
+        Writes writes = writes(
+                layout,
+                policy,
+                kinds.stream()
+                        .filter(kind -> policy.overflowFor(kind).isEmpty())
+                        .toList(),
+                site);
         List<Quorum> groups = layout.metadata(FailureDomain.SITE);
         long stopped =
                 groups.stream().filter(group -> !group.survives(Set.of(site))).count();

@@ -10,6 +10,7 @@ import io.coffer.common.cluster.SiteOutage;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.erasure.Striping;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
@@ -18,6 +19,7 @@ import io.coffer.common.metric.MetricSet;
 import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.DegradedWrites;
+import io.coffer.gateway.store.placement.Overflow;
 import io.coffer.gateway.store.placement.VolumePlacement;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -51,7 +53,9 @@ public final class ExtentPlacer {
     private final Supplier<RandomGenerator> random;
     private final RetryBudget kept = new RetryBudget();
     private final AtomicLong turns = new AtomicLong();
+    private final AtomicLong firstTurns = new AtomicLong();
     private final LongAdder moves;
+    private final LongAdder overflows;
     private volatile VolumePlacement placement = new VolumePlacement(ClusterMap.EMPTY);
 
     public ExtentPlacer(
@@ -62,6 +66,10 @@ public final class ExtentPlacer {
         this.random = random;
         this.moves = places.metrics()
                 .counter("coffer.writes.rerouted", "Extents written again to another volume because a member failed");
+        this.overflows = places.metrics()
+                .counter(
+                        "coffer.writes.overflowed",
+                        "Small extents written to the large class of their policy because the small class did not take them");
     }
 
     /** The policy of this name, which may be newer than the cluster map here. */
@@ -69,6 +77,14 @@ public final class ExtentPlacer {
         Optional<ProtectionPolicy> known = places.maps().get().policy(name);
         return (known.isPresent() ? known : places.maps().refresh().policy(name))
                 .orElseThrow(() -> new ChunkException(ChunkError.UNAVAILABLE, "there is no policy " + name));
+    }
+
+    /** The class that lacks room when a policy refuses writes; empty if all disks are in one class. */
+    public Optional<DiskClass> limitingClass(String policy) throws RequestException {
+        ClusterMap map = places.maps().get();
+        return map.policy(policy)
+                .map(ProtectionPolicy::largeClass)
+                .filter(_ -> map.diskClasses().size() > 1);
     }
 
     /** About how many bytes of all disks together an extent of this length takes under a policy. */
@@ -86,6 +102,10 @@ public final class ExtentPlacer {
         moves.increment();
     }
 
+    void overflowed() {
+        overflows.increment();
+    }
+
     RetryBudget kept() {
         return kept;
     }
@@ -98,6 +118,10 @@ public final class ExtentPlacer {
      */
     ExtentWriter open(Destination destination, long length, Set<VolumeId> refused)
             throws ChunkException, RequestException {
+        Optional<ExtentWriter> first = openFirst(destination, length, refused);
+        if (first.isPresent()) {
+            return first.get();
+        }
         RetryWindow patience = new RetryWindow();
         while (true) {
             Set<VolumeId> tried = new HashSet<>(refused);
@@ -119,6 +143,38 @@ public final class ExtentPlacer {
                 patience.pause(e);
             }
         }
+    }
+
+    /** The small class gets one attempt and no wait, because the large class can take the extent. */
+    private Optional<ExtentWriter> openFirst(Destination destination, long length, Set<VolumeId> refused)
+            throws RequestException {
+        Optional<Volume> volume = refused.isEmpty() ? chooseFirst(destination) : Optional.empty();
+        if (volume.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return open(volume.get(), newId(), length, true);
+        } catch (ChunkException e) {
+            refused.add(volume.get().id());
+            if (e.error() == ChunkError.STALE_EPOCH) {
+                refreshMap();
+            }
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Volume> chooseFirst(Destination destination) throws RequestException {
+        VolumeKind first = destination.first();
+        if (first == null || placement().overflows(destination.policy())) {
+            return Optional.empty();
+        }
+        ClusterMap map = places.maps().get();
+        return choose(
+                first.toString(),
+                volume -> hasFullMember(volume) || Overflow.passesOver(map, volume),
+                places.health()::avoidWrites,
+                false,
+                firstTurns.getAndIncrement());
     }
 
     private ExtentWriter openAny(Destination destination, long length, Set<VolumeId> refused)
@@ -155,6 +211,9 @@ public final class ExtentPlacer {
     /** Throws the failure that a new extent would get now for lack of a volume. It asks no dataserver. */
     public void requireVolume(String policy, long length) throws ChunkException, RequestException {
         Destination destination = Destination.of(policy(policy), length);
+        if (destination.first() != null && !placement().overflows(destination.policy())) {
+            return;
+        }
         // Taking a turn would make the writes that follow their checks skip every second volume.
         Optional<Volume> volume = chooseAny(destination, kinds(destination), Set.of(), turns.get());
         if (volume.isEmpty() || lowersProtection(destination, volume.get())) {

@@ -54,8 +54,18 @@ public final class PlacedExtent implements AutoCloseable {
         this.length = length;
         this.seal = seal;
         this.writer = placer.open(destination, length, refused);
-        if (isOnSeveralNodes(writer.volume())) {
+        boolean mayOverflow = destination.isFirst(writer.volume());
+        if (mayOverflow || isOnSeveralNodes(writer.volume())) {
             kept = placer.kept().tryAcquire(length);
+        }
+        if (mayOverflow && kept == null) {
+            // Without a copy of the bytes, a refusal must be known before the first of them is sent.
+            writer.awaitOpenings();
+            if (!writer.hasQuorum()) {
+                writer.close();
+                refused.add(writer.volume().id());
+                writer = placer.open(destination, length, refused);
+            }
         }
     }
 
@@ -166,6 +176,9 @@ public final class PlacedExtent implements AutoCloseable {
             if (failure == null && !isWorthMoving()) {
                 if (writer.missed().isEmpty() || placer.settle(writer)) {
                     placer.confirm(writer);
+                    if (destination.first() != null && !destination.isFirst(writer.volume())) {
+                        placer.overflowed();
+                    }
                     release();
                     discardReadable();
                     return;

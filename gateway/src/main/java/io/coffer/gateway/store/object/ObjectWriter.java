@@ -221,7 +221,7 @@ public final class ObjectWriter {
                     slices.stream().mapToLong(ExtentSlice::length).sum(), payload, extents::discard, sealer);
         } catch (ChunkException e) {
             LOG.warn("a write of {} bytes to bucket {} failed: {}", length, bucket.qualifiedName(), e.getMessage());
-            throw refusal(e);
+            throw refusal(bucket, e);
         } finally {
             if (!done) {
                 extents.discard();
@@ -230,9 +230,15 @@ public final class ObjectWriter {
     }
 
     /** SDKs retry SlowDown by themselves, whereas a full disk needs an operator. */
-    private static RequestException refusal(ChunkException e) {
-        return new RequestException(
-                e.error() == ChunkError.DISK_FULL ? RequestError.INSUFFICIENT_STORAGE : RequestError.SLOW_DOWN);
+    private RequestException refusal(Bucket bucket, ChunkException e) throws RequestException {
+        if (e.error() != ChunkError.DISK_FULL) {
+            return new RequestException(RequestError.SLOW_DOWN);
+        }
+        return placer.limitingClass(policyOf(bucket))
+                .map(full -> new RequestException(
+                        RequestError.INSUFFICIENT_STORAGE,
+                        "There is no room for the object: the disks of class " + full + " are full or read-only."))
+                .orElseGet(() -> new RequestException(RequestError.INSUFFICIENT_STORAGE));
     }
 
     /**
@@ -247,7 +253,7 @@ public final class ObjectWriter {
         } catch (ChunkException e) {
             long room = e.error() != ChunkError.DISK_FULL && mayInline(bucket) ? settings.inlineLimit() : 0;
             if (length > room) {
-                throw refusal(e).because(String.valueOf(e.getMessage()));
+                throw refusal(bucket, e).because(String.valueOf(e.getMessage()));
             }
             return room;
         }

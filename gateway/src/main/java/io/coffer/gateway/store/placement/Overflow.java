@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record Overflow(boolean isFull, String reason) {
     /** The part of each disk of the small class that new extents leave free, so that the members of a lost disk can be rebuilt. */
-    private static final int RESERVED_PERCENT = 20;
+    public static final int RESERVED_PERCENT = 20;
 
     /** Says why a policy overflows now. Empty if it does not, or if it has only one class. */
     public static Optional<Overflow> of(ClusterMap map, ProtectionPolicy policy) {
@@ -48,8 +48,9 @@ public record Overflow(boolean isFull, String reason) {
     }
 
     private static boolean lacksRoom(ClusterMap map, Volume volume) {
-        return volume.members().stream()
-                .anyMatch(member -> map.disks().get(member.disk()) instanceof Disk disk
+        return volume.disks().stream()
+                .map(map.disks()::get)
+                .anyMatch(disk -> disk != null
                         && disk.state() != Disk.State.FAILED
                         && disk.freeBytes() < disk.totalBytes() / 100 * RESERVED_PERCENT);
     }

@@ -37,6 +37,7 @@ public final class VolumePlacement {
     private final Map<Section, Candidates> ranked = new ConcurrentHashMap<>();
 
     private final Map<Need, Optional<SiteOutage>> outages = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> overflowing = new ConcurrentHashMap<>();
 
     private record Need(String policy, VolumeKind kind) {}
 
@@ -111,6 +112,12 @@ public final class VolumePlacement {
     /** The absence of sites that the writes of one of a policy's kinds have to bridge. */
     public Optional<SiteOutage> outage(ProtectionPolicy policy, VolumeKind kind) {
         return outages.computeIfAbsent(new Need(policy.name(), kind), _ -> SiteOutage.of(map, policy, kind));
+    }
+
+    /** Whether a policy has an {@link Overflow}. */
+    public boolean overflows(ProtectionPolicy policy) {
+        return overflowing.computeIfAbsent(
+                policy.name(), _ -> Overflow.of(map, policy).isPresent());
     }
 
     /** Searches the volumes of one rank, beginning with the section whose turn it is. */
@@ -240,10 +247,10 @@ public final class VolumePlacement {
 
     /** Whether a member has to move, because its disk is being drained or has got another class. */
     static boolean hasLeavingMember(ClusterMap map, Volume volume) {
-        DiskClass own = VolumeKind.of(volume).diskClass();
-        return volume.members().stream()
-                .anyMatch(member -> map.isDraining(member.disk())
-                        || map.disks().get(member.disk()) instanceof Disk disk
-                                && !disk.diskClass().equals(own));
+        DiskClass own = volume.diskClass();
+        return volume.disks().stream()
+                .map(map.disks()::get)
+                .anyMatch(disk -> disk != null
+                        && (map.isDraining(disk.id()) || !disk.diskClass().equals(own)));
     }
 }

@@ -25,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +41,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Packs the cold small objects of this gateway's share of the buckets, and repacks short and mostly unused packs, each under the policy of its
- * storage class or bucket. A sweep asks each partition
+ * storage class or bucket. It thereby empties a separate disk class for small extents, at any age while that is full. A sweep asks each partition
  * for a counter, and walks it only if the counter has changed, if objects were too young at the last walk, or after a week. Used by one thread.
  */
 public final class Packer implements Step {
@@ -52,6 +53,11 @@ public final class Packer implements Step {
 
     /** The counter misses the packs that only copies in other buckets still use, and changes of the cluster. */
     private static final Duration LONGEST_BETWEEN_WALKS = Duration.ofDays(7);
+
+    /** In a class for small extents, the counter also misses shared extents and those that are too long for any pack. */
+    private static final Duration LONGEST_WITH_SMALL_CLASS = Duration.ofDays(1);
+
+    private static final Duration LONGEST_WHILE_FULL = Duration.ofMinutes(15);
 
     /** A partition rests for this multiple of the time that the queries of its last walk took. */
     private static final int WALK_REST_FACTOR = 50;
@@ -166,10 +172,10 @@ public final class Packer implements Step {
         boolean step() throws JobException, RefusedException, RequestException {
             Map<Optional<StorageClass>, PolicyLayout> layouts = packingLayouts();
             long shorterThan = layouts.values().stream()
-                    .mapToLong(PolicyLayout::packedBelow)
+                    .mapToLong(PolicyLayout::movedBelow)
                     .max()
                     .orElse(0);
-            if (layouts.isEmpty() || (position == null && !begin())) {
+            if (layouts.isEmpty() || (position == null && !begin(layouts.values()))) {
                 return false;
             }
             long now = rewrites.clock.millis();
@@ -192,23 +198,18 @@ public final class Packer implements Step {
             boolean isLast = isEnd || (isBlocked && layouts.size() == 1);
             if (isLast) {
                 lastWalks.put(
-                        partition.id(),
-                        new LastWalk(
-                                changes,
-                                beganMillis,
-                                Math.max(packAfter.toMillis() / 4, WALK_REST_FACTOR * queryMillis),
-                                isFinal));
+                        partition.id(), new LastWalk(changes, beganMillis, WALK_REST_FACTOR * queryMillis, isFinal));
             }
             return !isLast;
         }
 
-        /** The layouts that have packs, among those of the bucket's own policy and of the classes in this cluster. */
+        /** The layouts that have packs or a small class to empty, among those of the bucket's own policy and of the classes in this cluster. */
         private Map<Optional<StorageClass>, PolicyLayout> packingLayouts() throws JobException, RequestException {
             Map<Optional<StorageClass>, PolicyLayout> layouts = new HashMap<>();
             for (Optional<StorageClass> place : places) {
                 PolicyLayout layout = rewrites.target(bucket, partition, rewrites.policyOf(bucket, place), List.of())
                         .layout();
-                if (layout.packedBelow() > 0) {
+                if (layout.movedBelow() > 0) {
                     layouts.put(place, layout);
                 }
             }
@@ -217,10 +218,12 @@ public final class Packer implements Step {
 
         private void collect(List<FoundRun> found, PolicyLayout layout, long nowMillis, List<FoundRun> into) {
             for (FoundRun run : found) {
-                if (!isWasteful(run, layout)) {
+                boolean isLeaving = layout.isLeaving(run.stored());
+                if (!isLeaving && !isWasteful(run, layout)) {
                     continue;
                 }
-                if (nowMillis - run.modifiedMillis() >= packAfter.toMillis()) {
+                if (nowMillis - run.modifiedMillis() >= packAfter.toMillis()
+                        || (isLeaving && layout.isSmallClassFull())) {
                     into.add(run);
                 } else {
                     isFinal = false;
@@ -255,12 +258,16 @@ public final class Packer implements Step {
         }
 
         /** Returns false if a walk is not due. */
-        private boolean begin() throws RefusedException, RequestException {
+        private boolean begin(Collection<PolicyLayout> layouts) throws RefusedException, RequestException {
+            boolean isUrgent = layouts.stream().anyMatch(PolicyLayout::isSmallClassFull);
+            Duration longest = layouts.stream().anyMatch(PolicyLayout::emptiesSmallClass)
+                    ? LONGEST_WITH_SMALL_CLASS
+                    : LONGEST_BETWEEN_WALKS;
             beganMillis = rewrites.clock.millis();
             LastWalk last = lastWalks.get(partition.id());
             // A clock that was set back ends the wait too.
             long age = last == null ? 0 : Math.abs(beganMillis - last.beganMillis());
-            if (last != null && age < last.restMillis()) {
+            if (last != null && age < Math.max(last.restMillis(), isUrgent ? 0 : packAfter.toMillis() / 4)) {
                 return false;
             }
             // A conversion changes the layout without a write.
@@ -269,7 +276,7 @@ public final class Packer implements Step {
             boolean isDue = last == null
                     || !last.isFinal()
                     || last.changes() != changes
-                    || age >= LONGEST_BETWEEN_WALKS.toMillis();
+                    || age >= (isUrgent ? LONGEST_WHILE_FULL : longest).toMillis();
             rewrites.packingWalks.add(isDue ? 1 : 0);
             return isDue;
         }

@@ -11,7 +11,8 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
-import java.util.HashSet;
+import io.coffer.gateway.store.placement.Overflow;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,21 +23,39 @@ final class PolicyLayout {
     private final ClusterMap map;
 
     /** The volumes of the large scheme that tolerate as many failures at every level as each volume of the small one. */
-    private final Set<VolumeId> packVolumes = new HashSet<>();
+    private final Set<VolumeId> packVolumes;
+
+    /** The volumes of the small scheme in the large class that tolerate as many failures as each one in a separate small class. */
+    private final Set<VolumeId> lastingVolumes;
+
+    private final boolean isSmallClassFull;
 
     PolicyLayout(ProtectionPolicy policy, ClusterMap map) {
         this.policy = policy;
         this.map = map;
-        if (policy.large().readQuorum() > 1 && !policy.large().equals(policy.small())) {
-            FailureDomains domains = new FailureDomains(map);
-            Set<FailureTolerance> small = volumes(policy.kindFor(0))
-                    .map(volume -> FailureTolerance.of(domains, volume))
-                    .collect(Collectors.toSet());
-            volumes(packKind())
-                    .filter(volume -> !small.isEmpty()
-                            && small.stream().allMatch(FailureTolerance.of(domains, volume)::isAtLeast))
-                    .forEach(volume -> packVolumes.add(volume.id()));
-        }
+        VolumeKind small = policy.kindFor(0);
+        this.packVolumes = policy.large().readQuorum() > 1 && !policy.large().equals(policy.small())
+                ? atLeastAsTolerant(packKind(), List.of(small, policy.lastingKindFor(0)))
+                : Set.of();
+        this.lastingVolumes = policy.overflowFor(small)
+                .map(lasting -> atLeastAsTolerant(lasting, List.of(small)))
+                .orElse(Set.of());
+        this.isSmallClassFull = !lastingVolumes.isEmpty()
+                && Overflow.of(map, policy).filter(Overflow::isFull).isPresent();
+    }
+
+    private Set<VolumeId> atLeastAsTolerant(VolumeKind kind, List<VolumeKind> others) {
+        FailureDomains domains = new FailureDomains(map);
+        Set<FailureTolerance> needed = others.stream()
+                .distinct()
+                .flatMap(this::volumes)
+                .map(volume -> FailureTolerance.of(domains, volume))
+                .collect(Collectors.toSet());
+        return volumes(kind)
+                .filter(volume ->
+                        !needed.isEmpty() && needed.stream().allMatch(FailureTolerance.of(domains, volume)::isAtLeast))
+                .map(Volume::id)
+                .collect(Collectors.toSet());
     }
 
     private Stream<Volume> volumes(VolumeKind kind) {
@@ -55,6 +74,32 @@ final class PolicyLayout {
     /** Only shorter extents are packed; 0 if packing would lower their protection. A pack holds at least four. */
     long packedBelow() {
         return packVolumes.isEmpty() ? 0 : Math.min(policy.smallBelow(), packCapacity() / 4);
+    }
+
+    /** Packing looks only at shorter extents. It also moves those out of the small class that no pack takes. */
+    long movedBelow() {
+        return emptiesSmallClass() ? policy.smallBelow() : packedBelow();
+    }
+
+    boolean emptiesSmallClass() {
+        return !lastingVolumes.isEmpty();
+    }
+
+    /** Whether stored bytes are in a separate class for small extents, and can leave it without less protection. */
+    boolean isLeaving(DataRun stored) {
+        Volume volume = stored instanceof DataRun.ExtentRun(ExtentSlice slice)
+                ? map.volumes().get(slice.volume())
+                : null;
+        return emptiesSmallClass() && volume != null && !volume.diskClass().equals(policy.largeClass()) && fits(stored);
+    }
+
+    /** Whether a volume of the right kind may take stored bytes without a pack. */
+    boolean takesAlone(DataRun stored, Volume volume) {
+        return !isLeaving(stored) || lastingVolumes.contains(volume.id());
+    }
+
+    boolean isSmallClassFull() {
+        return isSmallClassFull;
     }
 
     long packCapacity() {
@@ -88,8 +133,9 @@ final class PolicyLayout {
         if (slice.packing() != null) {
             return slice.extentLength() < packedBelow() && takesPacks(volume);
         }
-        return policy.kindFor(slice.extentLength())
-                .equals(slice.standsInFor() != null ? slice.standsInFor() : VolumeKind.of(volume));
+        VolumeKind kind = slice.standsInFor() != null ? slice.standsInFor() : VolumeKind.of(volume);
+        return kind.equals(policy.kindFor(slice.extentLength()))
+                || kind.equals(policy.lastingKindFor(slice.extentLength()));
     }
 
     /** Whether packing may move stored bytes. Those of another layout may be better protected than the policy demands, and only a conversion moves them. */

@@ -208,7 +208,7 @@ public final class Restorer implements Step {
             throws ChunkException, JobException, RefusedException, RequestException {
         ExtentSlice remote = wanted.remote();
         long length = remote.extentLength();
-        VolumeKind kind = layout.policy().kindFor(length);
+        VolumeKind kind = layout.policy().lastingKindFor(length);
         Volume volume = rewrites.copier
                 .choose(kind, layout::hasRoom)
                 .orElseThrow(() -> new JobException("no volume of " + kind + " has all its members and free space"));

@@ -328,8 +328,11 @@ final class RunRewriter {
             }
             if (!source.isLocked()
                     || !target.guard()
-                            .refusesAll(source.stored(), layout.policy().kindFor(source.length()))) {
-                tasks.add(() -> writeAlone(source, source.stored(), volume -> isSafe(source, volume)));
+                            .refusesAll(source.stored(), layout.policy().lastingKindFor(source.length()))) {
+                tasks.add(() -> writeAlone(
+                        source,
+                        source.stored(),
+                        volume -> isSafe(source, volume) && layout.takesAlone(source.stored(), volume)));
                 return;
             }
             source.runs().stream().filter(FoundRun::isLocked).forEach(kept::add);
@@ -351,7 +354,9 @@ final class RunRewriter {
 
         /** The bytes of all disks that it takes to leave a source where it is; unlimited if it must move. */
         private long cost(Source source) {
-            if (!(source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)) || !layout.fits(source.stored())) {
+            if (!(source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice))
+                    || !layout.fits(source.stored())
+                    || layout.isLeaving(source.stored())) {
                 return Long.MAX_VALUE;
             }
             return slice.packing() == null
@@ -397,7 +402,7 @@ final class RunRewriter {
          */
         private void writeAlone(Source source, DataRun from, Predicate<Volume> isSafe)
                 throws JobException, RefusedException, RequestException {
-            Volume volume = choose(layout.policy().kindFor(source.length()), isSafe);
+            Volume volume = choose(layout.policy().lastingKindFor(source.length()), isSafe);
             ExtentId id = source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
                     ? copier.successor(slice)
                     : copier.newId();

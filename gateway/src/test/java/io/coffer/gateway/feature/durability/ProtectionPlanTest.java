@@ -256,4 +256,28 @@ final class ProtectionPlanTest {
                         .lacks())
                 .containsExactly("in site us, replica-3 needs 3 disks; there are 2");
     }
+
+    @Test
+    void eachClassIsJudgedByItsOwnDisks() {
+        hosts(6, 6, 4, 4);
+        metaservers(5);
+        DiskClass flash = new DiskClass("flash");
+        for (int i = 0; i < 4; i++) {
+            disks.add(new Disk(new DiskId(new UUID(4, i)), nodes.get(i % 2).id(), "/f", Disk.State.HEALTHY, TIB, TIB)
+                    .withClass(flash));
+        }
+        ProtectionScheme copies = ProtectionScheme.parse("replica-3");
+        ProtectionPlan.Outlook mixed = outlook(new ProtectionPolicy(
+                "mixed", copies, copies, 1 << 20, null, Sites.ANY, false, DiskClass.DEFAULT, flash));
+        assertThat(mixed.space().total()).isEqualTo(16 * TIB);
+        assertThat(mixed.losses().get(1)).isEqualTo(new Losses("host", 6, 1, 1, 1, 0, "small objects"));
+        assertThat(mixed.notes().get(0)).startsWith("Class flash takes about 1.07 TiB");
+        assertThat(mixed.notes().get(1))
+                .startsWith("In class flash, small objects tolerate the loss of 1 host, and in class default of 2.");
+        ProtectionPlan.Outlook inverse = outlook(new ProtectionPolicy(
+                "inverse", copies, copies, 1 << 20, null, Sites.ANY, false, flash, DiskClass.DEFAULT));
+        assertThat(inverse.diskBytes()).isEqualTo(4 * TIB);
+        assertThat(inverse.losses().get(1).weakest()).isEqualTo("large objects; small objects");
+        assertThat(inverse.notes().get(1)).startsWith("Small objects may stay in class default");
+    }
 }

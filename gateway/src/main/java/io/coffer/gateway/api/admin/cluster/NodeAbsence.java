@@ -112,12 +112,12 @@ final class NodeAbsence {
     }
 
     private static Stream<VolumeKind> choices(ProtectionPolicy policy, VolumeKind kind) {
-        return policy.choicesFor(kind).stream();
+        return Stream.concat(Stream.of(kind), policy.choicesFor(kind.on(policy.largeClass())).stream());
     }
 
     /** Whether the other sites would take the writes. */
     private boolean isBridged(ProtectionPolicy policy, VolumeKind kind) {
-        return SiteOutage.of(without, policy, kind).stream()
+        return SiteOutage.of(without, policy, kind.on(policy.largeClass())).stream()
                 .anyMatch(outage -> outage.isBridged(without)
                         || outage.kinds().stream().anyMatch(left -> VolumePlan.hasRoomForOne(without, left)));
     }

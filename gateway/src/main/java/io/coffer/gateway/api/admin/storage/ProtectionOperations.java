@@ -19,6 +19,7 @@ import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.durability.SmallClassNotes;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.tier.ClassCatalog;
@@ -77,7 +78,10 @@ final class ProtectionOperations {
             long volumes,
 
             @Meaning("The requirements that the cluster does not meet now; empty if there are none.")
-            String lacks) {}
+            String lacks,
+
+            @Meaning("The drawbacks of its disk classes in this cluster; absent if there are none.") @Nullable
+            String warning) {}
 
     record Defaults(
             @Meaning("The policy of new buckets, unless their account has a default.")
@@ -214,7 +218,7 @@ final class ProtectionOperations {
                         .toList());
     }
 
-    private static ListedProtection listed(ClusterMap map, ProtectionPolicy policy, Defaults defaults) {
+    private ListedProtection listed(ClusterMap map, ProtectionPolicy policy, Defaults defaults) {
         List<String> defaultFor = new ArrayList<>();
         if (defaults.policy().equals(policy.name())) {
             defaultFor.add("cluster");
@@ -222,6 +226,7 @@ final class ProtectionOperations {
         defaults.accounts().stream()
                 .filter(account -> account.policy().equals(policy.name()))
                 .forEach(account -> defaultFor.add("account " + account.name()));
+        List<String> warnings = SmallClassNotes.warnings(map, policy, protections.configured());
         return new ListedProtection(
                 policy.name(),
                 policy.large().toString(),
@@ -236,6 +241,7 @@ final class ProtectionOperations {
                 policy.kinds().stream()
                         .mapToLong(kind -> Protections.openVolumes(map, kind))
                         .sum(),
-                Protections.lacks(map, policy).orElse(""));
+                Protections.lacks(map, policy).orElse(""),
+                warnings.isEmpty() ? null : String.join(" ", warnings));
     }
 }

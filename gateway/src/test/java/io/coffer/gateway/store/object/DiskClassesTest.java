@@ -1,0 +1,248 @@
+package io.coffer.gateway.store.object;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Sites;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskClass;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.job.Step;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.ProtectionCommand;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.tier.ClassChange;
+import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.metadata.tier.TierCommand;
+import io.coffer.gateway.store.placement.Overflow;
+import io.coffer.gateway.store.rewrite.Packer;
+import io.coffer.gateway.store.rewrite.Rewrites;
+import io.coffer.gateway.store.tier.LockSettings;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Writes and rewrites under policies with disk classes. Three of the six hosts also have a disk of the class flash. */
+class DiskClassesTest extends RewriteFixture {
+    private static final DiskClass FLASH = new DiskClass("flash");
+    private static final VolumeId ON_FLASH = new VolumeId(3);
+    private static final int SIZE = 1 << 30;
+
+    private final List<Disk> flash = new ArrayList<>();
+
+    /** Only the packer's clock moves, because the metadata refuse extents that seem a day old. */
+    private Duration passed = Duration.ZERO;
+
+    private final Packer packer = new Rewrites(
+                    metadata,
+                    maps,
+                    buckets,
+                    writer,
+                    tiers,
+                    new LockSettings(),
+                    Runnable::run,
+                    () -> Instant.now().plus(passed))
+            .packing(() -> _ -> true, Duration.ofHours(1));
+    private Bucket mixed;
+
+    @BeforeEach
+    void addFlash() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            flash.add(new Disk(new DiskId(new UUID(4, i)), members.get(i).node(), "/f", Disk.State.HEALTHY, SIZE, SIZE)
+                    .withClass(FLASH));
+            group.given().disk(flash.getLast());
+        }
+        group.given()
+                .volume(new Volume(
+                        ON_FLASH,
+                        1,
+                        "replica-3~flash",
+                        ProtectionScheme.parse("replica-3"),
+                        Volume.State.OPEN,
+                        flash.stream()
+                                .map(disk -> new Member(disk.node(), disk.id()))
+                                .toList()));
+        mixed = bucketWith("mixed", "ec-4+2", DiskClass.DEFAULT);
+    }
+
+    private Bucket bucketWith(String name, String large, DiskClass largeClass) throws Exception {
+        group.tell(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(
+                name,
+                ProtectionScheme.parse(large),
+                ProtectionScheme.parse("replica-3"),
+                LARGE,
+                null,
+                Sites.ANY,
+                false,
+                largeClass,
+                FLASH)));
+        maps.refresh();
+        return convert(newBucket(name), name);
+    }
+
+    private Bucket convert(Bucket bucket, String policy) throws Exception {
+        buckets.convert(bucket, policy);
+        finish(converter);
+        assertThat(buckets.conversions(true)).isEmpty();
+        return group.bucket(bucket.name());
+    }
+
+    private void report(Disk.State state, long free) throws Exception {
+        group.given().disk(flash.getFirst().withReport(state, SIZE, free));
+        maps.refresh();
+    }
+
+    private VolumeId placeOf(Bucket bucket, String key) {
+        return slices(bucket, key).getLast().volume();
+    }
+
+    private VolumeId putSmall() throws Exception {
+        assertThat(writer.room(mixed, SMALL)).isEqualTo(Long.MAX_VALUE);
+        assertHas(mixed, "small", put(mixed, "small", SMALL));
+        assertThat(slices(mixed, "small").getFirst().standsInFor()).isNull();
+        return placeOf(mixed, "small");
+    }
+
+    private Optional<Overflow> overflow() {
+        return Overflow.of(group.map(), group.map().policy("mixed").orElseThrow());
+    }
+
+    private int chunksOnFlash() throws Exception {
+        reclaim();
+        return store.chunksOn(flash.getLast().id());
+    }
+
+    private void packAfter(Duration time) throws Exception {
+        passed = passed.plus(time);
+        finish(packer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HEALTHY, 19, class flash is full",
+        "READ_ONLY, 0, class flash is full",
+        "READ_ONLY, 50, too few disks of class flash",
+        "FAILED, 0, needs 3 disks; there are 2"
+    })
+    void smallExtentsOverflowAndReturn(Disk.State state, int freePercent, String reason) throws Exception {
+        report(state, SIZE / 100L * freePercent);
+        assertThat(overflow().orElseThrow().reason()).contains(reason);
+        assertThat(putSmall()).isEqualTo(COPIES);
+        report(Disk.State.HEALTHY, SIZE / 4);
+        assertThat(overflow()).isEmpty();
+        assertThat(putSmall()).isEqualTo(ON_FLASH);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CREATE", "FULL_AT_COMMIT", "WRITE"})
+    void aRefusalThatTheMapDoesNotKnowFailsNoWrite(MemoryChunkStore.Fault fault) throws Exception {
+        flash.forEach(disk -> store.faults.put(disk.id(), Set.of(fault)));
+        assertThat(putSmall()).isEqualTo(COPIES);
+    }
+
+    @Test
+    void aRelabelledDiskIsSparedButFailsNoWrite() throws Exception {
+        Bucket fast = bucketWith("fast", "replica-3", FLASH);
+        group.tell(new NodeCommand.SetDiskClass(flash.getFirst().id(), DiskClass.DEFAULT));
+        maps.refresh();
+        assertThat(putSmall()).isEqualTo(COPIES);
+        put(fast, "k", SMALL);
+        assertThat(placeOf(fast, "k")).isEqualTo(ON_FLASH);
+    }
+
+    @Test
+    void aPolicyOnOneFullClassRefusesWritesAndNamesIt() throws Exception {
+        Bucket fast = bucketWith("fast", "replica-3", FLASH);
+        report(Disk.State.READ_ONLY, 0);
+        assertThatThrownBy(() -> put(fast, "k", SMALL)).hasMessageContaining("the disks of class flash are full");
+    }
+
+    @Test
+    void aFullClassIsPackedAtOnceAndOverflowedExtentsWithAge() throws Exception {
+        for (int i = 0; i < 8; i++) {
+            put(mixed, "k" + i, SMALL);
+        }
+        packAfter(Duration.ZERO);
+        assertThat(placeOf(mixed, "k0")).isEqualTo(ON_FLASH);
+        report(Disk.State.READ_ONLY, 0);
+        putSmall();
+        putSmall();
+        putSmall();
+        packAfter(Duration.ofMinutes(5));
+        assertThat(placeOf(mixed, "k0")).isEqualTo(CODED);
+        assertThat(placeOf(mixed, "small")).isEqualTo(COPIES);
+        assertThat(chunksOnFlash()).isZero();
+        packAfter(Duration.ofHours(2));
+        assertThat(placeOf(mixed, "small")).isEqualTo(CODED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ec-4+2", "replica-3"})
+    void extentsThatNoPackTakesLeaveFlashToo(String large) throws Exception {
+        Bucket bucket = bucketWith("source", large, DiskClass.DEFAULT);
+        Bucket other = convert(newBucket("other"), "source");
+        packAfter(Duration.ZERO);
+        byte[] bytes = put(bucket, "tailed", 2 * LARGE - 1);
+        share(bucket, "tailed", other, "copy");
+        assertThat(placeOf(other, "copy")).isEqualTo(ON_FLASH);
+        packAfter(Duration.ofHours(25));
+        assertThat(chunksOnFlash()).isZero();
+        assertHas(other, "copy", bytes);
+        List<ExtentSlice> moved = slices(bucket, "tailed");
+        packAfter(Duration.ofDays(8));
+        assertThat(slices(bucket, "tailed")).isEqualTo(moved);
+    }
+
+    @Test
+    void extentsStayWhereTheLargeClassToleratesLess() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            group.given().node(new Node(members.get(i).node(), "s/own" + i + "/" + i, "host:" + i));
+        }
+        maps.refresh();
+        putSmall();
+        packAfter(Duration.ofHours(2));
+        assertThat(placeOf(mixed, "small")).isEqualTo(ON_FLASH);
+    }
+
+    @Test
+    void conversionsAndTransitionsFreeTheFlash() throws Exception {
+        Bucket bucket = bucketWith("fast", "replica-3", FLASH);
+        byte[] bytes = put(bucket, "k", LARGE + SMALL);
+        bucket = convert(bucket, "replica-3");
+        assertThat(chunksOnFlash()).isZero();
+        bucket = convert(bucket, "fast");
+        assertThat(chunksOnFlash()).isEqualTo(2);
+        StorageClass cold = tiers.define("COLD", "replica-3", null, false);
+        Step mover = rewrites.moves(() -> _ -> true);
+        group.tell(
+                GROUP,
+                new TierCommand.SetClasses(
+                        ref(bucket),
+                        List.of(ClassChange.of(
+                                find(bucket, "k", VersionSelector.LATEST).version(), cold))));
+        finish(mover);
+        assertThat(chunksOnFlash()).isZero();
+        assertHas(bucket, "k", bytes);
+        share(bucket, "k", bucket, "copy");
+        finish(mover);
+        assertThat(placeOf(bucket, "copy")).as("a copy in the standard class").isEqualTo(ON_FLASH);
+    }
+}
