@@ -469,6 +469,7 @@ final class Checks {
                                                 .equals("WHOLE")))
                         .flatMap(obstacles -> obstacles.map(JsonNode::toString))
                         .collect(Collectors.joining()));
+        Waits.untilNone(Promise.CLASSES.words, () -> Flash.strays(store));
         scene.journal.note("check: the background work is done");
     }
 

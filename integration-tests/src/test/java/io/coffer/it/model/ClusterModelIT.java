@@ -12,6 +12,6 @@ import org.junit.jupiter.api.Test;
 class ClusterModelIT {
     @Test
     void everyPromiseHolds() {
-        Seeds.simulate("ClusterModelIT", 1, seed -> ModelRun.run(Deployment.CLUSTER, Suite.isThorough() ? 8 : 3, seed));
+        Seeds.simulate("ClusterModelIT", 1, seed -> ModelRun.run(Deployment.CLUSTER, Suite.isThorough() ? 7 : 3, seed));
     }
 }

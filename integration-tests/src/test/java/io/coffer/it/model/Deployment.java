@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The two forms of the store under test. Both have four disks. */
+/** The two forms of the store under test. Both have four disks of the default class. */
 enum Deployment {
     SINGLE(199) {
         @Override
@@ -43,7 +43,7 @@ enum Deployment {
         }
     },
 
-    /** Four processes of {@code coffer node}, each with its metadata and its chunks on one disk. */
+    /** Four processes of {@code coffer node}, each with its metadata and its chunks on one disk, and a second disk for {@link Flash}. */
     CLUSTER(47) {
         @Override
         void start(Site site, Path directory, Map<String, String> common) throws IOException, InterruptedException {
@@ -71,6 +71,13 @@ enum Deployment {
                 for (Host host : site.hosts) {
                     host.takeOver();
                 }
+            }
+            for (Host host : site.hosts) {
+                Path second = Files.createDirectory(host.addDisk().resolve(Flash.DIRECTORY));
+                Path file = Path.of(config(host));
+                Files.writeString(file, Files.readString(file).replace("/disk-1\"]", "/disk-1\", \"" + second + "\"]"));
+                host.kill();
+                host.launch();
             }
             site.hosts.forEach(Host::awaitReady);
         }

@@ -82,6 +82,7 @@ final class ModelRun {
             scene.views.deleteOldest();
             scene.moves.proceed(random, checks::afterMove);
         }
+        operator.changeClass();
         operator.convertAll();
         checks.backgroundWork();
         checks.afterRound();

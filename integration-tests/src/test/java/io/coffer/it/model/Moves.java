@@ -23,7 +23,7 @@ final class Moves {
         if (moving == null) {
             moving = scene.model.add(new Bucket(scene.remote, "moving-" + ++count, Bucket.Trait.MOVING), 4);
             moving.createAt(scene.remote, Scene.REMOTE_POLICY);
-            moving.createAt(scene.store, Operator.anyPolicy(random));
+            moving.createAt(scene.store, Operator.anyPolicy(scene.store, random));
         }
     }
 

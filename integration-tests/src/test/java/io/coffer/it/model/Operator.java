@@ -59,6 +59,7 @@ final class Operator {
 
     private final List<Choice> choicesInCluster = List.of(
             new Choice("host drain", 2, this::drainHost),
+            new Choice("disk class", 3, this::changeClass),
             new Choice("maintenance", 1, this::maintainHost),
             new Choice("health", 2, this::readHealth));
 
@@ -73,8 +74,9 @@ final class Operator {
         this.store = scene.store;
     }
 
-    static String anyPolicy(Random random) {
-        return Choice.any(random, POLICIES);
+    static String anyPolicy(Site store, Random random) {
+        return Choice.any(
+                random, store.isCluster() && random.nextBoolean() ? List.of(Flash.MIXED, Flash.FAST) : POLICIES);
     }
 
     /** In a remote archive, an append or a rename would stop the replication or the write-back of its version until a restore. */
@@ -109,20 +111,33 @@ final class Operator {
 
     /** The job {@code packing} follows a conversion to an erasure code. */
     private void convert() {
-        order("POST", anyBucket().route("convert"), Map.of("policy", anyPolicy(random)));
+        order("POST", anyBucket().route("convert"), Map.of("policy", anyPolicy(store, random)));
     }
 
     /** Gives every bucket another policy, so that each run converts objects of all kinds. */
     void convertAll() {
         for (JsonNode bucket : store.list("usage")) {
-            String policy = bucket.path("protection").asString().startsWith("ec-") ? "replica-3" : "ec-2+1";
+            String policy = switch (bucket.path("protection").asString()) {
+                case Flash.MIXED -> Flash.FAST;
+                case Flash.FAST -> Flash.MIXED;
+                case "ec-2+1" -> "replica-3";
+                default -> "ec-2+1";
+            };
             store.admin("POST", "buckets/" + bucket.path("bucket").asString() + "/convert", Map.of("policy", policy));
         }
     }
 
+    /** Takes one disk out of the class flash, or puts it back. */
+    void changeClass() {
+        action = "disk class";
+        Flash.among(look("disks")).stream()
+                .findFirst()
+                .ifPresent(disk -> order("PUT", Flash.route(disk), Map.of("diskClass", Flash.otherClass(disk))));
+    }
+
     /** Ends the last drain, or begins one. */
     private void drain() {
-        int chosen = random.nextInt(Deployment.DISKS);
+        int chosen = random.nextInt(Deployment.DISKS * (store.isCluster() ? 2 : 1));
         List<JsonNode> disks = look("disks");
         if (!undrainDisks() && chosen < disks.size()) {
             order("POST", "disks/" + nameOf(disks.get(chosen)) + "/drain", Map.of());

@@ -16,6 +16,7 @@ enum Promise {
     VERIFY("Verification reports a loss exactly when there is one"),
     ALARMS("Every alarm is listed under a cause, and the causes claim no other alarms"),
     JOBS("Once the faults have ended, background work finishes and the store is healthy"),
+    CLASSES("Every member of a volume ends on a disk of the volume's class"),
     RESTORE("A restored backup has everything that the restore does not report as lost or as not checked"),
     TIERS("A tier has an alarm exactly when it has lost objects"),
     EMPTY("When everything is deleted, the disks and the tiers become empty");

@@ -81,6 +81,9 @@ final class Scene implements AutoCloseable {
         }
         introduce(store, OTHER, remote);
         introduce(remote, OTHER, store);
+        if (store.isCluster()) {
+            Flash.define(store);
+        }
         createBuckets(random);
         Operator.defineClasses(this);
         views.setWindows(Views.SHORT_WINDOW);
@@ -112,7 +115,7 @@ final class Scene implements AutoCloseable {
         here.twin = there;
         there.twin = here;
         model.buckets.forEach(bucket ->
-                bucket.createAt(bucket.site, bucket.site == store ? Operator.anyPolicy(random) : REMOTE_POLICY));
+                bucket.createAt(bucket.site, bucket.site == store ? firstPolicy(bucket, random) : REMOTE_POLICY));
         String target = store.admin("PUT", "event-targets/hook", Map.of("url", webhook.url(), "setAside", true))
                 .path("arn")
                 .asString();
@@ -132,6 +135,13 @@ final class Scene implements AutoCloseable {
             }
         }
         webhook.refuseNextEvent();
+    }
+
+    private String firstPolicy(Bucket bucket, Random random) {
+        String any = Operator.anyPolicy(store, random);
+        return store.isCluster()
+                ? Map.of("plain", Flash.MIXED, "versioned", Flash.FAST).getOrDefault(bucket.name, any)
+                : any;
     }
 
     void advanceClock(Duration step) {
