@@ -30,6 +30,7 @@ import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskMissingException;
 import io.coffer.dataserver.disk.DiskRefusedException;
 import io.coffer.dataserver.index.IndexMemory;
+import io.coffer.dataserver.index.IndexPlaces;
 import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.repair.RepairQueue;
 import io.coffer.dataserver.repair.RunningRepair;
@@ -261,6 +262,7 @@ public final class DataServer implements AutoCloseable, Measured {
         ChunkDisk.Shared shared = new ChunkDisk.Shared(
                 options.disk(),
                 indexMemory,
+                new IndexPlaces(options.indexDirectory(), surroundings.files()),
                 memory,
                 surroundings.random(),
                 surroundings.corruptions(),

@@ -4,15 +4,21 @@ import io.coffer.common.unit.MemoryBudget;
 import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.disk.DiskOptions;
 import io.coffer.dataserver.format.DataserverLimits;
+import java.util.Optional;
 
 /**
  * How a data server uses its disks and memory.
  *
  * @param indexMemoryBytes shared by the indexes of all disks
  * @param bufferBytes the buffer memory for chunks that are staged, written or partly read
+ * @param indexDirectory see {@link io.coffer.dataserver.index.IndexPlaces}
  */
 public record DataServerOptions(
-        DiskOptions disk, long indexMemoryBytes, long bufferBytes, MaintenanceRates maintenance) {
+        DiskOptions disk,
+        long indexMemoryBytes,
+        long bufferBytes,
+        MaintenanceRates maintenance,
+        Optional<String> indexDirectory) {
     private static final long DEFAULT_INDEX_MEMORY_BYTES = MemoryBudget.PROCESS.cache(64L << 20);
 
     public static final DataServerOptions DEFAULT = new DataServerOptions(
@@ -20,4 +26,9 @@ public record DataServerOptions(
             DEFAULT_INDEX_MEMORY_BYTES,
             MemoryBudget.PROCESS.buffers(DataserverLimits.DEFAULT_BUFFER_BYTES),
             MaintenanceRates.DEFAULT);
+
+    /** Leaves each index where it is. */
+    public DataServerOptions(DiskOptions disk, long indexMemoryBytes, long bufferBytes, MaintenanceRates maintenance) {
+        this(disk, indexMemoryBytes, bufferBytes, maintenance, Optional.empty());
+    }
 }

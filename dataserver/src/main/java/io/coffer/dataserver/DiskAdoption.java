@@ -17,6 +17,7 @@ import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskRefusedException;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.dataserver.index.IndexMemory;
+import io.coffer.dataserver.index.IndexPlaces;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -133,6 +134,7 @@ public final class DiskAdoption {
                         new ChunkDisk.Shared(
                                 options.disk(),
                                 memory,
+                                new IndexPlaces(Optional.empty(), surroundings.files()),
                                 ChunkMemory.of(options.bufferBytes()),
                                 surroundings.random(),
                                 (chunk, what) -> {},

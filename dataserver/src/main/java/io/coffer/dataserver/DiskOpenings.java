@@ -26,8 +26,11 @@ final class DiskOpenings {
     private static final Logger LOG = LoggerFactory.getLogger(DiskOpenings.class);
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    /** Disks whose start-up work runs side by side. */
-    private static final int MAX_OPENING = 8;
+    /** So many disks are opened side by side with any memory budget. */
+    private static final int MIN_AT_ONCE = 8;
+
+    /** Opening a disk of 20 TB takes this much heap. All openings together get the size of the index cache, which is a part of the heap's. */
+    private static final long BYTES_PER_OPENING = 14L << 20;
 
     private final Threads threads;
 
@@ -50,7 +53,7 @@ final class DiskOpenings {
     /** Opens a directory, which takes only a few calls. */
     DiskDirectory directory(String path, Callable<DiskDirectory> open) throws DiskRefusedException, IOException {
         Opening<DiskDirectory> opening = new Opening<>(path, open, () -> false);
-        await(List.of(opening));
+        await(List.of(opening), 1);
         if (opening.result.isCompletedExceptionally()
                 && opening.result.exceptionNow() instanceof DiskRefusedException refused) {
             throw refused;
@@ -66,16 +69,16 @@ final class DiskOpenings {
                         () -> ChunkDisk.open(directory, shared),
                         directory.hangWatch().calls()::pollAnswered))
                 .toList();
-        await(openings);
+        await(openings, Math.max(MIN_AT_ONCE, shared.indexMemory().bytes() / BYTES_PER_OPENING));
         return openings;
     }
 
     /** Counts ticks and not time, so that a pause of the whole process does not count. */
-    private void await(List<? extends Opening<?>> openings) {
+    private void await(List<? extends Opening<?>> openings, long atOnce) {
         List<Opening<?>> running = new ArrayList<>();
         int next = 0;
         while (next < openings.size() || !running.isEmpty()) {
-            while (next < openings.size() && running.size() < MAX_OPENING) {
+            while (next < openings.size() && running.size() < atOnce) {
                 running.add(openings.get(next++));
                 running.getLast().thread.start();
             }

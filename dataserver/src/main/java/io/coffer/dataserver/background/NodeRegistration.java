@@ -8,6 +8,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
@@ -18,6 +19,8 @@ import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
 import io.coffer.dataserver.chunk.OwnChunks;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +33,16 @@ public final class NodeRegistration {
 
     private final SystemGroup group;
     private final OwnChunks own;
+    private final Executor fencing;
 
+    /** Fences one disk after the other. */
     public NodeRegistration(SystemGroup group, OwnChunks own) {
+        this(group, own, Runnable::run);
+    }
+
+    /** @param fencing runs a task for each disk, which waits for one sync for each of its members */
+    public NodeRegistration(SystemGroup group, OwnChunks own, Executor fencing) {
+        this.fencing = fencing;
         this.group = group;
         this.own = own;
     }
@@ -76,7 +87,10 @@ public final class NodeRegistration {
                 group.tell(new ReportDisk(known.id(), Disk.State.FAILED, known.totalBytes(), known.freeBytes(), 0));
             }
         }
-        fence(map, node.id());
+        disks.stream()
+                .map(status -> CompletableFuture.runAsync(() -> fence(map, node.id(), status.disk()), fencing))
+                .toList()
+                .forEach(CompletableFuture::join);
         return group.map();
     }
 
@@ -88,10 +102,10 @@ public final class NodeRegistration {
         group.tell(new RegisterDisk(status.toDisk(node, withClass), status.sequence()));
     }
 
-    private void fence(ClusterMap map, NodeId node) {
+    private void fence(ClusterMap map, NodeId node, DiskId disk) {
         for (Volume volume : map.volumesOn(node)) {
             for (Member member : volume.members()) {
-                if (member.node().equals(node)) {
+                if (member.node().equals(node) && member.disk().equals(disk)) {
                     try {
                         own.fence(member.disk(), volume.id(), volume.epoch());
                     } catch (ChunkException e) {

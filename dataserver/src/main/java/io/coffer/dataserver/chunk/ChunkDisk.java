@@ -10,7 +10,6 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.PendingCalls;
 import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskOptions;
@@ -26,8 +25,8 @@ import io.coffer.dataserver.format.Mark;
 import io.coffer.dataserver.format.RecordLayout;
 import io.coffer.dataserver.format.SegmentEntry;
 import io.coffer.dataserver.index.ChunkIndex;
-import io.coffer.dataserver.index.IndexException;
 import io.coffer.dataserver.index.IndexMemory;
+import io.coffer.dataserver.index.IndexPlaces;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +73,7 @@ public final class ChunkDisk implements AutoCloseable {
     public record Shared(
             DiskOptions options,
             IndexMemory indexMemory,
+            IndexPlaces indexPlaces,
             ChunkMemory memory,
             RandomGenerator random,
             CorruptionListener corruptions,
@@ -130,7 +130,7 @@ public final class ChunkDisk implements AutoCloseable {
         ChunkIndex index = null;
         ChunkDisk opened = null;
         try {
-            index = openIndex(directory, shared.indexMemory);
+            index = shared.indexPlaces.open(directory, shared.indexMemory, shared.random);
             opened = new ChunkDisk(directory, index, shared);
             opened.indexWriter.start();
             opened.disk.start();
@@ -143,28 +143,6 @@ public final class ChunkDisk implements AutoCloseable {
                 directory.close();
             }
         }
-    }
-
-    private static ChunkIndex openIndex(DiskDirectory directory, IndexMemory memory) throws IOException {
-        FileSystem files = directory.files();
-        try {
-            ChunkIndex index =
-                    directory.readOnly() ? ChunkIndex.openReadOnly(files, memory) : ChunkIndex.open(files, memory);
-            if (index.counters().isPresent()) {
-                return index;
-            }
-            index.close(); // never finished
-        } catch (IndexException e) {
-            if (e.reason() != IndexException.Reason.DAMAGED) {
-                throw e;
-            }
-            LOG.error("disk {}: the index is damaged and will be rebuilt", directory.path(), e);
-        }
-        if (directory.readOnly()) {
-            return ChunkIndex.inMemory();
-        }
-        files.deleteRecursively(ChunkIndex.DIRECTORY);
-        return ChunkIndex.open(files, memory);
     }
 
     private List<Mark.Epoch> epochMarks() {

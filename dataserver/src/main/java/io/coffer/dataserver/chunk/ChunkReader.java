@@ -32,6 +32,9 @@ final class ChunkReader {
     /** The prefix of a segment's header that covers every field that formatting changes, including generation and stamp. */
     private static final int GUARD_BYTES = 128;
 
+    /** Neither a header nor a hole begins with this byte. */
+    private static final byte NO_HEADER = -1;
+
     private static final Duration BUFFER_PATIENCE = Duration.ofSeconds(5);
 
     private final LocalDisk disk;
@@ -73,11 +76,16 @@ final class ChunkReader {
             return Outcome.GONE;
         }
         try {
-            if (!segment.pin(entry.place().generation())) {
+            if (!segment.pin(entry.place().generation(), entry.needsTable())) {
                 return Outcome.GONE;
             }
             try {
-                return read(segment, fromDisk(segment), key, located, offset, target, pieces);
+                Outcome outcome = read(segment, fromDisk(segment), key, located, offset, target, pieces);
+                if (outcome.result() == Result.MISMATCH
+                        && segment.pin(entry.place().generation())) {
+                    segment.unpin(); // The pin has checked the header, which tells whether the whole file is lost.
+                }
+                return outcome;
             } finally {
                 segment.unpin();
             }
@@ -96,7 +104,9 @@ final class ChunkReader {
             return Outcome.GONE;
         }
         try {
-            return read(segment, segment.file()::readCached, key, located, offset, target, null);
+            return segment.isUnchecked() && located.entry().needsTable()
+                    ? Outcome.GONE
+                    : read(segment, segment.file()::readCached, key, located, offset, target, null);
         } catch (IOException e) {
             return Outcome.MISMATCH;
         } finally {
@@ -135,13 +145,19 @@ final class ChunkReader {
         return verified ? new Outcome(Result.DONE, checksums) : Outcome.MISMATCH;
     }
 
-    /** Locates a chunk's bytes, or returns null if they have moved or cannot be found. The reader verifies the bytes. */
+    /**
+     * Locates a chunk's bytes, or returns null if they have moved or cannot be found. The reader verifies the bytes.
+     *
+     * @param cold whether the chunk was not read lately. A short one is then located without a seek to the segment's header. A reader that
+     *     does not find the guard in memory has the dataserver read the bytes, and locates the chunk again for its next read
+     */
     @Nullable
-    LocatedChunk place(ChunkKey key, HotChunks.Hot located) throws ChunkException {
+    LocatedChunk place(ChunkKey key, HotChunks.Hot located, boolean cold) throws ChunkException {
         ChunkEntry entry = located.entry();
+        boolean check = !cold || entry.needsTable();
         Segment segment = disk.segment(entry.place().segment());
         try {
-            if (segment == null || !segment.pin(entry.place().generation())) {
+            if (segment == null || !segment.pin(entry.place().generation(), check)) {
                 return null;
             }
             try {
@@ -149,8 +165,10 @@ final class ChunkReader {
                 if (checksums == null) {
                     checksums = entry.needsTable() ? table(segment, key, entry) : entry.checksums();
                 }
-                ByteBuffer guard = segment.header().encode().limit(GUARD_BYTES);
-                return checksums == null || !begins(segment, guard)
+                ByteBuffer guard = segment.isUnchecked()
+                        ? ByteBuffer.allocate(GUARD_BYTES).put(0, NO_HEADER)
+                        : segment.header().encode().limit(GUARD_BYTES);
+                return checksums == null || check && !begins(segment, guard)
                         ? null
                         : new LocatedChunk(
                                 segment.location(),

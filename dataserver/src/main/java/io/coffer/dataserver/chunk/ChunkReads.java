@@ -178,8 +178,9 @@ final class ChunkReads {
     LocatedChunk place(ChunkAddress address) throws ChunkException {
         health.requireReadable();
         ChunkKey key = ChunkKey.of(address);
+        boolean cold = hot.get(key) == null && recent.get(key) == null;
         HotChunks.Hot located = locate(key);
-        LocatedChunk place = located == null ? null : reader.place(key, located);
+        LocatedChunk place = located == null ? null : reader.place(key, located, cold);
         if (place == null) {
             throw notHere(key);
         }

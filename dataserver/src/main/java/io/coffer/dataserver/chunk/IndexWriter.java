@@ -245,11 +245,13 @@ final class IndexWriter implements AutoCloseable {
         while (true) {
             try {
                 disk.health().hangWatch().calls().run(PendingCalls.Kind.WRITE, step::run);
+                disk.health().indexWaits(false);
                 return;
             } catch (IndexException e) {
                 if (e.reason() != IndexException.Reason.NO_SPACE || !waitForRoom()) {
                     throw e;
                 }
+                disk.health().indexWaits(true);
                 disk.health().full(String.valueOf(e.getMessage()));
             }
         }

@@ -2,6 +2,7 @@ package io.coffer.dataserver.chunk;
 
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.io.PendingCalls;
 import io.coffer.common.io.StorageFile;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.ScannedRecord;
@@ -21,6 +22,7 @@ import io.coffer.dataserver.format.SegmentEntry;
 import io.coffer.dataserver.format.SegmentHeader;
 import io.coffer.dataserver.index.ChunkIndex;
 import io.coffer.dataserver.index.IndexException;
+import io.coffer.dataserver.index.IndexPlaces;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -352,7 +354,7 @@ final class Recovery {
                 chunk,
                 whole ? ChunkEntry.State.LIVE : ChunkEntry.State.CORRUPT,
                 checksums == null ? new int[0] : checksums);
-        ChunkEntry current = update.current(chunk.key());
+        ChunkEntry current = current(chunk.key());
         if (current != null && current.place().equals(entry.place())) {
             return;
         }
@@ -431,10 +433,20 @@ final class Recovery {
         }
     }
 
+    /** Counts as a call to the disk, because many cold look-ups in a row would otherwise look like a disk that hangs. */
+    private @Nullable ChunkEntry current(ChunkKey key) throws IndexException {
+        return disk.health()
+                .hangWatch()
+                .calls()
+                .call(PendingCalls.Kind.READ, () -> Optional.ofNullable(update.current(key)))
+                .orElse(null);
+    }
+
     /** Deletes of chunks that the index knew already. */
     private void applyDeletes() throws IndexException {
+        IndexPlaces.readAhead(disk.directory(), deletes.size(), scratch);
         for (Map.Entry<ChunkKey, Long> delete : deletes.entrySet()) {
-            ChunkEntry current = update.current(delete.getKey());
+            ChunkEntry current = current(delete.getKey());
             if (current != null && current.version() <= delete.getValue()) {
                 update.remove(delete.getKey(), current);
                 applyNowAndThen();

@@ -48,6 +48,7 @@ public final class DiskHealth {
     private final Set<Long> unreadable = new HashSet<>();
 
     private volatile boolean anyUnreadable;
+    private volatile boolean indexWaits;
 
     public DiskHealth(String path, HangWatch hangWatch) {
         this.path = path;
@@ -118,9 +119,14 @@ public final class DiskHealth {
         worsen(Condition.FULL, reason);
     }
 
+    /** While the index waits for room, which may be on another drive, a full disk stays full. */
+    public void indexWaits(boolean waits) {
+        indexWaits = waits;
+    }
+
     public void roomAgain() {
         State before = state.get();
-        if (before.condition == Condition.FULL && state.compareAndSet(before, State.HEALTHY)) {
+        if (before.condition == Condition.FULL && !indexWaits && state.compareAndSet(before, State.HEALTHY)) {
             LOG.info("disk {} has room again", path);
         }
     }

@@ -359,7 +359,7 @@ public final class LocalDisk implements AutoCloseable {
 
     /** See {@link SegmentTable#free}. */
     public boolean free(Segment segment) throws ChunkException {
-        return table.free(segment, openSegments.spareBytes());
+        return table.free(segment, openSegments.recyclableBytes());
     }
 
     /** Updates {@link #freeBytes} without waiting for the next {@link #checkSpace}. */

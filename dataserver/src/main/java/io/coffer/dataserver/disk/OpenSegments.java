@@ -232,4 +232,14 @@ final class OpenSegments {
     long spareBytes() {
         return space.aheadBudget() - aheadBytes();
     }
+
+    /** The size up to which a freed segment may keep its blocks. Only a recycled segment has its last page allocated. */
+    long recyclableBytes() {
+        long old = table.aheadBytes();
+        for (Slot slot : slots.values()) {
+            Segment segment = open(slot);
+            old += segment != null && segment.allocated() == segment.size() ? segment.aheadBytes() : 0;
+        }
+        return Math.min(spareBytes(), DataserverLimits.MAX_RECYCLED_BYTES - old);
+    }
 }

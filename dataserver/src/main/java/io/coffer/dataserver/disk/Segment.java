@@ -55,6 +55,7 @@ public final class Segment {
 
     private volatile @Nullable StorageFile file;
     private volatile boolean used;
+    private volatile boolean unchecked;
     private volatile Phase phase;
     private final AtomicBoolean lost = new AtomicBoolean();
     private volatile boolean missingAtStart;
@@ -161,6 +162,11 @@ public final class Segment {
      * @throws SegmentUnreadableException if the file can't be opened
      */
     public boolean pin(long wantedGeneration) throws IOException {
+        return pin(wantedGeneration, true);
+    }
+
+    /** @param check false saves the seek to the header, for a caller that only reads bytes whose checksums it has from the index */
+    public boolean pin(long wantedGeneration, boolean check) throws IOException {
         if (generation != wantedGeneration) {
             return false; // without being in the way of who uses the segment again
         }
@@ -182,7 +188,9 @@ public final class Segment {
         boolean pinned = false;
         try {
             if (generation == wantedGeneration && phase != Phase.GONE) {
-                opened();
+                if (file == null || check && unchecked) {
+                    openFile(check);
+                }
                 used = true;
                 pinned = true;
             }
@@ -218,25 +226,22 @@ public final class Segment {
         pins.getAndDecrement();
     }
 
-    private StorageFile opened() throws IOException {
-        StorageFile known = file;
-        return known != null ? known : openFirst();
-    }
-
-    private StorageFile openFirst() throws IOException {
-        StorageFile known;
+    private void openFile(boolean check) throws IOException {
         fileLock.lock();
         try {
-            known = file;
+            StorageFile known = file;
             if (known != null) {
-                return known;
+                if (check && unchecked) {
+                    adopt(files.header(known, id));
+                    unchecked = false;
+                }
+                return;
             }
             // A disk with read errors would otherwise take one new segment after the other, and fail on each.
-            boolean unchecked = headerIsNew;
+            boolean trusted = headerIsNew;
             headerIsNew = false;
-            known = unchecked ? files.openUnchecked(id) : files.open(this);
-
-            file = known;
+            unchecked = !trusted && !check;
+            file = trusted || !check ? files.openUnchecked(id) : files.open(this);
         } catch (SegmentDamagedException e) {
             lose(e.getMessage());
             throw e;
@@ -244,7 +249,11 @@ public final class Segment {
             fileLock.unlock();
         }
         files.opened(this);
-        return known;
+    }
+
+    /** Whether the header has not been read since the file was opened; only while pinned. */
+    public boolean isUnchecked() {
+        return unchecked;
     }
 
     /** Where other processes on this machine find the file; empty if they can't. */

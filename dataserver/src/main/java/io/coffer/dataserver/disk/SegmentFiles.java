@@ -78,7 +78,7 @@ final class SegmentFiles {
      * @throws SegmentUnreadableException if an I/O error keeps that from being known
      */
     StorageFile open(Segment segment) throws IOException {
-        StorageFile file = open(segment.id(), readOnly ? OpenMode.READ : OpenMode.READ_WRITE);
+        StorageFile file = openUnchecked(segment.id());
         boolean good = false;
         try {
             segment.adopt(header(file, segment.id()));
@@ -91,9 +91,9 @@ final class SegmentFiles {
         return file;
     }
 
-    /** The same without reading the header, for a segment whose header was written a moment ago. */
+    /** The same without reading the header. */
     StorageFile openUnchecked(long id) throws IOException {
-        return open(id, OpenMode.READ_WRITE);
+        return open(id, readOnly ? OpenMode.READ : OpenMode.READ_WRITE);
     }
 
     private StorageFile open(long id, OpenMode mode) throws IOException {
@@ -175,7 +175,7 @@ final class SegmentFiles {
         }
     }
 
-    private SegmentHeader header(StorageFile file, long id) throws IOException {
+    SegmentHeader header(StorageFile file, long id) throws IOException {
         ByteBuffer copies = ByteBuffer.allocate(SegmentHeader.COPIES * SegmentHeader.BYTES);
         IOException unreadable = null;
         for (int copy = 0; copy < SegmentHeader.COPIES; copy++) {

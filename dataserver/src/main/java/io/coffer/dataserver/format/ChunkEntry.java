@@ -22,8 +22,8 @@ public record ChunkEntry(
         long extentLength,
         int dataOffset,
         int[] checksums) {
-    /** Chunks of at most so many blocks have their checksums in the index and are read with one call. */
-    public static final int MAX_BLOCKS = 4;
+    /** Chunks of at most so many blocks have their checksums in the index and are read with one seek. */
+    public static final int MAX_BLOCKS = 16;
 
     private static final int FIXED_BYTES = 68;
     private static final int VERSION = 1;

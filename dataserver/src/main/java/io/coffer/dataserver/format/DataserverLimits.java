@@ -23,6 +23,9 @@ public final class DataserverLimits {
     /** Free segments kept for reuse; more are deleted, so that their space shows as free. */
     public static final int MAX_FREE_SEGMENTS = 4;
 
+    /** Old bytes in recycled segments that are free or open. A start after a crash reads through them, which takes a hard disk 16 seconds. */
+    public static final long MAX_RECYCLED_BYTES = 3L << 30;
+
     /** Marks segments kept for reuse; one is enough for a delete on a full disk, two for a change of segments meanwhile. */
     public static final int MAX_FREE_MARKS_SEGMENTS = 2;
 

@@ -14,6 +14,7 @@ public final class IndexKeys {
     public static final byte MISSING = 'W';
 
     private static final byte COUNTERS = 'M';
+    private static final byte STAMP = 'T';
     private static final int CHUNK_BYTES = 29;
 
     private IndexKeys() {}
@@ -69,5 +70,9 @@ public final class IndexKeys {
 
     public static byte[] counters() {
         return new byte[] {COUNTERS};
+    }
+
+    public static byte[] stamp() {
+        return new byte[] {STAMP};
     }
 }

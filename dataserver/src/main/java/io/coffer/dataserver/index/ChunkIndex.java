@@ -30,7 +30,7 @@ public final class ChunkIndex implements AutoCloseable {
 
     private final IndexTable table;
 
-    private ChunkIndex(IndexTable table) {
+    ChunkIndex(IndexTable table) {
         this.table = table;
     }
 
@@ -43,20 +43,12 @@ public final class ChunkIndex implements AutoCloseable {
         } catch (IOException e) {
             throw new IndexException(IndexException.Reason.FAILED, "can't create the index: " + e.getMessage(), e);
         }
-        Optional<String> path = disk.realPath(DIRECTORY);
-        return new ChunkIndex(
-                path.isPresent()
-                        ? RocksTable.open(path.get(), memory, false)
-                        : SnapshotTable.open(disk.subdirectory(DIRECTORY)));
+        return new ChunkIndex(IndexTable.open(disk, DIRECTORY, memory, IndexTable.Mode.WRITE));
     }
 
     /** Opens what there is on a read-only disk; changes stay in memory. */
     public static ChunkIndex openReadOnly(FileSystem disk, IndexMemory memory) throws IndexException {
-        Optional<String> path = disk.realPath(DIRECTORY);
-        return new ChunkIndex(new OverlayTable(
-                path.isPresent()
-                        ? RocksTable.open(path.get(), memory, true)
-                        : SnapshotTable.open(disk.subdirectory(DIRECTORY))));
+        return new ChunkIndex(IndexTable.open(disk, DIRECTORY, memory, IndexTable.Mode.READ));
     }
 
     /** An empty one whose changes stay in memory: for a read-only disk whose index is damaged. */

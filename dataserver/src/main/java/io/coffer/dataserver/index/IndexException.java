@@ -30,4 +30,13 @@ public final class IndexException extends IOException {
     public Reason reason() {
         return reason;
     }
+
+    /** The same failure, with the name of the other drive that has caused it. */
+    IndexException in(String directory) {
+        return new IndexException(
+                reason,
+                "the index directory " + directory + (reason == Reason.NO_SPACE ? " is full: " : " has failed: ")
+                        + getMessage(),
+                this);
+    }
 }

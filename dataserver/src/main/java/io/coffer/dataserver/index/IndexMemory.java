@@ -16,6 +16,8 @@ public final class IndexMemory implements AutoCloseable {
 
     private static final long MIN_BYTES = 4L << 20;
 
+    private static final long UNLIMITED_BYTES = 1L << 40;
+
     /** Background threads of each priority that are left to the other databases of the process. */
     private static final int SPARE_THREADS = 2;
 
@@ -23,6 +25,8 @@ public final class IndexMemory implements AutoCloseable {
     private final long bytes;
     private final Cache cache;
     private final WriteBufferManager writeBuffers;
+    private final WriteBufferManager unlimitedWriteBuffers;
+    private final AtomicInteger stamped = new AtomicInteger();
 
     public IndexMemory(long bytes) {
         if (bytes < MIN_BYTES) {
@@ -31,6 +35,20 @@ public final class IndexMemory implements AutoCloseable {
         this.bytes = bytes;
         cache = new LRUCache(bytes);
         writeBuffers = new WriteBufferManager(bytes / 2, cache);
+        unlimitedWriteBuffers = new WriteBufferManager(UNLIMITED_BYTES, cache);
+    }
+
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Counts the open {@link StampedTable}s, which limit their write buffers themselves. */
+    void countStamped(int change) {
+        stamped.addAndGet(change);
+    }
+
+    long stampedBufferBytes() {
+        return Math.min(writeBufferBytes(), bytes / 2 / Math.max(1, stamped.get()));
     }
 
     /** At most so much per disk waits to be flushed. */
@@ -52,8 +70,8 @@ public final class IndexMemory implements AutoCloseable {
         return cache;
     }
 
-    WriteBufferManager writeBuffers() {
-        return writeBuffers;
+    WriteBufferManager writeBuffers(boolean limited) {
+        return limited ? writeBuffers : unlimitedWriteBuffers;
     }
 
     /** Bytes that blocks and write buffers take now. */
@@ -65,6 +83,7 @@ public final class IndexMemory implements AutoCloseable {
     @Override
     public void close() {
         writeBuffers.close();
+        unlimitedWriteBuffers.close();
         cache.close();
     }
 }

@@ -32,6 +32,11 @@ final class RocksTable implements IndexTable {
     private static final int MAX_OPEN_FILES = 128;
     private static final int BACKGROUND_JOBS = 2;
     private static final long LOG_BYTES = 1L << 20;
+    private static final long ARENA_BYTES = 32L << 10;
+
+    /** Four times the size at which a {@link StampedTable} flushes. After a full drive, RocksDB goes on only when this much is free. */
+    private static final long UNREACHED_BUFFER_BYTES = 64L << 20;
+
     private static final long BYTES_PER_SYNC = 1L << 20;
 
     /** RocksDB would allocate 4 MiB for a manifest of a few lines. */
@@ -49,14 +54,15 @@ final class RocksTable implements IndexTable {
     /** Guarded by the lock. */
     private boolean closed;
 
-    private RocksTable(String path, IndexMemory memory, boolean readOnly) throws RocksDBException {
+    private RocksTable(String path, IndexMemory memory, Mode mode) throws RocksDBException {
         memory.addBackgroundThreads();
         // Without it RocksDB doesn't go on by itself when a full disk has room again.
         space = new SstFileManager(Env.getDefault());
         options = new Options()
                 .setCreateIfMissing(true)
-                .setWriteBufferSize(memory.writeBufferBytes())
-                .setWriteBufferManager(memory.writeBuffers())
+                .setWriteBufferSize(mode == Mode.WRITE ? memory.writeBufferBytes() : UNREACHED_BUFFER_BYTES)
+                .setArenaBlockSize(mode == Mode.WRITE ? 0 : ARENA_BYTES)
+                .setWriteBufferManager(memory.writeBuffers(mode == Mode.WRITE))
                 .setMaxBackgroundJobs(BACKGROUND_JOBS)
                 .setMaxOpenFiles(MAX_OPEN_FILES)
                 .setCompressionType(CompressionType.NO_COMPRESSION)
@@ -79,7 +85,7 @@ final class RocksTable implements IndexTable {
                         .setFilterPolicy(filter));
         boolean opened = false;
         try {
-            database = readOnly ? RocksDB.openReadOnly(options, path) : RocksDB.open(options, path);
+            database = mode == Mode.READ ? RocksDB.openReadOnly(options, path) : RocksDB.open(options, path);
             opened = true;
         } finally {
             if (!opened) {
@@ -88,9 +94,9 @@ final class RocksTable implements IndexTable {
         }
     }
 
-    static RocksTable open(String path, IndexMemory memory, boolean readOnly) throws IndexException {
+    static RocksTable open(String path, IndexMemory memory, Mode mode) throws IndexException {
         try {
-            return new RocksTable(path, memory, readOnly);
+            return new RocksTable(path, memory, mode);
         } catch (RocksDBException e) {
             throw failure("open", e);
         }

@@ -166,13 +166,28 @@ final class LostSegmentsTest {
         String path = fileOf(store.address(0));
         restart();
         try (StorageFile file = files.open(path, OpenMode.READ_WRITE)) {
-            file.write(ByteBuffer.allocate((int) SegmentHeader.RECORDS_START), 0);
+            file.write(ByteBuffer.allocate((int) SegmentHeader.RECORDS_START + LENGTH), 0);
         }
+        assertThat(store.get(store.address(1), LENGTH)).isEqualTo(OpenStore.bytes(1, LENGTH));
         refuses(ChunkError.CORRUPT, () -> store.get(store.address(0), LENGTH));
         assertVolumeIsInDoubt();
         reportDoubts();
         restart();
         assertThat(has(1)).isFalse();
+    }
+
+    @Test
+    void theScrubChecksAHeaderThatReadsHaveSkipped() throws Exception {
+        put(0, PER_SEGMENT + 1);
+        restart();
+        try (StorageFile file = files.open(fileOf(store.address(0)), OpenMode.READ_WRITE)) {
+            file.write(ByteBuffer.allocate((int) SegmentHeader.RECORDS_START), 0);
+        }
+        assertThat(store.get(store.address(0), LENGTH)).isEqualTo(OpenStore.bytes(0, LENGTH));
+
+        store.disk.scrub().step(LENGTH);
+
+        assertVolumeIsInDoubt();
     }
 
     @Test

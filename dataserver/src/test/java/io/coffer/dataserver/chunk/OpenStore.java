@@ -21,6 +21,7 @@ import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskOptions;
 import io.coffer.dataserver.disk.DiskRefusedException;
 import io.coffer.dataserver.index.IndexMemory;
+import io.coffer.dataserver.index.IndexPlaces;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -60,6 +61,17 @@ public final class OpenStore implements AutoCloseable {
 
     private OpenStore(FileSystem files, String path, DiskOptions options, ChunkMemory memory, long seed)
             throws IOException, DiskRefusedException {
+        this(files, path, options, memory, seed, new IndexPlaces(Optional.empty(), RealFileSystem::at));
+    }
+
+    /** Each start needs another seed, because the stamps of the index come from it. */
+    static OpenStore on(FileSystem files, IndexPlaces places, long seed) throws IOException, DiskRefusedException {
+        return new OpenStore(files, "disk", SMALL, ChunkMemory.of(MEMORY_BYTES, LONG_WRITE_BYTES), seed, places);
+    }
+
+    private OpenStore(
+            FileSystem files, String path, DiskOptions options, ChunkMemory memory, long seed, IndexPlaces places)
+            throws IOException, DiskRefusedException {
         Random random = new Random(seed);
         ChunkDisk opened = null;
         try {
@@ -71,7 +83,8 @@ public final class OpenStore implements AutoCloseable {
                     random);
             opened = ChunkDisk.open(
                     directory,
-                    new ChunkDisk.Shared(options, indexMemory, memory, random, new Listener(), Threads.PLATFORM));
+                    new ChunkDisk.Shared(
+                            options, indexMemory, places, memory, random, new Listener(), Threads.PLATFORM));
         } finally {
             if (opened == null) {
                 indexMemory.close();

@@ -20,7 +20,7 @@ final class RocksTableTest {
     @Test
     void aColdLookupLoadsAFewBlocksAndNeverMistakesThemForAMissingKey(@TempDir Path directory) throws Exception {
         try (IndexMemory memory = new IndexMemory(64 << 20)) {
-            RocksTable table = RocksTable.open(directory.toString(), memory, false);
+            RocksTable table = RocksTable.open(directory.toString(), memory, IndexTable.Mode.WRITE);
             table.write(LongStream.range(0, KEYS)
                     .mapToObj(number -> new IndexTable.Change(key(number), key(number)))
                     .toList());
@@ -33,7 +33,7 @@ final class RocksTableTest {
         }
 
         try (IndexMemory memory = new IndexMemory(64 << 20)) {
-            RocksTable table = RocksTable.open(directory.toString(), memory, true);
+            RocksTable table = RocksTable.open(directory.toString(), memory, IndexTable.Mode.READ);
             try {
                 long before = memory.usedBytes();
                 assertThat(table.get(key(7))).isEqualTo(key(7));

@@ -15,6 +15,7 @@ import java.util.List;
  * @param chunks the listener for chunk requests from all other nodes
  * @param scrubPeriod the period in which every stored byte is read and checked once
  * @param crossCheckPeriod the period in which the chunk lists of each volume's members are compared once
+ * @param indexDirectory an existing directory on flash for the chunk indexes of all disks. Empty keeps each index on its disk. See docs/deploy/sizing.md#the-chunk-index
  */
 public record DataserverConfig(
         NodeConfig node,
@@ -23,6 +24,7 @@ public record DataserverConfig(
         ServerConfig.Admin admin,
         Duration scrubPeriod,
         Duration crossCheckPeriod,
+        String indexDirectory,
         Repair repair,
         ServerConfig.Tracing tracing,
         GivenKeys given) {
@@ -34,6 +36,7 @@ public record DataserverConfig(
                 new ServerConfig.Admin(new HostPort("127.0.0.1", 9202)),
                 ServerConfig.Storage.DEFAULT.scrubPeriod(),
                 ServerConfig.Storage.DEFAULT.crossCheckPeriod(),
+                "",
                 new Repair(),
                 new ServerConfig.Tracing(),
                 GivenKeys.NONE);

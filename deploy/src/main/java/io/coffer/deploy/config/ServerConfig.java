@@ -337,20 +337,22 @@ public record ServerConfig(
      * @param packAfter the age from which small objects are packed into erasure-coded extents. See docs/concepts/protection.md#small-objects-are-packed
      * @param scrubPeriod the period in which every stored byte is read and checked once, including the metadata and their copies
      * @param crossCheckPeriod the period in which the chunk lists of each volume's members are compared once
+     * @param indexDirectory an existing directory on flash for the chunk indexes of all disks. Empty keeps each index on its disk. See docs/deploy/sizing.md#the-chunk-index
      */
     public record Storage(
             String protection,
             DataSize inlineLimit,
             Duration packAfter,
             Duration scrubPeriod,
-            Duration crossCheckPeriod) {
+            Duration crossCheckPeriod,
+            String indexDirectory) {
         private static final DataSize MAX_INLINE_LIMIT = DataSize.parse("128 KiB");
 
-        /** The processes of a cluster have the last four settings at their top level, and take their defaults from here. */
+        /** The processes of a cluster have the last five settings at their top level, and take their defaults from here. */
         static final Storage DEFAULT = new Storage();
 
         public Storage() {
-            this("", DataSize.parse("8 KiB"), Duration.ofHours(1), Duration.ofDays(14), Duration.ofDays(7));
+            this("", DataSize.parse("8 KiB"), Duration.ofHours(1), Duration.ofDays(14), Duration.ofDays(7), "");
         }
 
         public Storage {

@@ -6,6 +6,7 @@ import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.job.Scheduler;
@@ -93,7 +94,10 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
             DataServer data = open(config, role, self);
             this.data = data;
             RemoteChunkStores stores = resources.add(node.chunkStores(map, data.chunks(), ChunkClientOptions.DEFAULT));
-            NodeRegistration registration = new NodeRegistration(role.systemGroup(), data.chunks());
+            NodeRegistration registration = new NodeRegistration(
+                    role.systemGroup(),
+                    data.chunks(),
+                    task -> Threads.PLATFORM.unstarted("fence", task).start());
             learnEpochs(registration, node.identity().node());
             ChunkServer server = resources.add(ChunkServer.start(
                     data.chunkStore(),
@@ -172,7 +176,8 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
             }
         }
         ClusterMap known = adopt(role.adoption(paths, self));
-        DataServer data = role.open(new DataserverRole.Disks(paths, known, false), config.scrubPeriod());
+        DataServer data =
+                role.open(new DataserverRole.Disks(paths, known, false), config.scrubPeriod(), config.indexDirectory());
         hanging.forEach(probe -> canonical.put(probe.path(), probe.path()));
         hanging.forEach(probe -> probe.whenAnswered(() -> lookFor(data, probe.path())));
         return data;

@@ -3,6 +3,7 @@ package io.coffer.deploy.role;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.time.Ticker;
@@ -19,8 +20,10 @@ import io.coffer.dataserver.repair.RunningRepair;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.hardware.HardwareWatch;
 import io.coffer.metaserver.MetaServer;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -54,11 +57,12 @@ public final class DataserverRole {
     }
 
     /** @throws StartException if no disk can be used */
-    public DataServer open(Disks disks, Duration scrubPeriod) throws StartException {
+    public DataServer open(Disks disks, Duration scrubPeriod, String indexDirectory) throws StartException {
         List<DiskConfig> configs = disks.paths().stream()
                 .map(path -> DiskConfig.of(path, context.node(), disks.map()))
                 .toList();
-        DataServer data = context.resources().add(open(configs, disks.holdMetadata(), options(scrubPeriod)));
+        DataServer data =
+                context.resources().add(open(configs, disks.holdMetadata(), options(scrubPeriod, indexDirectory)));
         // With the metadata alone, inline objects are served, and an operator can declare a missing disk lost.
         boolean servesWithoutDisk =
                 disks.holdMetadata() && data.unavailable().stream().anyMatch(DataServer.Unavailable::missing);
@@ -87,14 +91,21 @@ public final class DataserverRole {
         }
     }
 
-    private static DataServerOptions options(Duration scrubPeriod) {
+    private static DataServerOptions options(Duration scrubPeriod, String indexDirectory) throws StartException {
+        String indexes;
+        try {
+            indexes = indexDirectory.isEmpty() ? "" : DirectoryNames.canonical(indexDirectory);
+        } catch (IOException e) {
+            throw new StartException("index-directory: " + e.getMessage(), e);
+        }
         DataServerOptions defaults = DataServerOptions.DEFAULT;
         MaintenanceRates rates = defaults.maintenance();
         return new DataServerOptions(
                 defaults.disk(),
                 defaults.indexMemoryBytes(),
                 defaults.bufferBytes(),
-                new MaintenanceRates(rates.compactBytesPerSecond(), scrubPeriod, rates.maxScrubBytesPerSecond()));
+                new MaintenanceRates(rates.compactBytesPerSecond(), scrubPeriod, rates.maxScrubBytesPerSecond()),
+                Optional.of(indexes));
     }
 
     private DataServer.Surroundings dependencies(Function<String, FileSystem> files) {

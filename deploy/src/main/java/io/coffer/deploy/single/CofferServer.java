@@ -157,7 +157,8 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                     .toList();
             DataServer data = dataserver.open(
                     new DataserverRole.Disks(disks, group.map(), true),
-                    config.storage().scrubPeriod());
+                    config.storage().scrubPeriod(),
+                    config.storage().indexDirectory());
             this.data = data;
             ChunkStores stores = node -> node.equals(identity.node()) ? Optional.of(data.chunks()) : Optional.empty();
             int classed = classedDirectories(group.map(), disks);

@@ -332,6 +332,7 @@ final class SmallCluster implements AutoCloseable {
                 new ServerConfig.Admin(adminAt),
                 defaults.scrubPeriod(),
                 defaults.crossCheckPeriod(),
+                defaults.indexDirectory(),
                 defaults.repair(),
                 tracing,
                 defaults.given());

@@ -16,6 +16,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.PartitionRef;
@@ -38,6 +39,7 @@ import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskOptions;
 import io.coffer.dataserver.index.IndexMemory;
+import io.coffer.dataserver.index.IndexPlaces;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
@@ -159,6 +161,7 @@ final class SmallPutCrashTest {
                     new ChunkDisk.Shared(
                             SMALL,
                             indexMemory,
+                            new IndexPlaces(Optional.empty(), RealFileSystem::at),
                             ChunkMemory.of(MEMORY_BYTES),
                             ids,
                             (chunk, what) -> {},
