@@ -2,7 +2,9 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
@@ -39,6 +41,9 @@ import org.slf4j.LoggerFactory;
 public final class BackupHold implements Measured {
     private static final Logger LOG = LoggerFactory.getLogger(BackupHold.class);
 
+    /** Small objects overflow before their class is full, so it drops its replaced copies while it still has this much room. */
+    private static final int ABSORBING_FREE_PERCENT = 40;
+
     private final MetricSet metrics = new MetricSet();
     private final Calls calls;
     private final NamedValue<BackupMarks, MetadataUnavailableException> marks;
@@ -63,14 +68,27 @@ public final class BackupHold implements Measured {
 
     private final Map<Search, Position> positions = new HashMap<>();
 
-    private record Search(GroupId group, boolean onlyReplaced) {}
+    private record Search(GroupId group, Loss loss) {}
+
+    /** The extents that a shortage costs. */
+    enum Loss {
+        /** Replaced copies in a class that absorbs small objects. Dropping them is routine. */
+        ABSORBED,
+        /** Copies for which a restore finds later ones. */
+        REPLACED,
+        /** The bytes of deleted objects. */
+        DELETED
+    }
 
     /** A search in these volumes finds nothing that was due before this time. */
     private record Position(long mark, Set<VolumeId> volumes, long millis) {}
 
-    /** @param isReplaced whether a restore finds later copies of the extents */
-    record Choice(List<ExtentSlice> extents, boolean isReplaced) {
-        static final Choice NOTHING = new Choice(List.of(), false);
+    record Choice(List<ExtentSlice> extents, Loss loss) {
+        static final Choice NOTHING = new Choice(List.of(), Loss.DELETED);
+
+        boolean isReplaced() {
+            return loss != Loss.DELETED;
+        }
     }
 
     /** The bytes of the extents that came due from a mark until a later time. */
@@ -122,6 +140,39 @@ public final class BackupHold implements Measured {
             freed.clear();
         }
         Predicate<Volume> isUnneeded = UnusedVolumes.unneeded(map, policies);
+        Set<DiskClass> essential = map.policies().values().stream()
+                .map(ProtectionPolicy::largeClass)
+                .collect(Collectors.toSet());
+        Predicate<Volume> absorbs =
+                volume -> !volume.diskClass().isDefault() && !essential.contains(volume.diskClass());
+        Choice urgent = toEndShortage(group, mark, limit, map, isUnneeded.or(absorbs), nowMillis);
+        return urgent.extents().isEmpty() ? absorbed(group, mark, limit, map) : urgent;
+    }
+
+    /** Chooses the copies that packing has replaced in a class for small objects, so that it need not overflow until the next backup. */
+    private Choice absorbed(GroupId group, long mark, int limit, ClusterMap map)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        Set<String> kinds = map.policies().values().stream()
+                .filter(policy -> !policy.smallClass().equals(policy.largeClass()))
+                .map(policy -> policy.kindFor(0).toString())
+                .collect(Collectors.toSet());
+        Set<VolumeId> volumes = map.volumes().values().stream()
+                .filter(volume ->
+                        kinds.contains(volume.policy()) && 100 * map.leastFreeFraction(volume) < ABSORBING_FREE_PERCENT)
+                .map(Volume::id)
+                .collect(Collectors.toSet());
+        return volumes.isEmpty()
+                ? Choice.NOTHING
+                : new Choice(
+                        find(new Search(group, Loss.ABSORBED), mark, volumes, limit)
+                                .extents(),
+                        Loss.ABSORBED);
+    }
+
+    /** @param isUnneeded tests for volumes that writes can do without */
+    private Choice toEndShortage(
+            GroupId group, long mark, int limit, ClusterMap map, Predicate<Volume> isUnneeded, long nowMillis)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
         Map<DiskId, Long> expected = new HashMap<>();
         Set<DiskId> shortDisks = retention.shortDisks(map, isUnneeded, freed, expected);
         if (shortDisks.isEmpty()) {
@@ -135,11 +186,11 @@ public final class BackupHold implements Measured {
         // Before that version no extent counts as replaced, and the leaders of other groups may not know the query.
         boolean tellsReplaced = calls.hasReached(KnownVersions.RELEASE_0_4);
         List<ExtentSlice> kept = tellsReplaced
-                ? find(new Search(group, true), mark, volumes, limit).extents()
+                ? find(new Search(group, Loss.REPLACED), mark, volumes, limit).extents()
                 : List.of();
         boolean isReplaced = !kept.isEmpty();
         if (!isReplaced) {
-            kept = find(new Search(group, false), mark, volumes, limit).extents();
+            kept = find(new Search(group, Loss.DELETED), mark, volumes, limit).extents();
             if (tellsReplaced && !kept.isEmpty()) {
                 for (KeptReply replaced : replacedInAllGroups(map, volumes, nowMillis)) {
                     if (!replaced.extents().isEmpty()) {
@@ -166,7 +217,7 @@ public final class BackupHold implements Measured {
                 stillShort = retention.shortDisks(map, isUnneeded, freed, expected);
             }
         }
-        return new Choice(chosen, isReplaced);
+        return new Choice(chosen, isReplaced ? Loss.REPLACED : Loss.DELETED);
     }
 
     /** Another server may have deleted the awaited copies, and the map shows their space only later. A full disk cannot wait for that. */
@@ -202,7 +253,7 @@ public final class BackupHold implements Measured {
             OptionalLong mark =
                     known.earliest(group, nowMillis - retention.keepDeleted().toMillis());
             try {
-                replies.add(find(new Search(group, true), mark.orElse(Long.MAX_VALUE), volumes, 1));
+                replies.add(find(new Search(group, Loss.REPLACED), mark.orElse(Long.MAX_VALUE), volumes, 1));
             } catch (MetadataUnavailableException | RefusedException e) {
                 LOG.debug("group {} is not asked for its replaced copies: {}", group.value(), e.getMessage());
             }
@@ -219,7 +270,7 @@ public final class BackupHold implements Measured {
         do {
             part = calls.ask(
                     search.group(),
-                    new ReclaimQuery.FindKept(mark, from, List.copyOf(volumes), search.onlyReplaced(), limit));
+                    new ReclaimQuery.FindKept(mark, from, List.copyOf(volumes), search.loss() != Loss.DELETED, limit));
             from = part.nextMillis();
             positions.put(search, new Position(mark, volumes, from));
         } while (part.extents().isEmpty() && !part.complete());
@@ -242,6 +293,9 @@ public final class BackupHold implements Measured {
     /** Notes that extents were deleted although a backup may name them. */
     void gaveUp(GroupId group, long mark, Choice choice) {
         clear(group);
+        if (choice.loss() == Loss.ABSORBED) {
+            return;
+        }
         givenUpBytes.add(
                 choice.extents().stream().mapToLong(ExtentSlice::extentLength).sum());
         if (!choice.isReplaced() && !Objects.equals(warned.put(group, mark), mark)) {

@@ -7,8 +7,11 @@ import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
@@ -19,8 +22,10 @@ import io.coffer.common.job.Step;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.BackupMarks;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectQuery;
@@ -335,6 +340,45 @@ final class BackupHoldTest {
         time.advance(Limits.FREED_SPACE_REPORTED);
         cluster.report(FIRST, Disk.State.HEALTHY, 50);
         reclaim();
+    }
+
+    @Test
+    void aClassThatOverflowsDropsOnlyItsReplacedCopies() throws Exception {
+        DiskClass flash = new DiskClass("flash");
+        Volume small = new Volume(
+                new VolumeId(2),
+                1,
+                "replica-1~flash",
+                VOLUME.scheme(),
+                Volume.State.OPEN,
+                List.of(new Member(NODE, SECOND)));
+        metadata.tell(new NodeCommand.SetDiskClass(SECOND, flash));
+        metadata.given().volume(small);
+        define("mixed", DiskClass.DEFAULT, flash);
+        ExtentSlice large = put(ONE, "large", VOLUME);
+        ExtentSlice deleted = put(ONE, "deleted", small);
+        ExtentSlice packed = put(ONE, "packed", small);
+        backUp();
+        List.of("large", "deleted").forEach(this::discard);
+        move(ONE, Map.of("packed", copyOf(packed, VOLUME.id())));
+        pass(GRACE);
+        assertThat(cluster.released(ONE)).hasSize(3);
+
+        for (long free : new long[] {300, 0}) {
+            cluster.report(SECOND, Disk.State.HEALTHY, free);
+            reclaim();
+            assertThat(cluster.released(ONE)).containsOnly(large.extent(), deleted.extent());
+            assertBytes(2 * LENGTH, 0);
+        }
+
+        define("fast", flash, flash);
+        reclaim();
+        assertThat(cluster.released(ONE)).containsOnly(large.extent());
+    }
+
+    private void define(String name, DiskClass large, DiskClass small) {
+        metadata.tell(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(
+                name, VOLUME.scheme(), VOLUME.scheme(), 1 << 18, null, Sites.ANY, false, large, small)));
     }
 
     @Test
