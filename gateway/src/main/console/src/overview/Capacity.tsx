@@ -1,4 +1,4 @@
-import { Anchor, Progress } from "@mantine/core";
+import { Anchor, Progress, Text } from "@mantine/core";
 import { Link } from "react-router";
 import type { Schema } from "../api/admin";
 import { bytes, date, percent } from "../language/format";
@@ -8,7 +8,7 @@ import { address } from "../ui/useParameter";
 import { Facts } from "../ui/values";
 import { t } from "./texts";
 
-function forecast({ dailyGrowthBytes, expectedFull }: Schema["CapacityReport"]): string {
+function forecast({ dailyGrowthBytes, expectedFull }: Schema["CapacityReport"] | Schema["ClassCapacity"]): string {
   if (dailyGrowthBytes === null) return t.noForecastYet;
   return expectedFull ? t.around(date(expectedFull)) : t.notFullSoon;
 }
@@ -50,6 +50,17 @@ export function Capacity({ capacity }: { capacity: Schema["CapacityReport"] }) {
           fullestDiskId !== "" && [t.fullestDisk, fullest],
         ]}
       />
+      {capacity.classes.map((one) => (
+        <div key={one.diskClass} title={`${t.full}: ${forecast(one)}`}>
+          <Text size="sm">{t.classFree(one.diskClass, bytes(one.freeBytes), bytes(one.totalBytes))}</Text>
+          <Progress
+            mt={4}
+            size="sm"
+            aria-label={one.diskClass}
+            value={one.totalBytes && 100 - (100 * one.freeBytes) / one.totalBytes}
+          />
+        </div>
+      ))}
     </Section>
   );
 }

@@ -34,6 +34,10 @@ export const de: typeof en = {
     NO_BACKUP: "Keine Sicherung der Metadaten",
     NODE_DOWN: "Knoten ausgefallen",
     NODE_IN_MAINTENANCE: "Knoten in Wartung",
+    CLASS_FULL: "Plattenklasse voll",
+    CLASS_LACKS_DISKS: "Zu wenige Platten in einer Klasse",
+    CLASS_OVERFLOWS: "Kleine Objekte weichen aus",
+    CLASS_UNUSED: "Plattenklasse ungenutzt",
     DRAIN_BLOCKED: "Leeren blockiert",
     DISK_FAILED: "Platte ausgefallen",
     DISK_MISSING: "Platte fehlt",
@@ -146,4 +150,5 @@ export const de: typeof en = {
   used: "Belegt",
   total: "Gesamt",
   objects: "Objekte",
+  classFree: (name, free, total) => `Klasse ${name}: ${free} von ${total} frei`,
 };

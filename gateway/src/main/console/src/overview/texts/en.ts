@@ -33,6 +33,10 @@ export const en = {
     NO_BACKUP: "No metadata backup",
     NODE_DOWN: "Node down",
     NODE_IN_MAINTENANCE: "Node in maintenance",
+    CLASS_FULL: "Disk class full",
+    CLASS_LACKS_DISKS: "Disk class lacks disks",
+    CLASS_OVERFLOWS: "Small objects overflow",
+    CLASS_UNUSED: "Disk class unused",
     DRAIN_BLOCKED: "Drain blocked",
     DISK_FAILED: "Disk failed",
     DISK_MISSING: "Disk missing",
@@ -144,4 +148,5 @@ export const en = {
   used: "Used",
   total: "Total",
   objects: "Objects",
+  classFree: (name: string, free: string, total: string) => `Class ${name}: ${free} of ${total} free`,
 };

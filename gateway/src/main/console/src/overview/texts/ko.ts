@@ -33,6 +33,10 @@ export const ko: typeof en = {
     NO_BACKUP: "메타데이터 백업 없음",
     NODE_DOWN: "노드 중단",
     NODE_IN_MAINTENANCE: "노드 유지보수 중",
+    CLASS_FULL: "디스크 클래스 가득 참",
+    CLASS_LACKS_DISKS: "디스크 클래스의 디스크 부족",
+    CLASS_OVERFLOWS: "작은 객체가 다른 클래스에 저장됨",
+    CLASS_UNUSED: "사용되지 않는 디스크 클래스",
     DRAIN_BLOCKED: "비우기 차단됨",
     DISK_FAILED: "디스크 장애",
     DISK_MISSING: "디스크 없음",
@@ -139,4 +143,5 @@ export const ko: typeof en = {
   used: "사용",
   total: "전체",
   objects: "객체",
+  classFree: (name, free, total) => `${name} 클래스: ${total} 중 ${free} 여유`,
 };

@@ -4,6 +4,7 @@ import static io.coffer.gateway.core.http.FrontEnd.firstOf;
 import static io.coffer.gateway.core.http.FrontEnd.under;
 import static io.coffer.gateway.core.http.FrontEnd.when;
 
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.access.auth.Authorizer;
 import io.coffer.gateway.access.auth.PublicAccess;
@@ -30,6 +31,7 @@ import io.coffer.gateway.api.minio.ServerInfo;
 import io.coffer.gateway.api.pair.PairService;
 import io.coffer.gateway.api.s3.HttpsOnly;
 import io.coffer.gateway.api.s3.S3Service;
+import io.coffer.gateway.api.s3.operation.NewObjectClasses;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.SystemFiles;
 import io.coffer.gateway.api.sftp.SftpLogins;
@@ -43,6 +45,7 @@ import io.coffer.gateway.api.web.LinksAtS3;
 import io.coffer.gateway.api.web.Serving;
 import io.coffer.gateway.api.web.Visits;
 import io.coffer.gateway.api.web.Websites;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.BucketHost;
 import io.coffer.gateway.core.host.HostRouter;
 import io.coffer.gateway.core.http.ExchangeHandler;
@@ -215,11 +218,13 @@ final class ApiLayer {
     }
 
     private SystemFiles systemFiles() {
-        return new SystemFiles(
-                store.metadata,
-                store.bucketService,
-                access.profileChanges::ofOperators,
-                bucket -> UsableSpace.of(store.maps.get(), store.writer.policyOf(bucket)));
+        return new SystemFiles(store.metadata, store.bucketService, access.profileChanges::ofOperators, this::spaceOf);
+    }
+
+    /** The space on the disks that get a bucket's uploads, which its default storage class may choose. */
+    private UsableSpace spaceOf(Bucket bucket) throws RequestException {
+        String policy = new NewObjectClasses(store.tiers.classes(), store.documents).usualPolicy(bucket);
+        return UsableSpace.of(store.maps.get(), store.writer.policyOf(bucket.withPolicy(policy)));
     }
 
     private SwiftService swift() {

@@ -97,6 +97,8 @@ class MetricsTest {
                     .until(() ->
                             cluster.metrics("gateway").contains("coffer_bucket_size_bytes{bucket=\"bucket\"} 100000"));
 
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> cluster.metrics("gateway").contains("coffer_capacity_class_bytes"));
             String metaserver = cluster.metrics("metaserver");
             assertThat(value(metaserver, "coffer_metadata_leads{group=\"0\"}")).isEqualTo(1);
             assertThat(value(metaserver, "coffer_metadata_leads{group=\"1\"}"))

@@ -105,6 +105,22 @@ final class HealthText {
                                 text(capacity, "freeBytes"),
                                 text(capacity, "totalBytes"),
                                 text(capacity, "usableBytes")));
+        for (JsonNode one : capacity.path("classes")) {
+            String use = one.path("policies").isEmpty()
+                    ? "but no policy uses it"
+                    : "for %s of objects under %s"
+                            .formatted(text(one, "usableBytes"), Table.text("policy", one.at("/policies/0")));
+            lines.put(
+                    "class " + text(one, "diskClass"),
+                    "%s of %s free, %s%s"
+                            .formatted(
+                                    text(one, "freeBytes"),
+                                    text(one, "totalBytes"),
+                                    use,
+                                    one.path("expectedFull").asString("").isEmpty()
+                                            ? ""
+                                            : "; full around " + forecast(one)));
+        }
     }
 
     private static String forecast(JsonNode capacity) {

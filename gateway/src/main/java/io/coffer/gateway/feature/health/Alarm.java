@@ -39,9 +39,14 @@ public record Alarm(
 
     /** One line that stays the same while the alarm lasts, even if its subject changes. */
     public String id() {
-        boolean single = ONE_AT_A_TIME.contains(kind)
+        boolean single = (ONE_AT_A_TIME.contains(kind) && !isOfClass())
                 || (node == null && COUNT.matcher(subject).matches());
         return single ? kind.name() : id(kind, subject);
+    }
+
+    /** Whether its subject is a disk class. */
+    boolean isOfClass() {
+        return subject.startsWith(ClassUse.SUBJECT);
     }
 
     static String id(AlarmKind kind, String subject) {

@@ -10,6 +10,7 @@ public enum AlarmKind {
     VOLUMES_AT_RISK(Severity.CRITICAL),
     TIER_OBJECTS_UNREADABLE(Severity.CRITICAL),
     NO_OPEN_VOLUME(Severity.CRITICAL),
+    CLASS_FULL(Severity.CRITICAL),
     DISK_FULL(Severity.CRITICAL),
     ROOT_KEY_UNUSABLE(Severity.CRITICAL),
     CERTIFICATE_EXPIRED(Severity.CRITICAL),
@@ -35,6 +36,8 @@ public enum AlarmKind {
     SHARED_ADDRESS_CONFLICT(Severity.WARNING),
     REPAIR_BLOCKED(Severity.WARNING),
     DRAIN_BLOCKED(Severity.WARNING),
+    CLASS_LACKS_DISKS(Severity.WARNING),
+    CLASS_OVERFLOWS(Severity.WARNING),
     VOLUMES_DEGRADED(Severity.WARNING),
     CHUNKS_AWAIT_REPAIR(Severity.WARNING),
     SITE_LEFT_OUT(Severity.WARNING),
@@ -60,6 +63,7 @@ public enum AlarmKind {
     UPGRADE_UNFINISHED(Severity.WARNING),
     REBUILDING(Severity.NOTICE),
     NO_REDUNDANCY(Severity.NOTICE),
+    CLASS_UNUSED(Severity.NOTICE),
     NO_BACKUP(Severity.NOTICE);
 
     /** How urgent an alarm is. */

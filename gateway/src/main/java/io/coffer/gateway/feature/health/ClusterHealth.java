@@ -10,7 +10,9 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Job;
@@ -18,6 +20,7 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobStore;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.HeldOrphans;
@@ -69,7 +72,7 @@ public final class ClusterHealth implements Measured {
     private volatile @Nullable GroupAnswers groupAnswers;
 
     /** @param capacity null while the system group does not answer */
-    private record Surveyed(Verdict verdict, @Nullable Capacity capacity) {}
+    private record Surveyed(Verdict verdict, @Nullable Capacity capacity, List<ClassUse> classes) {}
 
     private record GroupAnswers(
             Set<GroupId> silent,
@@ -125,6 +128,9 @@ public final class ClusterHealth implements Measured {
         metrics.onScrape(now -> {
             Surveyed last = latest;
             HealthMetrics.fill(now, last == null ? null : last.verdict(), last == null ? null : last.capacity());
+            if (last != null && last.capacity() != null) {
+                HealthMetrics.fillClasses(now, last.capacity(), last.classes());
+            }
         });
     }
 
@@ -168,7 +174,7 @@ public final class ClusterHealth implements Measured {
                 : parts.clock().millis();
         Verdict verdict =
                 Verdict.of(RedundancyAlarms.unreachable("the system group", metadata.silentMetaservers()), since);
-        latest = new Surveyed(verdict, null);
+        latest = new Surveyed(verdict, null, List.of());
         return new Checked(verdict, Optional.empty());
     }
 
@@ -227,6 +233,10 @@ public final class ClusterHealth implements Measured {
         RepairSurvey dataservers = RepairSurvey.ask(map, parts.disks());
         List<Disk> disks = DiskStates.now(map, dataservers::of);
         long now = parts.clock().millis();
+        String clusterDefault = map.diskClasses().stream().allMatch(DiskClass::isDefault)
+                ? ""
+                : metadata.query(new BucketQuery.GetDefaultPolicies()).cluster();
+        List<ProtectionPolicy> policies = ClassUse.policiesInUse(map, parts.policy(), clusterDefault);
         Findings findings = new Findings(
                 now,
                 map,
@@ -250,10 +260,14 @@ public final class ClusterHealth implements Measured {
                 Capacity.of(
                         disks,
                         dataservers.disks(),
-                        UsableSpace.of(map, parts.policy()).free(),
+                        policies.isEmpty()
+                                ? 0
+                                : UsableSpace.of(map, policies.getFirst().name())
+                                        .free(),
                         keptBytes(),
                         parts.history().growthPerDay(),
                         now),
+                ClassUse.allOf(map, policies, disks, dataservers.disks(), parts.history(), now),
                 parts.quotasAtSoftLevel().get(),
                 parts.tiers().losses(),
                 parts.residency().recentlyUnallowed(),
@@ -267,7 +281,7 @@ public final class ClusterHealth implements Measured {
         Map<String, Long> known = alarms.isEmpty() ? Map.of() : onsets.read();
         Verdict verdict = Verdict.of(findings, alarms, id -> known.getOrDefault(id, now));
         onsets.note(verdict.all());
-        latest = new Surveyed(verdict, findings.capacity());
+        latest = new Surveyed(verdict, findings.capacity(), findings.classes());
         return new Checked(verdict, Optional.of(findings));
     }
 

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param groupSize the members that a metadata group should have if there are enough metaservers
  * @param copied whether every directory of a single-node deployment has a copy of the metadata; true in a cluster
  * @param overdueLock the oldest of the new locks that have waited too long; null if none has
+ * @param classes empty in a store with one disk class
  * @param tierLosses by the names of storage classes
  * @param metricsNameCustomers whether the surveying gateway shows the names of customers to everybody
  */
@@ -63,6 +65,7 @@ public record Findings(
         Map<Node, JobReport> jobs,
         List<KnownCertificate> certificates,
         Capacity capacity,
+        List<ClassUse> classes,
         List<QuotaUse> quotasAtSoftLevel,
         Map<String, TierState.Losses> tierLosses,
         List<Exit> unallowedExits,
@@ -76,6 +79,7 @@ public record Findings(
     public List<Alarm> alarms() {
         return Stream.of(
                         HardwareAlarms.of(this),
+                        ClassAlarms.of(this),
                         HostAlarms.of(this),
                         UnusablePathAlarms.of(map, hardware),
                         DrainAlarms.of(map, dataservers),
@@ -87,6 +91,13 @@ public record Findings(
                 .flatMap(List::stream)
                 .sorted(Alarm.MOST_URGENT_FIRST)
                 .toList();
+    }
+
+    /** The class that is the subject of an alarm. */
+    Optional<ClassUse> classOf(Alarm alarm) {
+        return classes.stream()
+                .filter(use -> use.subject().equals(alarm.subject()))
+                .findFirst();
     }
 
     /** A dataserver that does not answer counts as down, although its heartbeats may still arrive. */

@@ -13,6 +13,7 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobStatus;
 import io.coffer.common.repair.RepairOutlook;
 import io.coffer.common.repair.StandInBacklog;
+import io.coffer.gateway.store.placement.Overflow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -234,6 +235,10 @@ final class Folding {
     }
 
     private List<Fault> faultsOf(Alarm alarm) {
+        Optional<ClassUse> use = found.classOf(alarm);
+        if (use.isPresent()) {
+            return ofClass(alarm, use.get());
+        }
         return switch (alarm.kind()) {
             case VOLUMES_UNAVAILABLE, VOLUMES_AT_RISK, VOLUMES_DEGRADED -> ofVolumes(alarm.kind());
             case REPAIR_BLOCKED -> ofObstacle(alarm);
@@ -252,6 +257,48 @@ final class Folding {
             case NODE_DOWN -> List.of(rebuilding);
             default -> List.of();
         };
+    }
+
+    /** The alarms of a class share one cause, unless it lacks both disks and space. */
+    private List<Fault> ofClass(Alarm alarm, ClassUse use) {
+        boolean lacksDisks = ClassAlarms.lack(healed, use).isPresent();
+        boolean ofSpace = switch (alarm.kind()) {
+            case NO_OPEN_VOLUME, CLASS_LACKS_DISKS -> false;
+            case CLASS_OVERFLOWS -> isOverfull(use);
+            default -> true;
+        };
+        if (ofSpace) {
+            return Stream.concat(hardware.faults.stream(), others.values().stream())
+                    .filter(fault -> fault.subject.equals(use.subject())
+                            && (fault.kind == AlarmKind.CLASS_FULL || fault.kind == AlarmKind.CLASS_OVERFLOWS))
+                    .toList();
+        }
+        if (!lacksDisks) {
+            List<Fault> faults =
+                    which(fault -> harmsDisks(fault) && fault.disks.stream().anyMatch(use::has));
+            return faults.isEmpty() && alarm.kind() == AlarmKind.CLASS_LACKS_DISKS ? List.of(rebuilding) : faults;
+        }
+        return others.values().stream()
+                .filter(fault -> switch (fault.kind) {
+                    case CLASS_LACKS_DISKS -> fault.subject.equals(use.subject());
+                    case NO_OPEN_VOLUME -> fault.subject.equals(use.subject()) || !fault.hardware;
+                    case REPAIR_BLOCKED ->
+                        map.unsettledVolumes().stream()
+                                .anyMatch(volume -> volume.diskClass().equals(use.diskClass())
+                                        && !RepairStatus.isHealthy(map, volume));
+                    case DRAIN_BLOCKED ->
+                        fault.disk != null
+                                && map.volumesOn(fault.disk).stream()
+                                        .anyMatch(volume -> volume.diskClass().equals(use.diskClass()));
+                    default -> false;
+                })
+                .toList();
+    }
+
+    private boolean isOverfull(ClassUse use) {
+        return use.policies().stream()
+                .anyMatch(policy -> !use.isEssentialFor(policy)
+                        && Overflow.of(map, policy).filter(Overflow::isFull).isPresent());
     }
 
     private List<Fault> which(Predicate<Fault> condition) {
@@ -394,7 +441,9 @@ final class Folding {
         if (fault.kind == AlarmKind.DRAIN_BLOCKED && node != null && node.isDeparting()) {
             fault.patience = JOINING;
         }
-        if (fault.kind == AlarmKind.NO_OPEN_VOLUME && !hardware.isSingleNode()) {
+        if (fault.subject.startsWith(ClassUse.SUBJECT)) {
+            fault.hardware = true;
+        } else if (fault.kind == AlarmKind.NO_OPEN_VOLUME && !hardware.isSingleNode()) {
             lack(healed).ifPresent(lack -> {
                 fault.problem = "The cluster has too little hardware to store data, with %s so far: %s."
                         .formatted(Wording.count(hardware.hosts.size(), "host"), lack);

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The alarms about nodes, disks and their space. */
 final class HardwareAlarms {
@@ -32,8 +33,7 @@ final class HardwareAlarms {
         found.disks().forEach(rules::disk);
         found.disks().forEach(rules::slowDisk);
         rules.openVolumes();
-        rules.fullestDisk();
-        rules.forecast();
+        rules.space();
         return rules.alarms;
     }
 
@@ -63,7 +63,9 @@ final class HardwareAlarms {
         boolean absent = told.isPresent()
                 && told.get().stream().noneMatch(status -> status.disk().equals(disk.id()));
         if (disk.isFull()) {
-            add(AlarmKind.DISK_FULL, disk, "The disk is full and accepts no writes.", MAKE_ROOM);
+            if (mayStopWrites(disk)) {
+                add(AlarmKind.DISK_FULL, disk, "The disk is full and accepts no writes.", MAKE_ROOM);
+            }
         } else if (disk.state() == Disk.State.READ_ONLY) {
             add(
                     AlarmKind.DISK_READ_ONLY,
@@ -83,6 +85,12 @@ final class HardwareAlarms {
                     "The disk has failed" + because,
                     "Mount a new disk at its path, and declare the old one lost.");
         }
+    }
+
+    /** Writes can do without a class that is not essential, but the disks of a single-node deployment also hold its metadata. */
+    private boolean mayStopWrites(Disk disk) {
+        return found.map().groups().isEmpty()
+                || found.classes().stream().noneMatch(use -> use.has(disk) && !use.isEssential());
     }
 
     private void slowDisk(Disk disk) {
@@ -105,18 +113,42 @@ final class HardwareAlarms {
         }
     }
 
-    /** Disks fill together, so one alarm names the fullest and counts the others. */
-    private void fullestDisk() {
+    private void space() {
+        if (found.classes().isEmpty()) {
+            fullestDisk(null);
+        }
+        found.classes().forEach(this::fullestDisk);
+        List<ClassUse> essential = found.classes().stream()
+                .filter(use ->
+                        use.isEssential() && use.capacity().growthPerDay().isPresent())
+                .toList();
+        essential.forEach(use -> forecast(use.capacity(), use.subject(), ClassAlarms.makeRoom(use)));
+        if (essential.isEmpty()) {
+            forecast(found.capacity(), "all disks", MAKE_ROOM);
+        }
+    }
+
+    /** The disks of a class fill together, so one alarm names the fullest and counts the others. */
+    private void fullestDisk(@Nullable ClassUse use) {
         List<Disk> disks = found.disks().stream()
-                .filter(disk -> disk.state() == Disk.State.HEALTHY && isNearlyFull(disk))
+                .filter(disk -> use == null || use.has(disk))
+                .filter(disk ->
+                        disk.isFull() ? !mayStopWrites(disk) : disk.state() == Disk.State.HEALTHY && isNearlyFull(disk))
                 .sorted(Comparator.comparingDouble(Capacity::fill).reversed())
                 .toList();
         if (!disks.isEmpty()) {
             Disk worst = disks.getFirst();
-            String problem = "The disk is %d%% full, with %s free."
-                    .formatted(Math.round(100 * Capacity.fill(worst)), Wording.size(worst.freeBytes()));
+            String problem = "The disk%s is %d%% full, with %s free."
+                    .formatted(
+                            use == null ? "" : " " + Wording.of(found.map(), worst),
+                            Math.round(100 * Capacity.fill(worst)),
+                            Wording.size(worst.freeBytes()));
             String others = disks.size() == 1 ? "" : " It is the fullest of " + disks.size() + " nearly full disks.";
-            add(AlarmKind.DISK_NEARLY_FULL, worst, problem + others, MAKE_ROOM);
+            if (use == null) {
+                add(AlarmKind.DISK_NEARLY_FULL, worst, problem + others, MAKE_ROOM);
+            } else {
+                alarms.add(AlarmKind.DISK_NEARLY_FULL.of(use.subject(), problem + others, ClassAlarms.makeRoom(use)));
+            }
         }
     }
 
@@ -128,12 +160,11 @@ final class HardwareAlarms {
         return disk.isNearlyFull() || Capacity.fill(disk) >= NEARLY_FULL && !mayDouble;
     }
 
-    private void forecast() {
-        Capacity capacity = found.capacity();
+    private void forecast(Capacity capacity, String subject, String remedy) {
         if (capacity.fullMillis() != 0 && capacity.fullMillis() - found.millis() < FULL_SOON.toMillis()) {
             String problem = "The data grow by %s a day, which fills the disks around %s."
                     .formatted(Wording.size(capacity.growthPerDay().orElse(0)), Wording.day(capacity.fullMillis()));
-            alarms.add(AlarmKind.STORE_FULL_SOON.of("all disks", problem, MAKE_ROOM));
+            alarms.add(AlarmKind.STORE_FULL_SOON.of(subject, problem, remedy));
         }
     }
 

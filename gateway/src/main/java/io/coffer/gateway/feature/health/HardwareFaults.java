@@ -63,6 +63,7 @@ final class HardwareFaults {
         domains(FailureDomain.RACK, AlarmKind.RACK_DOWN, left);
         left.forEach(this::host);
         found.dataservers().silent().forEach(this::silent);
+        alarms.stream().filter(alarm -> alarm.kind() == AlarmKind.CLASS_FULL).forEach(this::fullClass);
         alarms.stream().filter(alarm -> OF_DISKS.contains(alarm.kind())).forEach(this::disk);
     }
 
@@ -202,8 +203,25 @@ final class HardwareFaults {
         }
     }
 
+    private void fullClass(Alarm alarm) {
+        Fault fault = new Fault(alarm);
+        fault.hardware = true;
+        found.disks().stream()
+                .filter(found.classOf(alarm).orElseThrow()::has)
+                .filter(Disk::isNearlyFull)
+                .forEach(fault.disks::add);
+        faults.add(fault);
+    }
+
     private void disk(Alarm alarm) {
         Disk disk = Objects.requireNonNull(map.disks().get(alarm.disk()));
+        for (Fault full : faults) {
+            if (alarm.kind() == AlarmKind.DISK_FULL
+                    && full.id.equals(Alarm.id(AlarmKind.CLASS_FULL, ClassUse.SUBJECT + disk.diskClass()))) {
+                full.consequences.add(alarm);
+                return;
+            }
+        }
         Fault fault = new Fault(alarm);
         fault.subject = name(disk);
         fault.hardware = true;

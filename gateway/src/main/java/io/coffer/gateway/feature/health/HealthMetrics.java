@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.health;
 
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.metric.MetricSet;
 import java.util.HashMap;
 import java.util.List;
@@ -61,6 +63,20 @@ final class HealthMetrics {
                 "coffer.capacity.kept.bytes",
                 "The size of the versions that recovery windows keep, without their redundancy",
                 () -> capacity == null ? Double.NaN : (double) capacity.keptBytes());
+    }
+
+    /** The only class of a store has its whole capacity. */
+    static void fillClasses(MetricSet metrics, Capacity whole, List<ClassUse> classes) {
+        classes.forEach(one -> add(metrics, one.diskClass(), one.capacity()));
+        if (classes.isEmpty()) {
+            add(metrics, whole.fullest().map(Disk::diskClass).orElse(DiskClass.DEFAULT), whole);
+        }
+    }
+
+    private static void add(MetricSet metrics, DiskClass diskClass, Capacity capacity) {
+        USES.forEach((use, bytes) -> metrics.labelled("disk_class", diskClass.name(), "use", use)
+                .gauge("coffer.capacity.class.bytes", "Space of each disk class", () ->
+                        (double) bytes.applyAsLong(capacity)));
     }
 
     private static void add(MetricSet metrics, String name, String description, Map<List<String>, Double> series) {

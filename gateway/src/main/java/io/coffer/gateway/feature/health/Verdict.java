@@ -33,6 +33,10 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
         if (found.backups().lastMillis() == 0 && found.backups().problem().isEmpty()) {
             all.add(noBackup());
         }
+        found.classes().stream()
+                .filter(use -> use.policies().isEmpty())
+                .map(ClassAlarms::unused)
+                .forEach(all::add);
         all.sort(Cause.MOST_URGENT_FIRST);
         return new Verdict(summary(all, survival, isExposed(tolerance)), alarms, List.copyOf(all), tolerance);
     }
@@ -84,10 +88,11 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
         if (kinds.contains(AlarmKind.VOLUMES_UNAVAILABLE)) {
             return "Some objects may be unreadable, and writes may fail.";
         }
-        if (kinds.contains(AlarmKind.NO_OPEN_VOLUME)) {
+        if (alarms.stream().anyMatch(alarm -> alarm.kind() == AlarmKind.NO_OPEN_VOLUME && !alarm.isOfClass())) {
             return "Only the smallest objects can be written.";
         }
-        return kinds.contains(AlarmKind.VOLUMES_AT_RISK) || kinds.contains(AlarmKind.DISK_FULL)
+        return Stream.of(AlarmKind.VOLUMES_AT_RISK, AlarmKind.DISK_FULL, AlarmKind.CLASS_FULL, AlarmKind.NO_OPEN_VOLUME)
+                        .anyMatch(kinds::contains)
                 ? "Reads work, but writes may fail. " + survival
                 : "Reads and writes work. " + survival;
     }

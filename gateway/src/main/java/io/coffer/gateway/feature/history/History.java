@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.history;
 
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.RefusedException;
@@ -17,9 +18,11 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -68,6 +71,11 @@ public final class History {
 
     private volatile Estimate growth = new Estimate(0, OptionalLong.empty());
 
+    private final Map<DiskClass, Estimate> classGrowth = new ConcurrentHashMap<>();
+
+    /** The last hour for which this process has stored the space of the disk classes. */
+    private volatile long classesHour;
+
     private record Estimate(long minute, OptionalLong perDay) {}
 
     public History(MetadataService metadata, ClusterMapCache maps, InstantSource clock, RandomGenerator random) {
@@ -99,10 +107,11 @@ public final class History {
     /** Ends the open minute if it is over, and stores the minutes that are due. */
     public void record(long objects) throws RefusedException, RequestException {
         if (isMinuteOver()) {
-            endMinute(levels(objects));
+            endMinute(levels(_ -> true, objects));
         }
         if (unstored.size() >= IDLE_BATCH || hasUnstoredRequests()) {
             store();
+            storeClasses();
         }
     }
 
@@ -132,10 +141,10 @@ public final class History {
         openMinute = minute();
     }
 
-    private Sample.Levels levels(long objects) {
+    private Sample.Levels levels(Predicate<Disk> counted, long objects) {
         try {
             List<Disk> disks = maps.get().disks().values().stream()
-                    .filter(disk -> disk.state() != Disk.State.FAILED)
+                    .filter(disk -> disk.state() != Disk.State.FAILED && counted.test(disk))
                     .toList();
             long total = disks.stream().mapToLong(Disk::totalBytes).sum();
             return new Sample.Levels(
@@ -161,6 +170,23 @@ public final class History {
         for (long hour : hoursOf(batch)) {
             pages.add(hour, writer, batch);
             unstored.headMap(batch.lastKey(), true).values().removeIf(sample -> sample.minute() / HOUR == hour);
+        }
+    }
+
+    private void storeClasses() throws RefusedException, RequestException {
+        long hour = minute() / HOUR;
+        List<DiskClass> classes = maps.get().diskClasses();
+        if (hour != classesHour && classes.size() > 1) {
+            for (DiskClass one : classes) {
+                pages.add(
+                        one,
+                        new Sample(
+                                hour * HOUR,
+                                1,
+                                new Sample.Traffic(0, 0, 0, 0, Latencies.NONE),
+                                levels(disk -> disk.diskClass().equals(one), Sample.Levels.UNKNOWN)));
+            }
+            classesHour = hour;
         }
     }
 
@@ -210,6 +236,17 @@ public final class History {
         if (Math.abs(now - known.minute()) >= GROWTH_MINUTES) {
             known = new Estimate(now, Growth.perDay(since(now - Growth.WINDOW_MINUTES, HOUR)));
             growth = known;
+        }
+        return known.perDay();
+    }
+
+    /** The same for one disk class, whose history begins when the store has several. */
+    public OptionalLong growthPerDay(DiskClass diskClass) throws RequestException {
+        long now = minute();
+        Estimate known = classGrowth.get(diskClass);
+        if (known == null || Math.abs(now - known.minute()) >= GROWTH_MINUTES) {
+            known = new Estimate(now, Growth.perDay(pages.hoursOf(diskClass, now - Growth.WINDOW_MINUTES, now)));
+            classGrowth.put(diskClass, known);
         }
         return known.perDay();
     }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.history;
 
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
@@ -73,6 +74,30 @@ final class HistoryPages {
             }
         }
         return hours;
+    }
+
+    /** Adds an hour to the page of a disk class, which keeps the hours nearest to it, so that a wrong clock costs only as many as it lasts. */
+    void add(DiskClass diskClass, Sample hour) throws RefusedException, RequestException {
+        page("class/" + diskClass).update(page -> {
+            SamplePage next = page.withHour(hour);
+            SortedMap<Long, Sample> hours = next.samples();
+            if (hours.size() > Growth.WINDOW_MINUTES / History.HOUR) {
+                hours.remove(
+                        hour.minute() - hours.firstKey() > hours.lastKey() - hour.minute()
+                                ? hours.firstKey()
+                                : hours.lastKey());
+            }
+            return next;
+        });
+    }
+
+    List<Sample> hoursOf(DiskClass diskClass, long from, long to) throws RequestException {
+        return List.copyOf(page("class/" + diskClass)
+                .read()
+                .value()
+                .samples()
+                .subMap(from, to + 1)
+                .values());
     }
 
     private NamedValue<SamplePage, RequestException> page(String name) {

@@ -1,12 +1,16 @@
 package io.coffer.gateway.api.admin.monitoring;
 
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.feature.health.Capacity;
+import io.coffer.gateway.feature.health.ClassUse;
 import io.coffer.gateway.feature.health.Findings;
 import io.coffer.gateway.feature.health.Wording;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The space of the disks and its forecast, in the admin API. */
@@ -40,11 +44,47 @@ public record CapacityReport(
         @Meaning("The growth of the used space; null during the first day.") @Nullable
         Long dailyGrowthBytes,
 
-        @Meaning("When the disks will be full at that rate; empty if not within ten years.")
-        String expectedFull) {
+        @Meaning("When the disks, or a class that writes need, will be full; empty if not within ten years.")
+        String expectedFull,
+
+        @Meaning("Empty in a store with one disk class.") List<ClassCapacity> classes) {
+    /** The same figures for one disk class. */
+    public record ClassCapacity(
+            String diskClass,
+            @Meaning("The protection policies that use it.") List<String> policies,
+            long totalBytes,
+            long freeBytes,
+            long dataBytes,
+
+            @Meaning("The size of the objects that still fit under the first of the policies.")
+            long usableBytes,
+
+            @Nullable Long dailyGrowthBytes,
+            String expectedFull) {
+        static ClassCapacity of(ClassUse use) {
+            Capacity space = use.capacity();
+            return new ClassCapacity(
+                    use.diskClass().name(),
+                    use.policies().stream().map(ProtectionPolicy::name).toList(),
+                    space.totalBytes(),
+                    space.freeBytes(),
+                    space.dataBytes(),
+                    space.usableBytes(),
+                    space.growthPerDay().isPresent() ? space.growthPerDay().getAsLong() : null,
+                    Times.textOrNever(space.fullMillis()));
+        }
+    }
+
     public static CapacityReport of(Findings found) {
         Capacity capacity = found.capacity();
         Optional<Disk> fullest = capacity.fullest();
+        long fullMillis = Stream.concat(
+                        Stream.of(capacity),
+                        found.classes().stream().filter(ClassUse::isEssential).map(ClassUse::capacity))
+                .mapToLong(Capacity::fullMillis)
+                .filter(millis -> millis != 0)
+                .min()
+                .orElse(0);
         return new CapacityReport(
                 capacity.totalBytes(),
                 capacity.freeBytes(),
@@ -57,6 +97,7 @@ public record CapacityReport(
                 fullest.map(disk -> disk.id().toString()).orElse(""),
                 Math.round(100 * fullest.map(Capacity::fill).orElse(0.0)),
                 capacity.growthPerDay().isPresent() ? capacity.growthPerDay().getAsLong() : null,
-                Times.textOrNever(capacity.fullMillis()));
+                Times.textOrNever(fullMillis),
+                found.classes().stream().map(ClassCapacity::of).toList());
     }
 }

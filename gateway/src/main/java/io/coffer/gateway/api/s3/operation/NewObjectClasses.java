@@ -32,4 +32,14 @@ public record NewObjectClasses(ClassCatalog catalog, BucketDocuments documents) 
                 DefaultStorageClassConfiguration::parse);
         return stored != null && catalog.takes(bucket, stored.name()) ? Optional.of(stored.name()) : Optional.empty();
     }
+
+    /** The protection policy of the uploads that name no class; empty for the configured one. */
+    public String usualPolicy(Bucket bucket) throws RequestException {
+        return catalog.policyFor(
+                bucket,
+                catalog.assign(
+                        bucket,
+                        ClassMark.NONE.onto(
+                                ObjectAttributes.EMPTY, defaultOf(bucket).orElse(""))));
+    }
 }
