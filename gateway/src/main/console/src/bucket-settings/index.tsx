@@ -9,6 +9,7 @@ import { Failure } from "../ui/Failure";
 import { AccessLogs } from "./AccessLogs";
 import { Compression } from "./Compression";
 import { Cors } from "./Cors";
+import { DefaultClass } from "./DefaultClass";
 import { Delivery } from "./Delivery";
 import { Encryption } from "./Encryption";
 import { Inventories } from "./Inventories";
@@ -36,6 +37,7 @@ export default function BucketSettings() {
         <Lifecycle />
         <Encryption />
         <Replication />
+        <DefaultClass />
       </Cards>
       <Cards title={t.accessGroup}>
         <Policy />

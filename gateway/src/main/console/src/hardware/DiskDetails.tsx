@@ -3,6 +3,7 @@ import { admin } from "../api/admin";
 import { bytes, count, sentence } from "../language/format";
 import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
+import { ChangeClass } from "./ChangeClass";
 import { DriveOfDisk } from "./Devices";
 import { AdoptDisk, DataEffect, RemoveDisk, ReplaceDisk, RetireDisk } from "./diskDialogs";
 import { type Disk, diskName, type Node } from "./inventory";
@@ -28,6 +29,7 @@ export function DiskDetails({ disk, node, inventory, open, leave }: PanelProps &
           !single && [t.location, node.location || t.noLocation],
           !failed && [t.used, t.usedOf(bytes(disk.totalBytes - disk.freeBytes), bytes(disk.totalBytes))],
           !failed && [t.free, bytes(disk.freeBytes)],
+          disk.shownClass !== "" && [t.diskClass, disk.shownClass],
           [t.volumes, count(disk.volumes)],
           [t.id, <Code key="id">{disk.diskId}</Code>],
         ]}
@@ -47,6 +49,15 @@ export function DiskDetails({ disk, node, inventory, open, leave }: PanelProps &
           undrain={() => admin.POST("/v1/disks/{disk}/undrain", { params: { path } })}
           open={open}
         />
+      )}
+      {inUse && (
+        <Action
+          label={t.changeClass}
+          needs="SetDiskClass"
+          onClick={() => open((close) => <ChangeClass disk={disk} onClose={close} />)}
+        >
+          {t.classEffect}
+        </Action>
       )}
       {!inUse && !disk.placeholder && <DataEffect disks={[disk]} />}
       {!inUse && disk.path && (

@@ -96,7 +96,7 @@ function Tile({ disk, node, size }: { disk: Disk; node: Node; size: Size }) {
   const { tone, icon: Icon } = CONDITIONS[disk.condition];
   const condition = t.conditions[disk.condition];
   const usage = disk.state === "FAILED" ? "" : t.usedOf(percent(disk.fill), bytes(disk.totalBytes));
-  const label = [diskName(disk), condition, usage, node.label].filter(Boolean).join(", ");
+  const label = [diskName(disk), disk.shownClass, condition, usage, node.label].filter(Boolean).join(", ");
   const healthy = disk.condition === "healthy";
   return (
     <Link
@@ -116,7 +116,7 @@ function Tile({ disk, node, size }: { disk: Disk; node: Node; size: Size }) {
             <Icon />
             {condition}
           </span>
-          <small>{usage}</small>
+          <small>{[disk.shownClass, usage].filter(Boolean).join(" · ")}</small>
         </>
       ) : (
         !healthy && <Icon />

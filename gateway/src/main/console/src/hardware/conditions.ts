@@ -69,7 +69,7 @@ export function conditionOfDisk(
   if (node.state !== "UP") return conditionOfNode(node) === "maintenance" ? "maintenance" : "unreachable";
   if (drain?.state === "EMPTY") return "drained";
   if (drain?.state === "BLOCKED") return "drainBlocked";
-  if (disk.draining) return "draining";
+  if (disk.draining || drain) return "draining";
   if (disk.state === "READ_ONLY") return fill > FULL ? "full" : "readOnly";
   if (disk.smart === "WARNING" || disk.smart === "FAILING") return "failing";
   if (disk.slow) return "slow";

@@ -12,7 +12,9 @@ export type Disk = Schema["ListedDisk"] & {
   condition: Condition;
   /** The used share of its size. */
   fill: number;
-  /** The progress of its own drain, or of its node's. */
+  /** Its class; empty if all disks have the default one. */
+  shownClass: string;
+  /** The progress of its own drain, of its node's, or of a change of its class. */
   drain?: Schema["ListedDrain"];
 };
 
@@ -46,6 +48,7 @@ function inventoryOf(
   lacksRoom: boolean,
 ): Inventory {
   const single = isSingle(nodes);
+  const classed = disks.some((disk) => disk.diskClass !== "default");
   const byNode = Map.groupBy(disks, (disk) => disk.nodeId);
   const drainOf = new Map(drains.map((drain) => [drain.diskId, drain]));
   const complete = (node: Schema["ListedNode"]): Node => ({
@@ -60,11 +63,11 @@ function inventoryOf(
         const fill = disk.totalBytes && disk.state !== "FAILED" ? 1 - disk.freeBytes / disk.totalBytes : 0;
         // A single-node deployment keeps its chunks in a subdirectory of the path that the operator mounts.
         const path = single ? disk.path.replace(/\/disk$/, "") : disk.path;
-        const drain = disk.draining ? drainOf.get(disk.diskId) : undefined;
+        const drain = drainOf.get(disk.diskId);
         const found = conditionOfDisk(disk, node, fill, filling.has(disk.diskId), drain);
         // Only the server can tell whether other files fill the disk, which raises no alarm.
         const condition = found === "nearlyFull" && !lacksRoom ? "healthy" : found;
-        return { ...disk, path, fill, drain, condition };
+        return { ...disk, path, fill, drain, condition, shownClass: classed ? disk.diskClass : "" };
       })
       .sort((a, b) => Number(!a.path) - Number(!b.path) || inNaturalOrder(a.path, b.path)),
   });
@@ -76,8 +79,9 @@ export function useInventory() {
   const nodes = useAdmin("get", "/v1/nodes", {}, LIVE);
   const disks = useAdmin("get", "/v1/disks", {}, LIVE);
   const members = useAdmin("get", "/v1/repair", {}, LIVE).data?.members ?? [];
-  const enabled = disks.data?.items.some((disk) => disk.draining) ?? false;
-  const drains = useAdmin("get", "/v1/drains", {}, { ...LIVE, enabled }).data?.items ?? [];
+  const enabled = disks.data?.items.some((disk) => disk.draining || disk.diskClass !== "default") ?? false;
+  const listed = useAdmin("get", "/v1/drains", {}, { ...LIVE, enabled }).data?.items ?? [];
+  const drains = enabled ? listed : [];
   const drives = useAdmin("get", "/v1/drives", {}, SLOWLY).data?.items ?? [];
   const sensors = useAdmin("get", "/v1/sensors", {}, SLOWLY).data?.items ?? [];
   const faults = [

@@ -25,6 +25,10 @@ export function DefinitionFields({ value, onChange }: { value: Definition; onCha
   const change = (changes: Partial<Definition>) => onChange({ ...value, ...changes });
   const changeScheme = (changes: Partial<Scheme>) => change({ large: schemeName({ ...scheme, ...changes }) });
   const ofSites = useExampleOfSites();
+  const classes = new Set([
+    "default",
+    ...(useAdmin("get", "/v1/disks").data?.items ?? []).map((disk) => disk.diskClass),
+  ]);
   const automatic = { value: "", label: t.automatic };
   return (
     <Stack gap="sm">
@@ -102,6 +106,22 @@ export function DefinitionFields({ value, onChange }: { value: Definition; onCha
           value={value.smallBelow}
           onChange={({ target }) => change({ smallBelow: target.value })}
         />
+        {classes.size > 1 && (
+          <>
+            <NativeSelect
+              label={t.largeClass}
+              data={[...classes]}
+              value={value.largeClass ?? "default"}
+              onChange={({ target }) => change({ largeClass: target.value })}
+            />
+            <NativeSelect
+              label={t.smallClass}
+              data={[{ value: "", label: t.sameClass }, ...classes]}
+              value={value.smallClass ?? ""}
+              onChange={({ target }) => change({ smallClass: target.value || undefined })}
+            />
+          </>
+        )}
       </SimpleGrid>
     </Stack>
   );

@@ -7,7 +7,7 @@ import { locale } from "../language/catalogue";
 import { bytes, count, duration, sentence } from "../language/format";
 import { Loaded } from "../ui/Loaded";
 import { Facts } from "../ui/values";
-import { type Definition, overhead } from "./definition";
+import { type Definition, isUniform, overhead } from "./definition";
 import { SiteLosses } from "./SiteLosses";
 import { t } from "./texts";
 
@@ -108,7 +108,9 @@ function Details({ plan }: { plan: Schema["Plan"] }) {
       <Facts
         facts={[
           [t.placement, sentence(plan.rule ?? "")],
-          plan.small !== plan.large && [t.smallObjects, t.below(plan.small, plan.smallBelow)],
+          !isUniform(plan) && [t.smallObjects, t.below(plan.small, plan.smallBelow)],
+          plan.largeClass !== undefined && [t.largeClass, plan.largeClass],
+          plan.smallClass !== plan.largeClass && [t.smallClass, plan.smallClass],
           [t.rebuildTime, duration(plan.rebuildSeconds ?? 0)],
           [t.durability, t.nines(plan.nines ?? 0, plan.leastDurable ?? "")],
         ]}

@@ -6,6 +6,8 @@ export interface Definition {
   across: string;
   sites: string;
   onSiteLoss: string;
+  largeClass?: string;
+  smallClass?: string;
 }
 
 const FLAGS: Record<keyof Definition, string> = {
@@ -15,12 +17,15 @@ const FLAGS: Record<keyof Definition, string> = {
   across: "--across",
   sites: "--sites",
   onSiteLoss: "--on-site-loss",
+  largeClass: "--large-class",
+  smallClass: "--small-class",
 };
 
 /** Picks the fields of a definition from a policy or from the page's address. */
 export function definitionOf(source: Partial<Definition>): Definition {
   const { large = "", small = "", smallBelow = "", across = "", sites = "", onSiteLoss = "" } = source;
-  return { large, small, smallBelow, across, sites, onSiteLoss };
+  const { largeClass, smallClass } = source;
+  return { large, small, smallBelow, across, sites, onSiteLoss, largeClass, smallClass };
 }
 
 export function optionsOf(definition: Definition): string[] {
@@ -53,3 +58,7 @@ export function overhead(name: string): number {
 
 /** Whether a scheme names sites, as `uk:3,us:2` does, or is being typed to do so. */
 export const isPerSite = (name: string) => name !== "" && !/^(replica-\d+|ec-\d+\+\d+)$/.test(name);
+
+/** Whether small objects are stored like large ones. */
+export const isUniform = (policy: Partial<Definition>) =>
+  policy.small === policy.large && policy.smallClass === policy.largeClass;

@@ -18,7 +18,7 @@ import { Name, State } from "../ui/values";
 import { Conversions } from "./Conversions";
 import { Defaults } from "./Defaults";
 import { DefinitionFields } from "./DefinitionFields";
-import { type Definition, definitionOf, optionsOf } from "./definition";
+import { type Definition, definitionOf, isUniform, optionsOf } from "./definition";
 import { CreatePolicy, DeletePolicy, SetDefault } from "./dialogs";
 import { domainName, overheadOf, Plan } from "./Plan";
 import { t } from "./texts";
@@ -37,8 +37,13 @@ function PolicyState({ policy }: { policy: Policy }) {
 }
 
 /** A scheme with several sites gets a line for each. */
-function Terms({ children }: { children: string }) {
-  return <div style={{ whiteSpace: "pre-line" }}>{children.replaceAll(",", ",\n")}</div>;
+function Terms({ children, on }: { children: string; on?: string }) {
+  return (
+    <div style={{ whiteSpace: "pre-line" }}>
+      {children.replaceAll(",", ",\n")}
+      {on && `\n${t.onClass(on)}`}
+    </div>
+  );
 }
 
 const COLUMNS: Column<Policy>[] = [
@@ -46,15 +51,17 @@ const COLUMNS: Column<Policy>[] = [
   {
     title: t.largeObjects,
     wideOnly: true,
-    cell: ({ large, onSiteLoss }) => (
-      <Terms>{onSiteLoss === "continue" ? `${large}\n${t.continuesWithoutSite}` : large}</Terms>
+    cell: ({ large, largeClass, onSiteLoss }) => (
+      <Terms on={largeClass}>{onSiteLoss === "continue" ? `${large}\n${t.continuesWithoutSite}` : large}</Terms>
     ),
   },
   {
     title: t.smallObjects,
     wideOnly: true,
     cell: (policy) => (
-      <Terms>{policy.small === policy.large ? policy.small : t.below(policy.small, policy.smallBelow)}</Terms>
+      <Terms on={policy.smallClass}>
+        {isUniform(policy) ? policy.small : t.below(policy.small, policy.smallBelow)}
+      </Terms>
     ),
   },
   {
@@ -80,7 +87,7 @@ export default function Protection() {
       { replace: true },
     );
   const showPlan = (policy: Policy) => {
-    plan(definitionOf({ ...policy, ...(policy.small === policy.large && { smallBelow: "" }) }));
+    plan(definitionOf({ ...policy, ...(isUniform(policy) && { smallBelow: "" }) }));
     planner.current?.scrollIntoView({ block: "center" });
   };
   const create = () => open((close) => <CreatePolicy planned={planned} onClose={close} />);

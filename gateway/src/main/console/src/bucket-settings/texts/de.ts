@@ -213,4 +213,7 @@ export const de: typeof en = {
   addTag: "Tag hinzufügen",
   tagKey: "Schlüssel",
   tagValue: "Wert",
+  defaultClass: "Standard-Speicherklasse",
+  defaultClassText: "Neue Objekte erhalten diese Klasse, wenn ihr Upload keine andere nennt.",
+  defaultClassHint: "STANDARD oder eine Klasse, die der Betreiber angelegt hat.",
 };

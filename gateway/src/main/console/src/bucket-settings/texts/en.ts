@@ -209,4 +209,7 @@ export const en = {
   addTag: "Add tag",
   tagKey: "Key",
   tagValue: "Value",
+  defaultClass: "Default storage class",
+  defaultClassText: "New objects get this class unless their upload names another.",
+  defaultClassHint: "STANDARD, or a class that the operator has defined.",
 };

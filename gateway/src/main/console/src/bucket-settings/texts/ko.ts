@@ -206,4 +206,7 @@ export const ko: typeof en = {
   addTag: "태그 추가",
   tagKey: "키",
   tagValue: "값",
+  defaultClass: "기본 스토리지 클래스",
+  defaultClassText: "업로드에서 다른 클래스를 지정하지 않으면 새 객체에 이 클래스가 적용됩니다.",
+  defaultClassHint: "STANDARD 또는 운영자가 정의한 클래스입니다.",
 };

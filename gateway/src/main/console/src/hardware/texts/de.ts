@@ -381,4 +381,12 @@ export const de: typeof en = {
     OFF_SINGLE_NODE: "Ein einzelner Knoten teilt keine Buckets.",
     UNKNOWN: "Der Zustand ist unbekannt, weil eine Metadatengruppe ihn nicht gemeldet hat.",
   },
+  diskClass: "Plattenklasse",
+  changeClass: "Klasse ändern",
+  changeAnyway: "Trotzdem ändern",
+  classEffect:
+    "Richtlinien wählen Platten nach ihrer Klasse. Nach einer Änderung ziehen die Daten auf andere Platten der bisherigen Klasse um.",
+  classTitle: (disk) => `Klasse von ${disk} ändern`,
+  classHint: (present) => `Ein Name wie flash. Die jetzige Klasse ist ${present}.`,
+  classMoves: (members, size) => `Volume-Mitglieder, die umziehen müssen: ${members} (${size})`,
 };

@@ -369,4 +369,12 @@ export const en = {
     OFF_SINGLE_NODE: "A single-node deployment never cuts buckets.",
     UNKNOWN: "The state is unknown, because a metadata group has not reported it.",
   },
+  diskClass: "Disk class",
+  changeClass: "Change class",
+  changeAnyway: "Change anyway",
+  classEffect:
+    "Policies choose disks by their class. After a change, the disk's data move to others of its former class.",
+  classTitle: (disk: string) => `Change the class of ${disk}`,
+  classHint: (present: string) => `A name such as flash. The present class is ${present}.`,
+  classMoves: (members: string, size: string) => `Volume members that have to move: ${members} (${size})`,
 };

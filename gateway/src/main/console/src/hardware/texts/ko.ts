@@ -366,4 +366,11 @@ export const ko: typeof en = {
     OFF_SINGLE_NODE: "단일 노드 배포에서는 버킷이 분할되지 않습니다.",
     UNKNOWN: "메타데이터 그룹이 상태를 보고하지 않아 알 수 없습니다.",
   },
+  diskClass: "디스크 클래스",
+  changeClass: "클래스 변경",
+  changeAnyway: "그래도 변경",
+  classEffect: "정책은 클래스로 디스크를 선택합니다. 변경하면 데이터가 이전 클래스의 다른 디스크로 이동합니다.",
+  classTitle: (disk) => `${disk}의 클래스 변경`,
+  classHint: (present) => `flash와 같은 이름입니다. 현재 클래스는 ${present}입니다.`,
+  classMoves: (members, size) => `이동해야 하는 볼륨 멤버: ${members}개 (${size})`,
 };

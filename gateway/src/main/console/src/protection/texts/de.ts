@@ -108,4 +108,8 @@ export const de: typeof en = {
   rebuildTime: "Aufbau einer vollen Platte",
   durability: "Modellierte Haltbarkeit",
   nines: (nines, weakest) => `${plural(nines, "Neun", "Neunen")} im Jahr, begrenzt durch: ${weakest}`,
+  largeClass: "Plattenklasse großer Objekte",
+  smallClass: "Plattenklasse kleiner Objekte",
+  sameClass: "Dieselbe",
+  onClass: (name) => `auf Klasse ${name}`,
 };

@@ -106,4 +106,8 @@ export const en = {
   rebuildTime: "Rebuild of a full disk",
   durability: "Modelled durability",
   nines: (nines: number, weakest: string) => `${plural(nines, "nine", "nines")} a year, limited by ${weakest}`,
+  largeClass: "Disk class of large objects",
+  smallClass: "Disk class of small objects",
+  sameClass: "The same",
+  onClass: (name: string) => `on class ${name}`,
 };

@@ -108,4 +108,8 @@ export const ko: typeof en = {
   rebuildTime: "가득 찬 디스크 재구축",
   durability: "모델상 내구성",
   nines: (nines, weakest) => `연간 ${count(nines)} 나인, 제한 요인: ${weakest}`,
+  largeClass: "큰 객체의 디스크 클래스",
+  smallClass: "작은 객체의 디스크 클래스",
+  sameClass: "동일",
+  onClass: (name) => `${name} 클래스`,
 };
