@@ -68,7 +68,7 @@ public record ClassUse(DiskClass diskClass, List<ProtectionPolicy> policies, Cap
             all.add(new ClassUse(
                     one, users, Capacity.of(own, reports, usable, 0, history.growthPerDay(one), nowMillis)));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private static long usableBytes(ClusterMap map, ProtectionPolicy policy, DiskClass diskClass) {
