@@ -10,12 +10,12 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** The time of day of all processes of a run. It follows the machine's clock, and moves ahead in steps. */
-final class SteppedClock {
+public final class SteppedClock {
     private final Path file;
     private final MappedByteBuffer shared;
     private volatile Duration ahead = Duration.ZERO;
 
-    SteppedClock(Path file) throws IOException {
+    public SteppedClock(Path file) throws IOException {
         this.file = file;
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -25,11 +25,11 @@ final class SteppedClock {
     }
 
     /** The JVM option that gives a process this clock. */
-    String option() {
+    public String option() {
         return "-Dcoffer.clock-error-file=" + file;
     }
 
-    synchronized void advance(Duration step) {
+    public synchronized void advance(Duration step) {
         ahead = ahead.plus(step);
         shared.putLong(0, ahead.toMillis());
     }

@@ -345,13 +345,7 @@ final class BackupHoldTest {
     @Test
     void aClassThatOverflowsDropsOnlyItsReplacedCopies() throws Exception {
         DiskClass flash = new DiskClass("flash");
-        Volume small = new Volume(
-                new VolumeId(2),
-                1,
-                "replica-1~flash",
-                VOLUME.scheme(),
-                Volume.State.OPEN,
-                List.of(new Member(NODE, SECOND)));
+        Volume small = onSecondDisk("replica-1~flash");
         metadata.tell(new NodeCommand.SetDiskClass(SECOND, flash));
         metadata.given().volume(small);
         define("mixed", DiskClass.DEFAULT, flash);
@@ -376,6 +370,11 @@ final class BackupHoldTest {
         assertThat(cluster.released(ONE)).containsOnly(large.extent());
     }
 
+    private static Volume onSecondDisk(String kind) {
+        return new Volume(
+                new VolumeId(2), 1, kind, VOLUME.scheme(), Volume.State.OPEN, List.of(new Member(NODE, SECOND)));
+    }
+
     private void define(String name, DiskClass large, DiskClass small) {
         metadata.tell(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(
                 name, VOLUME.scheme(), VOLUME.scheme(), 1 << 18, null, Sites.ANY, false, large, small)));
@@ -383,8 +382,7 @@ final class BackupHoldTest {
 
     @Test
     void aShortageCostsNothingInATierOrOnOtherDisks() throws Exception {
-        Volume elsewhere = new Volume(
-                new VolumeId(2), 1, "replica-2", VOLUME.scheme(), Volume.State.OPEN, List.of(new Member(NODE, SECOND)));
+        Volume elsewhere = onSecondDisk("replica-2");
         metadata.given().volume(elsewhere);
         ExtentSlice tiered = put(ONE, "tiered", VOLUME);
         ClassMark cold = new ClassMark(VolumeId.ofTier(1).value(), false);
