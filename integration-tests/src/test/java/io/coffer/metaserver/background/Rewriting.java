@@ -28,8 +28,16 @@ final class Rewriting {
         this.cluster = cluster;
         this.gateways = gateways;
         this.current = cluster.policy;
-        this.copies =
-                new ProtectionPolicy("copies", current.small(), current.small(), 0, current.across(), current.sites());
+        this.copies = new ProtectionPolicy(
+                "copies",
+                current.small(),
+                current.small(),
+                0,
+                current.across(),
+                current.sites(),
+                false,
+                current.largeClass(),
+                current.largeClass());
     }
 
     void step(SimulatedGateway gateway) {
