@@ -18,10 +18,15 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.tier.ClassChange;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.tier.TierCommand;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.placement.Overflow;
 import io.coffer.gateway.store.rewrite.Packer;
 import io.coffer.gateway.store.rewrite.Rewrites;
@@ -41,7 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes and rewrites under policies with disk classes. Three of the six hosts also have a disk of the class flash. */
-class DiskClassesTest extends RewriteFixture {
+class DiskClassesTest extends SplitFixture {
     private static final DiskClass FLASH = new DiskClass("flash");
     private static final VolumeId ON_FLASH = new VolumeId(3);
     private static final int SIZE = 1 << 30;
@@ -244,5 +249,22 @@ class DiskClassesTest extends RewriteFixture {
         share(bucket, "k", bucket, "copy");
         finish(mover);
         assertThat(placeOf(bucket, "copy")).as("a copy in the standard class").isEqualTo(ON_FLASH);
+    }
+
+    @Test
+    void anUploadToAStorageClassOnOtherDisksNeverTouchesTheFlash() throws Exception {
+        Bucket hot = bucketWith("hot", "replica-3", FLASH);
+        tiers.define("COLD", "replica-3", null, false);
+        ObjectAttributes cold = tiers.classes().assign(hot, ClassMark.NONE.onto(ObjectAttributes.EMPTY, "COLD"));
+        NewObject object = new NewObject(hot, "k", OWNER, cold, plain, WriteCondition.NONE, Switches.DEFAULT);
+
+        objects.put(object, content("k", SMALL));
+        Upload upload = objects.uploads().create(object, OWNER, null, null);
+        objects.uploads().putPart(new NewPart(hot, upload, 1, plain, Switches.DEFAULT), content("part", SMALL));
+
+        assertThat(placeOf(hot, "k")).isEqualTo(COPIES);
+        assertThat(chunksOnFlash()).isZero();
+        write(hot, "plain", SMALL, plain);
+        assertThat(placeOf(hot, "plain")).isEqualTo(ON_FLASH);
     }
 }
