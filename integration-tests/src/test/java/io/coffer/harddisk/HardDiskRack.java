@@ -54,6 +54,7 @@ public final class HardDiskRack implements AutoCloseable {
     private final MemoryMetadata metadata;
     private final SystemGroup group;
     private final String policy;
+    private final long cacheBytes;
     private final Bucket bucket;
     private final List<Host> hosts = new ArrayList<>();
     private final List<RunningRepair> repairs = new ArrayList<>();
@@ -64,6 +65,13 @@ public final class HardDiskRack implements AutoCloseable {
 
     /** @param policy a built-in one, such as {@code ec-4+2} */
     public HardDiskRack(Simulation simulation, String policy, int hostCount, int disksPerHost) throws Exception {
+        this(simulation, policy, hostCount, disksPerHost, HardDisk.DEFAULT_CACHE_BYTES);
+    }
+
+    /** @param cacheBytes the page cache for each disk */
+    public HardDiskRack(Simulation simulation, String policy, int hostCount, int disksPerHost, long cacheBytes)
+            throws Exception {
+        this.cacheBytes = cacheBytes;
         this.simulation = simulation;
         this.policy = policy;
         metadata = new MemoryMetadata(simulation);
@@ -87,8 +95,10 @@ public final class HardDiskRack implements AutoCloseable {
     /** Starts and registers a data server. It gets no volumes. */
     public Host addHost(int diskCount) throws Exception {
         NodeId id = new NodeId(new UUID(2, hosts.size() + 1));
-        List<HardDisk> disks =
-                Stream.generate(() -> new HardDisk(simulation)).limit(diskCount).toList();
+        List<HardDisk> disks = Stream.generate(
+                        () -> new HardDisk(simulation, cacheBytes, HardDisk.DEFAULT_READ_AHEAD_BYTES))
+                .limit(diskCount)
+                .toList();
         RepairQueue queue = new RepairQueue(simulation);
         DataServer server = DataServer.open(
                 IntStream.range(0, diskCount)

@@ -24,6 +24,12 @@ public final class AccessTimer {
     /** Fast reads count a little, so that the few which the scheduler has delayed do not decide the figure. */
     private static final long FAST_READ_WORK = ACCESS_BYTES / 32;
 
+    /** A hard disk needs longer for a seek, for a sync, and for a MiB in sequence. */
+    private static final long COSTLY_MICROS = 3000;
+
+    /** A lack of processors delays many calls to flash, but leaves more than one of so many syncs quick. */
+    private static final int SYNCS_PER_QUICK = 4;
+
     private static final int WINDOW_TICKS = 10;
 
     /** One stalled call in an idle window says too little. */
@@ -34,12 +40,15 @@ public final class AccessTimer {
 
     private final LongAdder calls = new LongAdder();
     private final LongAdder work = new LongAdder();
+    private final LongAdder syncs = new LongAdder();
+    private final LongAdder quickSyncs = new LongAdder();
     private final LongAdder busyNanos = new LongAdder();
     private final AtomicLong lastEndNanos = new AtomicLong();
     private final Deque<Sample> window = new ArrayDeque<>();
 
     private volatile @Nullable Ticker ticker;
     private volatile long accessMicros;
+    private volatile boolean costly;
     private long lastTickNanos;
     private boolean wasLate;
 
@@ -50,7 +59,7 @@ public final class AccessTimer {
         SYNC
     }
 
-    private record Sample(long calls, long work, long busyNanos) {}
+    private record Sample(long calls, long work, long busyNanos, long syncs, long quickSyncs) {}
 
     /** Times the calls that begin from now on. */
     public void start(Ticker time) {
@@ -73,6 +82,10 @@ public final class AccessTimer {
 
     void ended(Kind kind, long bytes, long begunNanos, long endNanos) {
         calls.increment();
+        if (kind == Kind.SYNC) {
+            syncs.increment();
+            quickSyncs.add(endNanos - begunNanos < COSTLY_MICROS * 1000 ? 1 : 0);
+        }
         if (kind == Kind.SYNC || endNanos - begunNanos >= DEVICE_NANOS) {
             long lastEnd = lastEndNanos.getAndAccumulate(endNanos, Math::max);
             busyNanos.add(Math.max(0, endNanos - Math.max(begunNanos, lastEnd)));
@@ -91,8 +104,13 @@ public final class AccessTimer {
         }
         long now = time.nanos();
         boolean late = now - lastTickNanos > LATE_TICK_NANOS;
-        Sample sample = new Sample(calls.sumThenReset(), work.sumThenReset(), busyNanos.sumThenReset());
-        window.addLast(late || wasLate ? new Sample(0, 0, 0) : sample);
+        Sample sample = new Sample(
+                calls.sumThenReset(),
+                work.sumThenReset(),
+                busyNanos.sumThenReset(),
+                syncs.sumThenReset(),
+                quickSyncs.sumThenReset());
+        window.addLast(late || wasLate ? new Sample(0, 0, 0, 0, 0) : sample);
         if (window.size() > WINDOW_TICKS) {
             window.removeFirst();
         }
@@ -102,6 +120,9 @@ public final class AccessTimer {
         accessMicros = sum(Sample::calls) < LEAST_CALLS
                 ? 0
                 : Math.max(1, Math.round(sum(Sample::busyNanos) / accesses / 1000));
+        if (accessMicros > 0 && sum(Sample::syncs) > 0) {
+            costly = accessMicros >= COSTLY_MICROS && sum(Sample::quickSyncs) * SYNCS_PER_QUICK < sum(Sample::syncs);
+        }
     }
 
     private long sum(ToLongFunction<Sample> part) {
@@ -111,5 +132,10 @@ public final class AccessTimer {
     /** The figure for the last ten seconds; 0 if the disk was idle. */
     public long accessMicros() {
         return accessMicros;
+    }
+
+    /** Whether accesses took as long as those of a hard disk, in the last ten seconds that had a sync. */
+    public boolean isCostly() {
+        return costly;
     }
 }

@@ -48,4 +48,22 @@ class AccessTimerTest {
         }
         assertThat(timer.accessMicros()).isZero();
     }
+
+    @Test
+    void accessesAreNotCostlyIfManySyncsAreQuick() {
+        syncs(30, 30);
+        assertThat(timer.isCostly()).isTrue();
+
+        syncs(1, 1);
+        assertThat(timer.accessMicros()).isGreaterThan(10_000);
+        assertThat(timer.isCostly()).isFalse();
+    }
+
+    private void syncs(long... millis) {
+        for (long one : millis) {
+            now += one * MILLI;
+            timer.ended(AccessTimer.Kind.SYNC, 0, now - one * MILLI, now);
+        }
+        timer.tick();
+    }
 }

@@ -43,9 +43,12 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, W
         if (RecordLayout.isStaged(length)) {
             return new Staged(memory.staging(), region, dataOffset, length);
         }
-        Optional<PooledBuffer> piece = memory.isLong(length) ? memory.writing().tryAcquire() : Optional.empty();
+        Optional<PooledBuffer> piece =
+                memory.isLong(length) && !disk.speed().timer().isCostly()
+                        ? memory.writing().tryAcquire()
+                        : Optional.empty();
         if (piece.isEmpty()) {
-            return new Direct(memory.staging(), region, dataOffset);
+            return new Direct(disk, memory.staging(), region, dataOffset);
         }
         return region.length() <= memory.writing().bufferBytes()
                 ? new WholeRecordSink(memory.writing(), region, dataOffset, piece.get())
@@ -191,19 +194,30 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, W
         }
     }
 
-    /** A longer one goes straight from the caller's buffers, but for what doesn't fill a page. */
+    /** A longer one goes from the caller's buffers into the page cache, which joins the pieces of concurrent records into long runs. */
     static final class Direct extends RecordSink {
+        /** Bytes are reported to the disk in such steps, so a shorter record never waits for long ones here. */
+        private static final int REPORT_BYTES = 1 << 20;
+
+        private final LocalDisk disk;
+        private long reported;
+
         /** Bytes of data in the region; the rest is at the start of the memory. */
         private long written;
 
         private int carried;
 
-        Direct(BufferPool buffers, Region region, int dataOffset) {
+        Direct(LocalDisk disk, BufferPool buffers, Region region, int dataOffset) {
             super(buffers, region, dataOffset);
+            this.disk = disk;
         }
 
         @Override
         void write(ByteBuffer data) throws IOException {
+            if (written - reported >= REPORT_BYTES) {
+                disk.cached(region, written - reported);
+                reported = written;
+            }
             while (data.hasRemaining()) {
                 if (written % RecordLayout.ALIGNMENT != 0 || !mayCollect()) {
                     written += writeThrough(data, written);

@@ -36,6 +36,8 @@ final class Committer implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
+    private final Condition groupTaken = lock.newCondition();
+    private final CachedBytes cached = new CachedBytes();
 
     /** Guarded by the lock, as are the next three. */
     private List<Pending> waiting = new ArrayList<>();
@@ -106,6 +108,23 @@ final class Committer implements AutoCloseable {
         }
     }
 
+    /**
+     * Counts bytes of an unfinished record that went into the page cache. If too many are there, it waits until their sync begins. The writer must
+     * not sync them itself, because Linux reports a failed write to only one sync, and the committer would miss it.
+     */
+    void cached(Segment segment, long bytes) {
+        lock.lock();
+        try {
+            cached.add(segment, bytes);
+            while (cached.isFull() && !closing) {
+                wake();
+                groupTaken.awaitUninterruptibly();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private void wake() {
         if (asleep) {
             asleep = false;
@@ -142,6 +161,7 @@ final class Committer implements AutoCloseable {
         lock.lock();
         try {
             closing = true;
+            groupTaken.signalAll();
             rest = waiting;
             waiting = new ArrayList<>();
         } finally {
@@ -175,6 +195,8 @@ final class Committer implements AutoCloseable {
             runWrites();
             lock.lock();
             try {
+                cached.leaveTo(waiting);
+                groupTaken.signalAll();
                 if (!waiting.isEmpty() || closing && writes.isEmpty()) {
                     List<Pending> group = waiting;
                     waiting = new ArrayList<>(group.size());
@@ -198,6 +220,7 @@ final class Committer implements AutoCloseable {
         for (Pending pending : group) {
             switch (pending) {
                 case Pending.Append append -> dirty.add(append.region().segment());
+                case Pending.WriteBack back -> dirty.add(back.segment());
                 case Pending.Marking marking -> marks.add(marking.mark());
             }
         }

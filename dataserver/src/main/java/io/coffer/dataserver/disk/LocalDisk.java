@@ -205,6 +205,11 @@ public final class LocalDisk implements AutoCloseable {
         return longWrites.begin(region, data, at);
     }
 
+    /** See {@link Committer#cached}. */
+    public void cached(Region region, long bytes) {
+        committer.cached(region.segment(), bytes);
+    }
+
     /** Begins a commit, which ends with {@link #commit} or {@link #cancel}. */
     public CommitTicket begin() {
         return sequence.begin();

@@ -8,13 +8,21 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.fault.Attempt.Operation;
 import io.coffer.common.io.fault.CrashableFileSystem;
+import io.coffer.common.io.fault.Fault;
+import io.coffer.common.io.fault.FaultRule;
+import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.dataserver.format.DataserverLimits;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,6 +113,33 @@ final class LocalDiskTest {
         assertThat(files.list("")).as("what the next start finds").isEmpty();
     }
 
+    @Test
+    void aFailedSyncOfCachedBytesFailsTheirLaterCommit() throws Exception {
+        FaultyFileSystem files = new FaultyFileSystem(new CrashableFileSystem());
+        try (LocalDisk disk = started(files, OPTIONS)) {
+            Region region = disk.reserve(1, 0, 4096, false);
+            FaultRule rule = files.inject(attempt -> attempt.is(Operation.SYNC), new Fault.InputOutputError())
+                    .times(1);
+            disk.cached(region, DataserverLimits.MAX_CACHED_BYTES);
+            Awaitility.await().until(() -> rule.fired() == 1);
+
+            List<ChunkError> failures = new ArrayList<>();
+            disk.commit(region, disk.begin(), new CommitOutcome() {
+                @Override
+                public void durable() {}
+
+                @Override
+                public void failed(ChunkException why) {
+                    failures.add(why.error());
+                }
+            });
+            disk.stop();
+
+            assertThat(failures).containsExactly(ChunkError.DISK_FAILED);
+            assertThat(region.segment().retire()).as("no pin is left").isTrue();
+        }
+    }
+
     /** Takes room for records of random members until the disk is full, and returns their bytes. */
     private static long fill(LocalDisk disk, int members) {
         long recordBytes = 68 << 10;
@@ -123,7 +158,7 @@ final class LocalDiskTest {
         }
     }
 
-    private static LocalDisk started(CrashableFileSystem files, DiskOptions options) throws Exception {
+    private static LocalDisk started(FileSystem files, DiskOptions options) throws Exception {
         Random random = new Random(1);
         DiskDirectory directory = DiskDirectory.open(files, "/disk", OWNER, 1000, random);
         LocalDisk.Hooks hooks = new LocalDisk.Hooks(List::of, region -> {}, () -> Long.MAX_VALUE, Threads.PLATFORM);

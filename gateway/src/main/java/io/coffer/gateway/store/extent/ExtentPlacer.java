@@ -24,8 +24,10 @@ import io.coffer.gateway.store.placement.VolumePlacement;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
@@ -50,6 +52,8 @@ public final class ExtentPlacer {
     private final ChunkPlaces places;
     private final DegradedWrites degraded;
     private final InstantSource clock;
+    private final Crowding crowding;
+    private final Map<String, Patience> patienceByKind = new ConcurrentHashMap<>();
     private final Supplier<RandomGenerator> random;
     private final RetryBudget kept = new RetryBudget();
     private final AtomicLong turns = new AtomicLong();
@@ -61,6 +65,7 @@ public final class ExtentPlacer {
     public ExtentPlacer(
             ChunkPlaces places, DegradedWrites degraded, InstantSource clock, Supplier<RandomGenerator> random) {
         this.places = places;
+        this.crowding = new Crowding(clock);
         this.degraded = degraded;
         this.clock = clock;
         this.random = random;
@@ -271,7 +276,8 @@ public final class ExtentPlacer {
                 return Optional.empty();
             }
         }
-        return Optional.of(ExtentWriter.open(volume, extent, length, places, encoder, map, defers));
+        Patience patience = patienceByKind.computeIfAbsent(volume.policy(), _ -> new Patience());
+        return Optional.of(ExtentWriter.open(volume, extent, length, places, encoder, map, patience, defers));
     }
 
     /**
@@ -359,13 +365,20 @@ public final class ExtentPlacer {
             String policy, Predicate<Volume> refused, Predicate<Member.Location> avoided, boolean wholeOnly, long turn)
             throws RequestException {
         return placement()
-                .choose(new VolumePlacement.Request(policy, refused, avoided, wholeOnly), turn, clock.millis());
+                .choose(
+                        new VolumePlacement.Request(policy, refused, avoided, wholeOnly, crowding.isCrowded()),
+                        turn,
+                        clock.millis());
     }
 
     private VolumePlacement placement() throws RequestException {
         VolumePlacement current = placement.following(places.maps().get());
         placement = current;
         return current;
+    }
+
+    Crowding crowding() {
+        return crowding;
     }
 
     ExtentId newId() {

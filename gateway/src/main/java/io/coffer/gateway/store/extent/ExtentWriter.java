@@ -72,6 +72,8 @@ final class ExtentWriter implements AutoCloseable {
     private final List<BlockChecksums> checksums;
 
     private final SlowMemberDetector laggards;
+    private final Patience patience;
+    private final AtomicInteger durableCommits = new AtomicInteger();
 
     /** The slots of asynchronous sites that were left out on purpose. */
     private final BitSet deferred = new BitSet();
@@ -100,13 +102,19 @@ final class ExtentWriter implements AutoCloseable {
     private boolean stale;
 
     private ExtentWriter(
-            Volume volume, ExtentId extent, ChunkPlaces places, @Nullable StripeEncoder encoder, ClusterMap map) {
+            Volume volume,
+            ExtentId extent,
+            ChunkPlaces places,
+            @Nullable StripeEncoder encoder,
+            ClusterMap map,
+            Patience patience) {
+        this.patience = patience;
         this.map = map;
         this.encoder = encoder;
         this.checksums = Stream.generate(BlockChecksums::new)
                 .limit(encoder == null ? 1 : volume.scheme().layout().width())
                 .toList();
-        this.laggards = new SlowMemberDetector(volume.members().size());
+        this.laggards = new SlowMemberDetector(volume.members().size(), patience);
         this.volume = volume;
         this.extent = extent;
         this.places = places;
@@ -132,9 +140,10 @@ final class ExtentWriter implements AutoCloseable {
             ChunkPlaces places,
             @Nullable StripeEncoder encoder,
             ClusterMap map,
+            Patience patience,
             boolean defers)
             throws ChunkException {
-        ExtentWriter writer = new ExtentWriter(volume, extent, places, encoder, map);
+        ExtentWriter writer = new ExtentWriter(volume, extent, places, encoder, map, patience);
         ProtectionScheme scheme = volume.scheme();
         long chunkLength = Math.ceilDiv(length, scheme.readQuorum());
         boolean leaveOut =
@@ -286,6 +295,9 @@ final class ExtentWriter implements AutoCloseable {
                     if (failure == null && isWithinLease()) {
                         promptCommits.incrementAndGet();
                     }
+                    if (failure == null && durableCommits.incrementAndGet() == Math.ceilDiv(writers.size(), 2)) {
+                        patience.committed(System.nanoTime() - commitNanos);
+                    }
                     counting.settled(slot, failure == null);
                 });
             }
@@ -310,7 +322,7 @@ final class ExtentWriter implements AutoCloseable {
         try {
             if (encoder == null) {
                 counting.await(toGoOn(), COMMIT_TIMEOUT);
-                counting.awaitRest(toGoOn(), GRACE);
+                counting.awaitRest(toGoOn(), patience.forCommit(GRACE.toNanos()));
             } else {
                 awaitCode(counting);
             }
@@ -332,10 +344,10 @@ final class ExtentWriter implements AutoCloseable {
         long begun = System.nanoTime();
         counting.await(volume.scheme()::isReadQuorum, COMMIT_TIMEOUT);
         long twice = 2 * (System.nanoTime() - begun);
-        counting.await(volume.scheme()::isWriteQuorum, Duration.ofNanos(Math.max(twice, GRACE.toNanos())));
+        counting.await(volume.scheme()::isWriteQuorum, patience.forCommit(Math.max(twice, GRACE.toNanos())));
         counting.awaitRest(
                 volume.scheme()::isWriteQuorum,
-                Duration.ofNanos(Math.clamp(twice, CODED_GRACE.toNanos(), GRACE.toNanos())));
+                patience.forCommit(Math.clamp(twice, CODED_GRACE.toNanos(), GRACE.toNanos())));
     }
 
     /** Whether the extent counts with the members that are left. */

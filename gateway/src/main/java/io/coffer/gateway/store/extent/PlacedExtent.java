@@ -169,7 +169,7 @@ public final class PlacedExtent implements AutoCloseable {
         while (true) {
             ChunkException failure = null;
             try {
-                writer.await();
+                placer.crowding().await(writer, length);
             } catch (ChunkException e) {
                 failure = e;
             }

@@ -11,9 +11,11 @@ final class SlowMemberDetector {
     private static final int FACTOR = 4;
 
     private final long[] waitedNanos;
+    private final Patience patience;
     private long allNanos;
 
-    SlowMemberDetector(int members) {
+    SlowMemberDetector(int members, Patience patience) {
+        this.patience = patience;
         this.waitedNanos = new long[members];
     }
 
@@ -22,6 +24,6 @@ final class SlowMemberDetector {
         waitedNanos[index] += nanos;
         allNanos += nanos;
         long own = waitedNanos[index];
-        return own > LEAST_NANOS && own > FACTOR * (allNanos - own);
+        return own > Math.max(LEAST_NANOS, patience.forStreamNanos()) && own > FACTOR * (allNanos - own);
     }
 }

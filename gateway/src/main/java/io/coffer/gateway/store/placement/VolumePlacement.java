@@ -49,9 +49,20 @@ public final class VolumePlacement {
      * @param refused volumes that must not get it, such as those that have failed it already
      * @param avoided members that take no writes now, whatever the map says
      * @param wholeOnly whether every member has to take it, except those of asynchronous sites
+     * @param crowded whether many short extents are being written, which should share few volumes
      */
     public record Request(
-            String policy, Predicate<Volume> refused, Predicate<Member.Location> avoided, boolean wholeOnly) {}
+            String policy,
+            Predicate<Volume> refused,
+            Predicate<Member.Location> avoided,
+            boolean wholeOnly,
+            boolean crowded) {
+        /** A request without regard to other writers. */
+        public Request(
+                String policy, Predicate<Volume> refused, Predicate<Member.Location> avoided, boolean wholeOnly) {
+            this(policy, refused, avoided, wholeOnly, false);
+        }
+    }
 
     /**
      * The volumes of a section, as far as the map says.
@@ -68,10 +79,10 @@ public final class VolumePlacement {
             return new Rotation(new VolumeRotation(map, volumes), RestingVolumes.among(map, volumes));
         }
 
-        Optional<Volume> next(long turn, long nowMillis, Predicate<Volume> fits) {
-            Optional<Volume> active =
-                    volumes.next(turn, nowMillis, volume -> !resting.contains(volume.id()) && fits.test(volume));
-            return active.isPresent() || resting.isEmpty() ? active : volumes.next(turn, nowMillis, fits);
+        Optional<Volume> next(long turn, long nowMillis, boolean crowded, Predicate<Volume> fits) {
+            Optional<Volume> active = volumes.next(
+                    turn, nowMillis, crowded, volume -> !resting.contains(volume.id()) && fits.test(volume));
+            return active.isPresent() || resting.isEmpty() ? active : volumes.next(turn, nowMillis, crowded, fits);
         }
     }
 
@@ -95,13 +106,13 @@ public final class VolumePlacement {
     public Optional<Volume> choose(Request request, long turn, long nowMillis) {
         Predicate<Volume> isWhole = volume ->
                 !request.refused().test(volume) && isWhole(volume, writableSlots(map, volume, request.avoided()));
-        Optional<Volume> whole = next(request.policy(), Candidates::preferred, turn, nowMillis, isWhole)
-                .or(() -> next(request.policy(), Candidates::spared, turn, nowMillis, isWhole));
+        Optional<Volume> whole = next(request, Candidates::preferred, turn, nowMillis, isWhole)
+                .or(() -> next(request, Candidates::spared, turn, nowMillis, isWhole));
         if (whole.isPresent() || request.wholeOnly()) {
             return whole;
         }
         return next(
-                request.policy(),
+                request,
                 Candidates::withQuorum,
                 turn,
                 nowMillis,
@@ -122,7 +133,8 @@ public final class VolumePlacement {
 
     /** Searches the volumes of one rank, beginning with the section whose turn it is. */
     private Optional<Volume> next(
-            String policy, Function<Candidates, Rotation> rank, long turn, long nowMillis, Predicate<Volume> fits) {
+            Request request, Function<Candidates, Rotation> rank, long turn, long nowMillis, Predicate<Volume> fits) {
+        String policy = request.policy();
         int sections = Math.ceilDiv(map.openVolumeIds(policy).size(), SECTION_VOLUMES);
         long run = turn / SECTION_TURNS;
         Optional<Volume> found = Optional.empty();
@@ -130,7 +142,7 @@ public final class VolumePlacement {
             Section section = new Section(policy, Math.floorMod(run + i, sections), sections);
             long turnInSection = run / sections * SECTION_TURNS + turn % SECTION_TURNS;
             found = rank.apply(ranked.computeIfAbsent(section, this::candidates))
-                    .next(turnInSection, nowMillis, fits);
+                    .next(turnInSection, nowMillis, request.crowded(), fits);
         }
         return found;
     }

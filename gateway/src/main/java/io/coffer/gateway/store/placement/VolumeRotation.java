@@ -10,13 +10,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
  * Orders volumes for new extents so that writers share few volumes at a time, which lets one fsync serve many writes, and every disk
  * gets its turn. Volumes are grouped by their first disk, the groups rotate with each extent, and the volume within a group changes
- * over time. A volume with a fuller disk than the others skips some rounds. Immutable.
+ * over time. A volume with a fuller disk than the others skips some rounds. Thread-safe.
  */
 final class VolumeRotation {
     /** How long the writers of a group stay with one volume. */
@@ -28,7 +29,14 @@ final class VolumeRotation {
      */
     private static final int ROUNDS = 8;
 
+    /** How long concurrent writers stay with one {@link VolumeTeam}. It is short, so that parity moves from disk to disk. */
+    static final long TEAM_MILLIS = 2_000;
+
+    private final List<Volume> volumes;
     private final List<List<Volume>> groups;
+    private volatile Team team = new Team(Long.MIN_VALUE, List.of());
+
+    private record Team(long number, List<Volume> volumes) {}
 
     /** The volumes that skip rounds, with the number of those that they take part in. */
     private final Map<VolumeId, Integer> rounds = new HashMap<>();
@@ -48,15 +56,42 @@ final class VolumeRotation {
         }
         byDisk.values().forEach(group -> group.sort(Comparator.comparing(Volume::id)));
         groups = List.copyOf(byDisk.values());
+        this.volumes = volumes.stream().sorted(Comparator.comparing(Volume::id)).toList();
     }
 
     /** The volume whose turn it is, or the first one after it that fits. No volume behind that one is looked at. */
-    Optional<Volume> next(long turn, long nowMillis, Predicate<Volume> fits) {
+    Optional<Volume> next(long turn, long nowMillis, boolean crowded, Predicate<Volume> fits) {
+        List<Volume> few = crowded && groups.size() > 1 ? team(nowMillis / TEAM_MILLIS) : List.of();
+        if (!few.isEmpty()) {
+            Volume due = few.get(Math.floorMod(turn, few.size()));
+            if (takesPart(due, turn / few.size()) && fits.test(due)) {
+                return Optional.of(due);
+            }
+            // The turns that one volume declines have a pattern, which must not lead them all to the same other volume.
+            return amongAll(new SplittableRandom(turn).nextInt(Integer.MAX_VALUE), nowMillis, fits);
+        }
+        return amongAll(turn, nowMillis, fits);
+    }
+
+    private List<Volume> team(long number) {
+        Team known = team;
+        if (known.number != number) {
+            known = new Team(number, VolumeTeam.around(number, volumes, groups.size()));
+            team = known;
+        }
+        return known.volumes;
+    }
+
+    private boolean takesPart(Volume volume, long round) {
+        return Math.floorMod(round, ROUNDS) < rounds.getOrDefault(volume.id(), ROUNDS);
+    }
+
+    private Optional<Volume> amongAll(long turn, long nowMillis, Predicate<Volume> fits) {
         if (rounds.isEmpty()) {
             return first(turn, nowMillis, fits);
         }
-        int round = Math.floorMod(turn / groups.size(), ROUNDS);
-        Predicate<Volume> takesPart = volume -> round < rounds.getOrDefault(volume.id(), ROUNDS);
+
+        Predicate<Volume> takesPart = volume -> takesPart(volume, turn / groups.size());
         return first(turn, nowMillis, takesPart.and(fits)).or(() -> first(turn, nowMillis, fits));
     }
 

@@ -229,6 +229,47 @@ class VolumePlacementTest {
         assertThat(choose(0, 0)).contains(tight);
     }
 
+    @Test
+    void crowdedWritersShareTheFewestVolumesThatLoadAllDisksEvenly() {
+        ring(6);
+        assertThat(crowdedChoices(0)).containsOnly(volumes.get(0), volumes.get(3));
+        assertThat(crowdedChoices(VolumeRotation.TEAM_MILLIS)).containsOnly(volumes.get(1), volumes.get(4));
+
+        refused.add(volumes.getFirst());
+        assertThat(crowdedChoices(0)).hasSameElementsAs(volumes.subList(1, 6));
+    }
+
+    @Test
+    void crowdedWritersUseAllVolumesIfFewerWouldOverloadADisk() {
+        ring(7);
+        volumes.subList(3, 7).clear();
+        assertThat(crowdedChoices(0)).hasSameElementsAs(volumes);
+    }
+
+    @Test
+    void crowdedWritersSpareAFullerDisk() {
+        ring(6);
+        report(0, Disk.State.HEALTHY, 25);
+        assertThat(crowdedChoices(0))
+                .filteredOn(volume -> volume.disks().contains(disks.getFirst().id()))
+                .hasSizeBetween(16, 40);
+    }
+
+    private void ring(int size) {
+        for (int disk = 0; disk < size; disk++) {
+            disk(disk, Disk.State.HEALTHY);
+            volume("p", Volume.State.OPEN, disk, (disk + 1) % size, (disk + 2) % size);
+        }
+    }
+
+    private List<Volume> crowdedChoices(long now) {
+        VolumePlacement placement = new VolumePlacement(map());
+        var request = new VolumePlacement.Request("p", refused::contains, avoided::contains, false, true);
+        return IntStream.range(0, 160)
+                .mapToObj(turn -> placement.choose(request, turn, now).orElseThrow())
+                .toList();
+    }
+
     private void report(int disk, Disk.State state, long freeBytes) {
         disks.set(disk, disks.get(disk).withReport(state, 100, freeBytes));
     }
