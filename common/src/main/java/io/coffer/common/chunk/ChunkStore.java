@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the chunks on one node's disks. It is called directly within a process or over the network. Thread-safe. */
@@ -46,6 +47,11 @@ public interface ChunkStore {
      * @throws ChunkException NOT_FOUND, CORRUPT, DISK_FAILED, STALE_EPOCH, UNAVAILABLE
      */
     void read(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException;
+
+    /** Reads for a caller that knows its next reads. A node of an older release ignores the hint. */
+    default void read(ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint) throws ChunkException {
+        read(chunk, offset, target);
+    }
 
     /**
      * Reads like {@link #read}, but only if that waits for neither the network nor a disk.
@@ -156,5 +162,10 @@ public interface ChunkStore {
     /** About how many bytes the node has moved for requests of clients since it started, or {@link #UNKNOWN}. Repair yields to them. */
     default long clientBytes() throws ChunkException {
         return UNKNOWN;
+    }
+
+    /** The disks on which upkeep has used up its share while clients want the rest. A node of an older release names none. */
+    default Set<DiskId> crowdedDisks() throws ChunkException {
+        return Set.of();
     }
 }

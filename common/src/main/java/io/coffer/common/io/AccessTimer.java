@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccessTimer {
     /** Transferring this many bytes counts as one more access, as it takes a hard disk about as long as a seek. */
-    private static final long ACCESS_BYTES = 1 << 20;
+    public static final long ACCESS_BYTES = 1 << 20;
 
     /** A faster read or write has probably met only the page cache. */
     private static final long DEVICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -50,11 +50,13 @@ public final class AccessTimer {
     private volatile long accessMicros;
     private volatile boolean costly;
     private long lastTickNanos;
+    private long tickedBusyNanos;
     private boolean wasLate;
 
     /** The calls that are timed. */
     public enum Kind {
         READ,
+        PREFETCH,
         WRITE,
         SYNC
     }
@@ -91,8 +93,8 @@ public final class AccessTimer {
             busyNanos.add(Math.max(0, endNanos - Math.max(begunNanos, lastEnd)));
             work.add(ACCESS_BYTES + bytes);
         } else {
-            // Written bytes cost their time in the next sync.
-            work.add(kind == Kind.WRITE ? bytes : FAST_READ_WORK);
+            // Written bytes cost their time in the next sync, and prefetched ones in the reads that wait for them.
+            work.add(kind == Kind.READ ? FAST_READ_WORK : bytes);
         }
     }
 
@@ -104,13 +106,15 @@ public final class AccessTimer {
         }
         long now = time.nanos();
         boolean late = now - lastTickNanos > LATE_TICK_NANOS;
+        long busy = busyNanos();
         Sample sample = new Sample(
                 calls.sumThenReset(),
                 work.sumThenReset(),
-                busyNanos.sumThenReset(),
+                busy - tickedBusyNanos,
                 syncs.sumThenReset(),
                 quickSyncs.sumThenReset());
         window.addLast(late || wasLate ? new Sample(0, 0, 0, 0, 0) : sample);
+        tickedBusyNanos = busy;
         if (window.size() > WINDOW_TICKS) {
             window.removeFirst();
         }
@@ -123,6 +127,11 @@ public final class AccessTimer {
         if (accessMicros > 0 && sum(Sample::syncs) > 0) {
             costly = accessMicros >= COSTLY_MICROS && sum(Sample::quickSyncs) * SYNCS_PER_QUICK < sum(Sample::syncs);
         }
+    }
+
+    /** The time for which calls have waited for the disk since the start. */
+    public long busyNanos() {
+        return busyNanos.sum();
     }
 
     private long sum(ToLongFunction<Sample> part) {

@@ -35,6 +35,7 @@ final class Libc {
     static final int FALLOC_FL_PUNCH_HOLE = 2;
 
     private static final int RWF_NOWAIT = 8;
+    private static final int POSIX_FADV_WILLNEED = 3;
     private static final int POSIX_FADV_DONTNEED = 4;
     private static final int SEEK_END = 2;
     private static final int F_DUPFD_CLOEXEC = 1030;
@@ -312,8 +313,17 @@ final class Libc {
 
     /** Drops the clean pages of a file from the page cache. Returns false if the system declines. */
     boolean dropCache(int fd) {
+        return advise(fd, 0, 0, POSIX_FADV_DONTNEED);
+    }
+
+    /** Begins to read a range into the page cache. Returns false if the system declines. */
+    boolean prefetch(int fd, long position, long length) {
+        return advise(fd, position, length, POSIX_FADV_WILLNEED);
+    }
+
+    private boolean advise(int fd, long position, long length, int advice) {
         try {
-            return (int) fadvise.invokeExact(STATE.get(), fd, 0L, 0L, POSIX_FADV_DONTNEED) == 0;
+            return (int) fadvise.invokeExact(STATE.get(), fd, position, length, advice) == 0;
         } catch (Throwable t) {
             throw unexpected(t);
         }

@@ -20,6 +20,9 @@ final class NativeStorageFile implements StorageFile {
     /** Heap buffers are copied through native memory in steps of this, so that a large one needs little of it. */
     private static final int HEAP_STEP_BYTES = 256 * 1024;
 
+    /** Linux cuts each advice to the device's read-ahead or request size, whichever is larger. This is the default of the first. */
+    private static final int PREFETCH_STEP_BYTES = 128 * 1024;
+
     private static final int CLOSED = Integer.MIN_VALUE;
     private static final VarHandle USES;
 
@@ -97,6 +100,20 @@ final class NativeStorageFile implements StorageFile {
         enter();
         try {
             libc.dropCache(fd);
+        } finally {
+            exit();
+        }
+    }
+
+    @Override
+    public void prefetch(long position, long length) throws IOException {
+        requireRange(position, length);
+        enter();
+        try {
+            long done = 0;
+            while (done < length && libc.prefetch(fd, position + done, Math.min(PREFETCH_STEP_BYTES, length - done))) {
+                done += PREFETCH_STEP_BYTES;
+            }
         } finally {
             exit();
         }

@@ -39,6 +39,9 @@ public interface StorageFile extends Closeable {
     /** Has the next reads of synced bytes go to the disk, where the system allows it. A scrub would otherwise verify only the page cache. */
     default void dropCache() throws IOException {}
 
+    /** Begins to read a range into the page cache, where the system allows it. It may wait for room in the disk's queue. */
+    default void prefetch(long position, long length) throws IOException {}
+
     /**
      * Writes all that remains in {@code source}; past the end, the file grows and the gap reads as zeros. When it throws, any
      * part may have been written, and where {@code source} stands is undefined.

@@ -115,6 +115,14 @@ public final class WatchedFileSystem implements FileSystem {
         }
 
         @Override
+        public void prefetch(long position, long length) throws IOException {
+            timer.time(AccessTimer.Kind.PREFETCH, length, () -> {
+                calls.run(READ, () -> file.prefetch(position, length));
+                return length;
+            });
+        }
+
+        @Override
         public void write(ByteBuffer source, long position) throws IOException {
             timed(AccessTimer.Kind.WRITE, source.remaining(), () -> file.write(source, position));
         }

@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -199,5 +203,21 @@ class RealFileSystemTest extends FileSystemContract {
         assertThat(kept.space()).isEqualTo(new FileSystem.Space(all.totalBytes(), 0));
         kept.createDirectories("sub");
         assertThat(kept.subdirectory("sub").space().usableBytes()).isZero();
+    }
+
+    /** Linux would cut a single advice of this length short. */
+    @Test
+    void aLongRangeIsPrefetchedAsAWhole() throws Exception {
+        try (StorageFile file = files.open("cold", OpenMode.CREATE);
+                FileChannel channel = FileChannel.open(directory.resolve("cold"));
+                Arena arena = Arena.ofConfined()) {
+            file.write(ByteBuffer.allocate(8 * MIB), 0);
+            file.sync();
+            file.dropCache();
+            MemorySegment pages = channel.map(FileChannel.MapMode.READ_ONLY, 0, 8 * MIB, arena);
+            assumeTrue(!pages.isLoaded(), "the file system keeps everything in memory");
+            file.prefetch(0, 8 * MIB);
+            Awaitility.await().pollInSameThread().until(pages::isLoaded);
+        }
     }
 }

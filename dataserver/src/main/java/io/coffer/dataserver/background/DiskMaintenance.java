@@ -166,7 +166,10 @@ public final class DiskMaintenance {
     private void compact(long elapsedNanos) throws ChunkException {
         compactBytes = paid(compactBytes, rates.compactBytesPerSecond(), elapsedNanos);
         compacting |= choosing.isDue(disk.compaction().conditions(), elapsedNanos);
-        if (compacting && compactBytes >= MIN_STEP_BYTES) {
+        // A disk that is short of space needs compaction more than its clients need speed.
+        boolean yields = disk.speed().share().isUsedUp()
+                && !disk.compaction().conditions().tight();
+        if (compacting && compactBytes >= MIN_STEP_BYTES && !yields) {
             long moved = disk.compaction().step((long) compactBytes);
             compactBytes -= moved;
             compacting = moved > 0;

@@ -5,6 +5,7 @@ import io.coffer.common.concurrent.Threads;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.chunk.ChunkDisk;
+import io.coffer.dataserver.disk.DiskSpeed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -118,7 +119,9 @@ public final class Maintenance implements AutoCloseable {
         while (pause(closed, TICK)) {
             for (Upkeep upkeep : running) {
                 upkeep.disk().hangWatch().tick();
-                upkeep.disk().speed().timer().tick();
+                DiskSpeed speed = upkeep.disk().speed();
+                speed.timer().tick();
+                speed.share().advance(TICK.toNanos(), speed.timer().busyNanos());
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.coffer.dataserver.background;
 
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.chunk.ChunkDisk;
 import io.coffer.dataserver.chunk.DiskScrub;
@@ -46,8 +47,10 @@ final class PacedScrub implements UpkeepJob.Step {
         long rate = rates.scrubBytesPerSecond(live, live - pass.done() - readBytes, leftMillis);
         allowedBytes += (double) rate * elapsedNanos / TimeUnit.SECONDS.toNanos(1);
         allowedBytes = Math.min(allowedBytes, Math.max(MIN_STEP_BYTES, (double) rate * 2));
-        dueSoon = allowedBytes + rate >= Math.min(MIN_STEP_BYTES, live);
-        if (allowedBytes >= Math.min(MIN_STEP_BYTES, live)) {
+        // Each step costs a hard disk two seeks.
+        long stepBytes = Math.min(Math.clamp(rate / 2, MIN_STEP_BYTES, ReadHint.MAX_AHEAD), live);
+        dueSoon = allowedBytes + rate >= stepBytes;
+        if (allowedBytes >= stepBytes) {
             step(pass, now);
         }
     }

@@ -359,6 +359,7 @@ public final class ChunkDisk implements AutoCloseable {
     private void written(ChunkKey key, ChunkEntry entry, Region region, WritePurpose purpose) {
         RecentEntries.Recent now = new RecentEntries.Recent(entry);
         recent.put(key, now);
+        speed().share().count(purpose != WritePurpose.CREATE, entry.length());
         if (purpose == WritePurpose.CREATE) {
             counters.writtenChunks.increment();
             counters.writtenBytes.add(entry.length());

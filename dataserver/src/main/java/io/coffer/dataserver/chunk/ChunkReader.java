@@ -4,6 +4,7 @@ import io.coffer.common.checksum.BlockChecksums;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.LocatedChunk;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.dataserver.disk.LocalDisk;
@@ -39,11 +40,13 @@ final class ChunkReader {
 
     private final LocalDisk disk;
     private final BufferPool buffers;
+    private final Prefetches prefetches;
 
     /** @param buffers buffers that are a little larger than one block */
     ChunkReader(LocalDisk disk, BufferPool buffers) {
         this.disk = disk;
         this.buffers = buffers;
+        this.prefetches = new Prefetches(disk.speed().share());
     }
 
     /** How a read ended. */
@@ -65,10 +68,17 @@ final class ChunkReader {
     /**
      * Fills the target from an offset within the chunk.
      *
+     * @param hint null for a scan, which prefetches for itself
      * @param pieces receives the checksums of the bytes read, split at block boundaries; null if not needed
      * @throws IOException if the disk cannot be read; a damaged segment is reported as a mismatch
      */
-    Outcome read(ChunkKey key, HotChunks.Hot located, long offset, ByteBuffer target, int @Nullable [] pieces)
+    Outcome read(
+            ChunkKey key,
+            HotChunks.Hot located,
+            long offset,
+            ByteBuffer target,
+            @Nullable ReadHint hint,
+            int @Nullable [] pieces)
             throws IOException {
         ChunkEntry entry = located.entry();
         Segment segment = disk.segment(entry.place().segment());
@@ -80,7 +90,10 @@ final class ChunkReader {
                 return Outcome.GONE;
             }
             try {
-                Outcome outcome = read(segment, fromDisk(segment), key, located, offset, target, pieces);
+                Source source = hint == null
+                        ? fromDisk(segment)
+                        : prefetching(segment, located, offset, target.remaining(), hint);
+                Outcome outcome = read(segment, source, key, located, offset, target, pieces);
                 if (outcome.result() == Result.MISMATCH
                         && segment.pin(entry.place().generation())) {
                     segment.unpin(); // The pin has checked the header, which tells whether the whole file is lost.
@@ -120,6 +133,20 @@ final class ChunkReader {
         boolean fill(ByteBuffer target, long position) throws IOException;
     }
 
+    /** Bytes in the page cache cost no further system call. */
+    private Source prefetching(Segment segment, HotChunks.Hot located, long offset, int length, ReadHint hint) {
+        boolean[] missed = {false};
+        return (target, position) -> {
+            int start = target.position();
+            if (!missed[0] && !segment.file().readCached(target, position)) {
+                missed[0] = true;
+                target.position(start);
+                prefetches.before(segment, located, offset, length, hint);
+            }
+            return fromDisk(segment).fill(target, position);
+        };
+    }
+
     private static Source fromDisk(Segment segment) {
         return (target, position) -> {
             segment.file().readFully(target, position);
@@ -152,7 +179,7 @@ final class ChunkReader {
      *     does not find the guard in memory has the dataserver read the bytes, and locates the chunk again for its next read
      */
     @Nullable
-    LocatedChunk place(ChunkKey key, HotChunks.Hot located, boolean cold) throws ChunkException {
+    LocatedChunk place(ChunkKey key, HotChunks.Hot located, boolean cold, ReadHint hint) throws ChunkException {
         ChunkEntry entry = located.entry();
         boolean check = !cold || entry.needsTable();
         Segment segment = disk.segment(entry.place().segment());
@@ -163,7 +190,9 @@ final class ChunkReader {
             try {
                 int[] checksums = located.table();
                 if (checksums == null) {
-                    checksums = entry.needsTable() ? table(segment, key, entry) : entry.checksums();
+                    checksums = entry.needsTable()
+                            ? table(segment, prefetching(segment, located, 0, 0, hint), key, entry)
+                            : entry.checksums();
                 }
                 ByteBuffer guard = segment.isUnchecked()
                         ? ByteBuffer.allocate(GUARD_BYTES).put(0, NO_HEADER)
@@ -267,10 +296,6 @@ final class ChunkReader {
     }
 
     /** The table out of the record, or null if the record isn't that chunk's or damaged. */
-    int @Nullable [] table(Segment segment, ChunkKey key, ChunkEntry entry) throws IOException {
-        return table(segment, fromDisk(segment), key, entry);
-    }
-
     private int @Nullable [] table(Segment segment, Source source, ChunkKey key, ChunkEntry entry) throws IOException {
         try (PooledBuffer pooled = acquire()) {
             ByteBuffer head =

@@ -4,6 +4,7 @@ import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.LocatedChunk;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.io.BuffersExhaustedException;
 import io.coffer.common.io.PendingCalls;
 import io.coffer.dataserver.disk.DiskHealth;
@@ -138,7 +139,8 @@ final class ChunkReads {
     }
 
     /** @param pieces receives the checksums of the bytes read, split at block boundaries; null if not needed */
-    void read(ChunkAddress address, long offset, ByteBuffer target, int @Nullable [] pieces) throws ChunkException {
+    void read(ChunkAddress address, long offset, ByteBuffer target, ReadHint hint, int @Nullable [] pieces)
+            throws ChunkException {
         health.requireReadable();
         ChunkKey key = ChunkKey.of(address);
         int start = target.position();
@@ -154,7 +156,7 @@ final class ChunkReads {
             if (last != null && last.place().equals(entry.place())) {
                 break; // nobody moved it: the bytes are bad
             }
-            ChunkReader.Outcome outcome = read(key, located, offset, target, pieces);
+            ChunkReader.Outcome outcome = read(key, located, offset, target, hint, pieces);
             if (outcome.result() == ChunkReader.Result.DONE) {
                 keepTable(key, located, outcome.table(), stamp);
                 counters.reads.increment();
@@ -175,12 +177,12 @@ final class ChunkReads {
         return new ChunkException(ChunkError.NOT_FOUND, key + " isn't on disk " + path);
     }
 
-    LocatedChunk place(ChunkAddress address) throws ChunkException {
+    LocatedChunk place(ChunkAddress address, ReadHint hint) throws ChunkException {
         health.requireReadable();
         ChunkKey key = ChunkKey.of(address);
         boolean cold = hot.get(key) == null && recent.get(key) == null;
         HotChunks.Hot located = locate(key);
-        LocatedChunk place = located == null ? null : reader.place(key, located, cold);
+        LocatedChunk place = located == null ? null : reader.place(key, located, cold, hint);
         if (place == null) {
             throw notHere(key);
         }
@@ -196,10 +198,15 @@ final class ChunkReads {
 
     /** See {@link ChunkReader#read}. A chunk that can't be read was reported when this throws DISK_FAILED. */
     ChunkReader.Outcome read(
-            ChunkKey key, HotChunks.Hot located, long offset, ByteBuffer target, int @Nullable [] pieces)
+            ChunkKey key,
+            HotChunks.Hot located,
+            long offset,
+            ByteBuffer target,
+            @Nullable ReadHint hint,
+            int @Nullable [] pieces)
             throws ChunkException {
         try {
-            ChunkReader.Outcome outcome = reader.read(key, located, offset, target, pieces);
+            ChunkReader.Outcome outcome = reader.read(key, located, offset, target, hint, pieces);
             health.readSucceeded();
             return outcome;
         } catch (BuffersExhaustedException e) {
@@ -215,7 +222,7 @@ final class ChunkReads {
     ChunkReader.@Nullable Outcome readOrReport(ChunkKey key, HotChunks.Hot located, long offset, ByteBuffer target)
             throws ChunkException {
         try {
-            ChunkReader.Outcome outcome = read(key, located, offset, target, null);
+            ChunkReader.Outcome outcome = read(key, located, offset, target, null, null);
             if (outcome.result() == ChunkReader.Result.DONE) {
                 return outcome;
             }

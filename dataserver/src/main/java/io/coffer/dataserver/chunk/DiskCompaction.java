@@ -220,7 +220,9 @@ public final class DiskCompaction {
             return true;
         }
         try {
-            SegmentScanner scanner = new SegmentScanner(segment, current.position, segment.tail(), scanBuffer());
+            var ahead = new Prefetches.Scan(segment, moves.budget, disk.speed().share(), true);
+            SegmentScanner scanner =
+                    new SegmentScanner(segment, current.position, segment.tail(), scanBuffer()).with(ahead);
             while (moves.bytes < moves.budget) {
                 ScannedRecord record = scanner.next();
                 if (record == null) {
@@ -228,7 +230,7 @@ public final class DiskCompaction {
                 }
                 current.position = record.end();
                 if (record.header().content() instanceof RecordContent.Chunk chunk) {
-                    moveIfLive(chunk.key(), record.header().place(), moves);
+                    moveIfLive(chunk.key(), record.header().place(), moves, ahead);
                 }
             }
             return false;
@@ -238,7 +240,7 @@ public final class DiskCompaction {
     }
 
     /** Live records whose header is damaged are known to the index only. */
-    private void moveUnseen(Compaction current, Moves moves) throws ChunkException {
+    private void moveUnseen(Compaction current, Moves moves) throws IOException {
         List<Map.Entry<ChunkKey, RecordPlace>> unseen = new ArrayList<>();
         try {
             index.chunks(null, (key, entry) -> {
@@ -252,29 +254,32 @@ public final class DiskCompaction {
             throw reads.indexFailed(e);
         }
         for (Map.Entry<ChunkKey, RecordPlace> chunk : unseen) {
-            moveIfLive(chunk.getKey(), chunk.getValue(), moves);
+            moveIfLive(chunk.getKey(), chunk.getValue(), moves, _ -> {});
         }
     }
 
-    private void moveIfLive(ChunkKey key, RecordPlace place, Moves moves) throws ChunkException {
+    private void moveIfLive(ChunkKey key, RecordPlace place, Moves moves, SegmentScanner.Ahead ahead)
+            throws IOException {
         ChunkEntry entry = reads.lookup(key);
         if (entry != null && entry.place().equals(place) && entry.state() == ChunkEntry.State.LIVE) {
             ChunkWriter writer = chunks.move(key, entry);
             if (writer != null) {
                 try (writer) {
-                    copy(key, entry, writer, moves);
+                    copy(key, entry, writer, moves, ahead);
                 }
             }
         }
     }
 
     /** A chunk that can't be read is reported, and stays where it is. */
-    private void copy(ChunkKey key, ChunkEntry entry, ChunkWriter writer, Moves moves) throws ChunkException {
+    private void copy(ChunkKey key, ChunkEntry entry, ChunkWriter writer, Moves moves, SegmentScanner.Ahead ahead)
+            throws IOException {
         ByteBuffer buffer = moveBuffer();
         int[] table = null;
         long offset = 0;
         do {
             buffer.clear().limit((int) Math.min(buffer.capacity(), entry.length() - offset));
+            ahead.reach(entry.place().offset() + entry.dataOffset() + offset);
             ChunkReader.Outcome outcome = reads.readOrReport(key, new HotChunks.Hot(entry, table), offset, buffer);
             if (outcome == null) {
                 return;

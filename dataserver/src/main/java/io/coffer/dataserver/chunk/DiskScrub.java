@@ -127,13 +127,17 @@ public final class DiskScrub {
                     if (current.position == SegmentHeader.RECORDS_START) {
                         current.segment.file().dropCache();
                     }
-                    SegmentScanner scanner =
-                            new SegmentScanner(current.segment, current.position, end(current.segment), scanBuffer());
+                    // A scrub does not count as upkeep: it cannot wait, and would take the share away from repair.
+                    var ahead = new Prefetches.Scan(
+                            current.segment, budgetBytes, disk.speed().share(), false);
+                    SegmentScanner scanner = new SegmentScanner(
+                                    current.segment, current.position, end(current.segment), scanBuffer())
+                            .with(ahead);
                     over = false;
                     while (!over && bytes < budgetBytes) {
                         ScannedRecord record = scanner.next();
                         over = record == null;
-                        bytes += record == null ? 0 : check(current, record);
+                        bytes += record == null ? 0 : check(current, record, ahead);
                     }
                     current.position = scanner.position();
                     current.leftEarly = scanner.unreadable() != null;
@@ -180,21 +184,22 @@ public final class DiskScrub {
         return segment.phase() == Segment.Phase.DAMAGED ? segment.size() : segment.covered();
     }
 
-    private long check(Round current, ScannedRecord record) throws ChunkException {
+    private long check(Round current, ScannedRecord record, SegmentScanner.Ahead ahead) throws ChunkException {
         if (!(record.header().content() instanceof RecordContent.Chunk chunk)
                 || !isLive(chunk.key(), record.header().place())) {
             return 0;
         }
         current.seen.put(record.header().place().offset(), chunk.key());
-        verify(current.segment, chunk.key(), record);
+        verify(current.segment, chunk.key(), record, ahead);
         return record.header().recordBytes();
     }
 
-    private void verify(Segment segment, ChunkKey key, ScannedRecord record) throws ChunkException {
+    private void verify(Segment segment, ChunkKey key, ScannedRecord record, SegmentScanner.Ahead ahead)
+            throws ChunkException {
         IOException failure = null;
         boolean good = false;
         try {
-            good = SegmentScanner.verify(segment, record, dataBuffer());
+            good = SegmentScanner.verify(segment, record, dataBuffer(), ahead);
             disk.health().readSucceeded();
         } catch (IOException e) {
             failure = e;

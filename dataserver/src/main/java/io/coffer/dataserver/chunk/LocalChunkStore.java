@@ -9,6 +9,7 @@ import io.coffer.common.chunk.ChunkPage;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.LocatedChunk;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.hardware.HostHardware;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,23 +163,36 @@ public final class LocalChunkStore implements OwnChunks {
     }
 
     @Override
+    public Set<DiskId> crowdedDisks() {
+        return disks.values().stream()
+                .filter(disk -> disk.speed().share().isOverdrawn())
+                .map(ChunkDisk::id)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
     public LocalChunkWriter replace(ChunkDescriptor descriptor) throws ChunkException {
         return diskToChange(descriptor.address()).replace(descriptor);
     }
 
     @Override
     public void read(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException {
-        count(target.remaining());
-        diskOf(chunk).reads().read(chunk, offset, target, null);
+        read(chunk, offset, target, ReadHint.NONE);
+    }
+
+    @Override
+    public void read(ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint) throws ChunkException {
+        read(chunk, offset, target, hint, null);
     }
 
     /**
      * Reads bytes and returns their checksums, so that the receiver can verify them again. A piece ends at each block boundary, so
      * there are {@link BlockChecksums#piecesIn} pieces.
      */
-    public void read(ChunkAddress chunk, long offset, ByteBuffer target, int[] pieces) throws ChunkException {
+    public void read(ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint, int @Nullable [] pieces)
+            throws ChunkException {
         count(target.remaining());
-        diskOf(chunk).reads().read(chunk, offset, target, pieces);
+        diskOf(chunk).reads().read(chunk, offset, target, hint, pieces);
     }
 
     /**
@@ -185,8 +200,8 @@ public final class LocalChunkStore implements OwnChunks {
      *
      * @throws ChunkException NOT_FOUND, CORRUPT, DISK_FAILED, STALE_EPOCH
      */
-    public LocatedChunk locate(ChunkAddress chunk) throws ChunkException {
-        LocatedChunk place = diskOf(chunk).reads().place(chunk);
+    public LocatedChunk locate(ChunkAddress chunk, ReadHint fromStart) throws ChunkException {
+        LocatedChunk place = diskOf(chunk).reads().place(chunk, fromStart);
         count(place.length());
         return place;
     }

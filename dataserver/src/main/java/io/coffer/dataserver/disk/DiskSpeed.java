@@ -26,6 +26,7 @@ public final class DiskSpeed {
     private static final long PROBE_EVERY_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final AccessTimer timer = new AccessTimer();
+    private final UpkeepShare share = new UpkeepShare();
     private final DiskDirectory directory;
     private final DiskHealth health;
     private final FileSystem files;
@@ -46,6 +47,10 @@ public final class DiskSpeed {
 
     public AccessTimer timer() {
         return timer;
+    }
+
+    public UpkeepShare share() {
+        return share;
     }
 
     public void follow(ClusterMap map) {

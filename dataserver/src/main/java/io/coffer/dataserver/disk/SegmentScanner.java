@@ -36,6 +36,7 @@ public final class SegmentScanner {
     private long bufferStart;
 
     private long position;
+    private Ahead ahead = _ -> {};
     private int unreadableInARow;
     private @Nullable IOException unreadable;
 
@@ -51,6 +52,17 @@ public final class SegmentScanner {
         this.position = Math.max(from, SegmentHeader.RECORDS_START);
         this.bufferStart = position;
         buffer.limit(0);
+    }
+
+    /** Is told the position of each read before it is made. */
+    @FunctionalInterface
+    public interface Ahead {
+        void reach(long position) throws IOException;
+    }
+
+    public SegmentScanner with(Ahead prefetching) {
+        ahead = prefetching;
+        return this;
     }
 
     public static ByteBuffer newBuffer() {
@@ -135,6 +147,7 @@ public final class SegmentScanner {
         buffer.clear().limit(wanted);
         bufferStart = position;
         try {
+            ahead.reach(position);
             segment.file().readFully(buffer, position);
         } catch (EOFException e) {
             LOG.error("{} is cut off after {} bytes", segment, position + buffer.position());
@@ -153,6 +166,11 @@ public final class SegmentScanner {
      * @throws IOException if it can't be read
      */
     public static boolean verify(Segment segment, ScannedRecord record, ByteBuffer scratch) throws IOException {
+        return verify(segment, record, scratch, _ -> {});
+    }
+
+    public static boolean verify(Segment segment, ScannedRecord record, ByteBuffer scratch, Ahead ahead)
+            throws IOException {
         int[] checksums = record.checksums();
         if (checksums == null) {
             return false;
@@ -162,7 +180,9 @@ public final class SegmentScanner {
         for (long done = 0; done < header.length(); done += step) {
             scratch.clear().limit((int) Math.min(step, header.length() - done));
             try {
-                segment.file().readFully(scratch, header.place().offset() + header.dataOffset() + done);
+                long at = header.place().offset() + header.dataOffset() + done;
+                ahead.reach(at);
+                segment.file().readFully(scratch, at);
             } catch (EOFException e) {
                 return false;
             }

@@ -8,6 +8,7 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
@@ -178,12 +179,26 @@ final class ChunkCopier {
         try {
             ChunkStore store = reached(source);
             return write(descriptor, pieces, 1, (offset, buffers) -> {
-                read(store, source.chunk(volume, extent), offset, buffers[0].duplicate());
+                read(
+                        store,
+                        source.chunk(volume, extent),
+                        offset,
+                        buffers[0].duplicate(),
+                        hint(volume, found, index, offset + buffers[0].remaining()));
                 return true;
             });
         } catch (SourceException e) {
             return e.isAbsent() ? Outcome.ABSENT : unreadable(extent, source, e);
         }
+    }
+
+    /**
+     * The hint for a read of a chunk that ends at an offset. An empty member also needs the chunks behind it: they are listed by age, which is the
+     * order of their segments. Long chunks are runs by themselves, and the next one may be read from other sources.
+     */
+    static ReadHint hint(Volume volume, ChunkDescriptor chunk, int index, long end) {
+        boolean goesOn = volume.members().get(index).isBehindFromTheStart() && chunk.length() <= ReadHint.MAX_AHEAD / 4;
+        return new ReadHint(goesOn ? ReadHint.MAX_AHEAD : (int) (chunk.length() - end), true);
     }
 
     /** Supplies the bytes of a chunk, piece by piece. */
@@ -240,10 +255,10 @@ final class ChunkCopier {
         }
     }
 
-    private static void read(ChunkStore store, ChunkAddress source, long offset, ByteBuffer piece)
+    private static void read(ChunkStore store, ChunkAddress source, long offset, ByteBuffer piece, ReadHint hint)
             throws SourceException {
         try {
-            store.read(source, offset, piece);
+            store.read(source, offset, piece, hint);
         } catch (ChunkException e) {
             throw new SourceException(e);
         }

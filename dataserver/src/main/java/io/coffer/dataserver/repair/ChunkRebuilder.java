@@ -254,7 +254,12 @@ final class ChunkRebuilder {
 
             private boolean read(ChunkSource source, long offset, ByteBuffer cell) {
                 try {
-                    copier.store(source).read(source.chunk(volume, extent), offset, cell.duplicate());
+                    copier.store(source)
+                            .read(
+                                    source.chunk(volume, extent),
+                                    offset,
+                                    cell.duplicate(),
+                                    ChunkCopier.hint(volume, chunk, index, offset + cell.remaining()));
                     return true;
                 } catch (ChunkException e) {
                     if (e.error() == ChunkError.NOT_FOUND) {

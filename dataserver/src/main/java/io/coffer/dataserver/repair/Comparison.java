@@ -7,6 +7,7 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkPage;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MemberProgress;
@@ -44,6 +45,9 @@ final class Comparison {
 
     /** The number of concurrent copies. A short chunk spends most of its time waiting for the network and for syncs. */
     static final int COPIES_AT_A_TIME = 32;
+
+    /** The same for long chunks within a site. More would push each other's runs out of the page cache, and crowd out clients. */
+    private static final int LONG_COPIES_AT_A_TIME = 3;
 
     /** The limit on compared sources once one of them is current. A wide code has about twenty, which list the same extents. */
     private static final int MAX_SOURCES = 4;
@@ -328,6 +332,10 @@ final class Comparison {
             return 0;
         }
         askedLater = true;
+        if (source.isNear(map, volume, index)) {
+            copies.awaitFewerThan(
+                    LONG_COPIES_AT_A_TIME * ReadHint.MAX_AHEAD / Math.clamp(chunk.length(), 1, ReadHint.MAX_AHEAD));
+        }
         copies.add(() -> new Copy(extent, copy(source, chunk)));
         return Math.max(1, chunk.extentLength());
     }

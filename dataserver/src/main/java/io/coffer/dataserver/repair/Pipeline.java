@@ -30,19 +30,21 @@ final class Pipeline<T> {
      * @throws ChunkException if an earlier task has failed
      */
     void add(Callable<T> work) throws ChunkException {
-        while (running.size() >= width) {
-            takeOldest();
-        }
+        awaitFewerThan(width);
         FutureTask<T> task = new FutureTask<>(work);
         running.add(task);
         threads.execute(task);
     }
 
-    /** Waits for all running tasks. */
-    void drain() throws ChunkException {
-        while (!running.isEmpty()) {
+    void awaitFewerThan(int tasks) throws ChunkException {
+        while (running.size() >= tasks) {
             takeOldest();
         }
+    }
+
+    /** Waits for all running tasks. */
+    void drain() throws ChunkException {
+        awaitFewerThan(1);
     }
 
     private void takeOldest() throws ChunkException {

@@ -7,18 +7,20 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.repair.RepairCapacity;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
  * Throttles a node's repair. The bandwidth limit applies while clients use the nodes of a volume. Repair is unthrottled while those nodes are
- * idle, and when one more failure in the volume would make data unreadable.
+ * idle, and when one more failure in the volume would make data unreadable. Unless an operator has set the bandwidth, a throttled rebuild also waits while it has overdrawn its share of a disk.
  *
  * <p>A move that restores no protection gets only a share of the time while clients use those nodes or this node repairs. Time, unlike
  * bytes, bounds the clients' loss on slow and on fast hardware. Thread-safe.
@@ -39,6 +41,8 @@ final class RepairBudget {
     /** How long a sample of a node's client traffic stays valid. */
     private static final Duration SAMPLE_PERIOD = Duration.ofMillis(500);
 
+    private static final Duration CROWDED_PAUSE = Duration.ofMillis(50);
+
     /** The bytes that a move may start in one turn while it yields. */
     private static final long TURN_BYTES = 8L << 20;
 
@@ -48,6 +52,9 @@ final class RepairBudget {
     /** Moves yield for this long after repair has read anything. */
     private static final Duration AFTER_REPAIR = Duration.ofSeconds(1);
 
+    /** A node that has not named its crowded disks is left alone for this long, because each question may wait for a timeout. */
+    private static final Duration AFTER_SILENCE = Duration.ofMinutes(1);
+
     private final Bandwidth bandwidth;
 
     /** Counts nanoseconds in place of bytes. */
@@ -56,7 +63,11 @@ final class RepairBudget {
     private final ChunkStores stores;
     private final Ticker ticker;
     private final Map<NodeId, Sample> samples = new ConcurrentHashMap<>();
+    private final Map<NodeId, Crowded> crowded = new ConcurrentHashMap<>();
+    private final boolean sharesDisks;
     private volatile long repairedNanos;
+
+    private record Crowded(Set<DiskId> disks, long untilNanos) {}
 
     /**
      * A look at a node's client traffic.
@@ -90,7 +101,8 @@ final class RepairBudget {
     }
 
     /** @param movePercent the share of the time that moves get while they yield */
-    RepairBudget(Bandwidth bandwidth, int movePercent, ChunkStores stores, Ticker ticker) {
+    RepairBudget(Bandwidth bandwidth, int movePercent, boolean sharesDisks, ChunkStores stores, Ticker ticker) {
+        this.sharesDisks = sharesDisks;
         this.bandwidth = bandwidth;
         this.moveTime = new Bandwidth(Duration.ofSeconds(1).toNanos() * movePercent / 100, ticker);
         this.stores = stores;
@@ -107,13 +119,16 @@ final class RepairBudget {
         return Exposure.of(map, map.volumes().getOrDefault(volume.id(), volume));
     }
 
-    /** May ask the volume's nodes for their client traffic, but only once the bandwidth is used up. */
+    /** May ask the volume's nodes for their crowded disks, and for their client traffic once the bandwidth is used up. */
     Grant grant(ClusterMap map, Volume volume) {
         Exposure exposure = exposure(map, volume);
         if (exposure.missing() > 0 && !RepairCapacity.isThrottled(exposure.spare())) {
             return new Grant(UNTHROTTLED_BYTES, false, false);
         }
-        long available = bandwidth.available();
+        if (isCrowded(map, volume)) {
+            return new Grant(0, true, false);
+        }
+        long available = Math.min(bandwidth.available(), UNTHROTTLED_BYTES);
         return available <= 0 && allNodes(map, volume, Sample::isIdle)
                 ? new Grant(UNTHROTTLED_BYTES, false, false)
                 : new Grant(available, true, false);
@@ -146,7 +161,32 @@ final class RepairBudget {
     Duration pause(Grant empty) {
         long forTime = empty.move() ? moveTime.untilAvailable().toNanos() : 0;
         long wait = Math.max(bandwidth.untilAvailable().toNanos(), forTime);
-        return Duration.ofNanos(Math.min(wait, SAMPLE_PERIOD.toNanos()));
+        return Duration.ofNanos(wait == 0 ? CROWDED_PAUSE.toNanos() : Math.min(wait, SAMPLE_PERIOD.toNanos()));
+    }
+
+    /** Only the filling of an empty member yields to crowded disks. A member that follows the writes of clients must keep up with them. */
+    private boolean isCrowded(ClusterMap map, Volume volume) {
+        return sharesDisks
+                && volume.members().stream().anyMatch(Member::isBehindFromTheStart)
+                && volume.members().stream()
+                        .anyMatch(member -> map.answers(member.location())
+                                && crowdedOn(member.node()).contains(member.disk()));
+    }
+
+    private Set<DiskId> crowdedOn(NodeId node) {
+        Crowded known = crowded.get(node);
+        if (known == null || ticker.nanos() - known.untilNanos() >= 0) {
+            try {
+                Optional<ChunkStore> store = stores.of(node);
+                known = new Crowded(
+                        store.isPresent() ? store.get().crowdedDisks() : Set.of(),
+                        ticker.nanos() + SAMPLE_PERIOD.toNanos());
+            } catch (ChunkException e) {
+                known = new Crowded(Set.of(), ticker.nanos() + AFTER_SILENCE.toNanos());
+            }
+            crowded.put(node, known);
+        }
+        return known.disks();
     }
 
     private boolean allNodes(ClusterMap map, Volume volume, Predicate<Sample> test) {

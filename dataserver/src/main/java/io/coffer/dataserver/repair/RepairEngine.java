@@ -72,8 +72,15 @@ public final class RepairEngine implements Measured {
      * @param movePercent the share of the time that moves get while they yield to clients or repair
      * @param workers the number of members that catch up concurrently
      * @param pieceBytes the unit in which a chunk is copied
+     * @param sharesDisks whether throttled rebuilds leave most of a busy disk to its clients
      */
-    public record Pace(long bytesPerSecond, Duration crossCheckPeriod, int movePercent, int workers, int pieceBytes) {
+    public record Pace(
+            long bytesPerSecond,
+            Duration crossCheckPeriod,
+            int movePercent,
+            int workers,
+            int pieceBytes,
+            boolean sharesDisks) {
         public static final int DEFAULT_MOVE_PERCENT = 5;
 
         /**
@@ -91,7 +98,8 @@ public final class RepairEngine implements Measured {
                     crossCheckPeriod,
                     movePercent,
                     RepairCapacity.workers((int) Math.min(disks, affordable)),
-                    PIECE_BYTES);
+                    PIECE_BYTES,
+                    bytesPerSecond == 0);
         }
 
         /** The maximum number of concurrent copies. With a thread for each, copies from a hung node block no others. */
@@ -121,6 +129,7 @@ public final class RepairEngine implements Measured {
                 new RepairBudget(
                         new Bandwidth(pace.bytesPerSecond(), environment.ticker()),
                         pace.movePercent(),
+                        pace.sharesDisks(),
                         environment.stores(),
                         environment.ticker()),
                 environment.copyThreads(),

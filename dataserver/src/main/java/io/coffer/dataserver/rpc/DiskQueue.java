@@ -1,5 +1,6 @@
 package io.coffer.dataserver.rpc;
 
+import io.coffer.common.chunk.ReadHint;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * waiting requests hold none and can leave at any time. A request whose memory is not yet available is skipped. Thread-safe.
  */
 final class DiskQueue {
+    /** The waiting reads together may prefetch this much, which takes a hard disk about a second. */
+    private static final int QUEUED_AHEAD_BYTES = 256 << 20;
+
     private final Executor threads;
     private final int maxRunning;
 
@@ -74,6 +78,11 @@ final class DiskQueue {
         if (hasWaiting) {
             start();
         }
+    }
+
+    /** Shortens a hint while many requests wait, so that the last one is served before its deadline. */
+    synchronized ReadHint fair(ReadHint hint) {
+        return hint.atMost(QUEUED_AHEAD_BYTES / (waiting.size() + 1));
     }
 
     private void start() {

@@ -10,6 +10,7 @@ import io.coffer.common.chunk.ChunkPage;
 import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.id.DiskId;
@@ -29,6 +30,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +100,11 @@ public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
 
     @Override
     public void read(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException {
+        read(chunk, offset, target, ReadHint.NONE);
+    }
+
+    @Override
+    public void read(ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint) throws ChunkException {
         if (store.tryRead(chunk, offset, target)) {
             return;
         }
@@ -108,7 +115,8 @@ public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
         do {
             long at = offset + done;
             int bytes = Math.min(target.remaining() - done, buffers.bufferBytes());
-            DiskCall.Question<PooledBuffer> reading = () -> read(chunk, at, bytes, DiskCall.acquire(buffers, watch));
+            DiskCall.Question<PooledBuffer> reading =
+                    () -> read(chunk, at, bytes, hint, DiskCall.acquire(buffers, watch));
             try (PooledBuffer piece = DiskCall.begin(threads.reading(chunk.disk()), watch, reading, PooledBuffer::close)
                     .await()) {
                 target.put(start + done, piece.buffer(), 0, bytes);
@@ -130,10 +138,15 @@ public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
         }
     }
 
-    private PooledBuffer read(ChunkAddress chunk, long offset, int bytes, PooledBuffer piece) throws ChunkException {
+    private PooledBuffer read(ChunkAddress chunk, long offset, int bytes, ReadHint hint, PooledBuffer piece)
+            throws ChunkException {
         boolean filled = false;
         try {
-            store.read(chunk, offset, piece.buffer().limit(bytes));
+            store.read(
+                    chunk,
+                    offset,
+                    piece.buffer().limit(bytes),
+                    threads.reading(chunk.disk()).fair(hint));
             filled = true;
             return piece;
         } finally {
@@ -274,6 +287,11 @@ public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
     @Override
     public long clientBytes() {
         return store.clientBytes();
+    }
+
+    @Override
+    public Set<DiskId> crowdedDisks() {
+        return store.crowdedDisks();
     }
 
     /** Ends the disks' threads; the disks stay open. */

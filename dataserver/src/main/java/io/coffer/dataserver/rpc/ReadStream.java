@@ -3,6 +3,7 @@ package io.coffer.dataserver.rpc;
 import io.coffer.common.checksum.BlockChecksums;
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.chunk.wire.ChunkTransport;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
@@ -22,6 +23,7 @@ final class ReadStream extends ServerStream implements DiskQueue.Task {
     private final int timeoutMillis;
     private final long end;
     private final int length;
+    private final ReadHint hint;
 
     /** The fields from here on belong to the one thread that currently runs the stream. */
     private long position;
@@ -36,6 +38,7 @@ final class ReadStream extends ServerStream implements DiskQueue.Task {
         this.position = read.getOffset();
         this.length = read.getLength();
         this.end = position + length;
+        this.hint = new ReadHint(read.getAhead(), read.getRepair());
     }
 
     void begin() {
@@ -139,7 +142,10 @@ final class ReadStream extends ServerStream implements DiskQueue.Task {
         ByteBuf body = ChunkTransport.ALLOCATOR.directBuffer(Math.max(1, bytes));
         boolean done = false;
         try {
-            connection.service().store().read(chunk, position, body.internalNioBuffer(0, bytes), pieces);
+            connection
+                    .service()
+                    .store()
+                    .read(chunk, position, body.internalNioBuffer(0, bytes), queue().fair(hint), pieces);
             body.writerIndex(bytes);
             ChunkMessages.ReadData.Builder head = ChunkMessages.ReadData.newBuilder();
             for (int piece : pieces) {

@@ -12,6 +12,7 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkPage;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.LocatedChunk;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.chunk.wire.ChunkCodec;
 import io.coffer.common.chunk.wire.ChunkTransport;
 import io.coffer.common.chunk.wire.FrameReceiver;
@@ -416,7 +417,10 @@ final class ServerConnection implements FrameReceiver {
     private void locate(int stream, ChunkMessages.Locate locate) throws ProtocolException {
         ChunkAddress chunk = ChunkCodec.decode(locate.getChunk());
         call(stream, chunk.disk(), READ, locate.getRequest(), locate.getTimeoutMillis(), () -> {
-            LocatedChunk located = service.store().locate(chunk);
+            LocatedChunk located = service.store()
+                    .locate(
+                            chunk,
+                            service.threads().reading(chunk.disk()).fair(new ReadHint(locate.getAhead(), false)));
             LOG.debug("told where extent {} is on disk {}", chunk.extent(), chunk.disk());
             return ChunkCodec.encode(located);
         });
@@ -441,6 +445,9 @@ final class ServerConnection implements FrameReceiver {
                         ? hardware(disks)
                         : ChunkCodec.encodeStatuses(service.store().disks()).toBuilder()
                                 .setClientBytes(service.store().clientBytes())
+                                .addAllCrowded(service.store().crowdedDisks().stream()
+                                        .map(disk -> IdCodec.encode(disk.value()))
+                                        .toList())
                                 .build());
     }
 

@@ -15,6 +15,7 @@ import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.trace.Work;
 import io.coffer.dataserver.chunk.OpenStore;
+import io.coffer.dataserver.disk.UpkeepShare;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ final class RepairBudgetTest {
     @AutoClose
     private final OpenStore source = OpenStore.on(new CrashableFileSystem());
 
-    private final RepairBudget budget = new RepairBudget(bandwidth, 5, node -> Optional.of(source.store), time);
+    private final RepairBudget budget = new RepairBudget(bandwidth, 5, true, node -> Optional.of(source.store), time);
 
     RepairBudgetTest() throws Exception {
         source.put(source.address(1), OpenStore.bytes(1, 100));
@@ -45,12 +46,14 @@ final class RepairBudgetTest {
         return ask(behind, budget::grant).bytes() > 0;
     }
 
-    private static RepairBudget.Grant ask(int behind, BiFunction<ClusterMap, Volume, RepairBudget.Grant> asking) {
+    private RepairBudget.Grant ask(int behind, BiFunction<ClusterMap, Volume, RepairBudget.Grant> asking) {
         List<Disk> disks = IntStream.range(0, 4)
-                .mapToObj(i -> new Disk(new DiskId(new UUID(2, i)), NODE, "", Disk.State.HEALTHY, 1, 1))
+                .mapToObj(i -> new Disk(
+                        i == 3 ? source.id() : new DiskId(new UUID(20, i)), NODE, "", Disk.State.HEALTHY, 1, 1))
                 .toList();
         List<Member> members = IntStream.range(0, 4)
-                .mapToObj(i -> new Member(NODE, disks.get(i).id()).behindSince(i < behind ? 1 : 0))
+                .mapToObj(i ->
+                        new Member(NODE, disks.get(i).id()).behindSince(i < behind ? Member.BEHIND_FROM_THE_START : 0))
                 .toList();
         Volume volume =
                 new Volume(new VolumeId(1), 1, "ec-2+2", ProtectionScheme.parse("ec-2+2"), Volume.State.OPEN, members);
@@ -98,5 +101,21 @@ final class RepairBudgetTest {
         readForASecond(new Work("A1"));
 
         assertThat(mayGoOn(2)).isTrue();
+    }
+
+    @Test
+    void onlyARebuildAtTheDefaultBandwidthYieldsToACrowdedDisk() {
+        UpkeepShare share = source.disk.speed().share();
+        share.count(true, 1 << 20);
+        share.count(false, 1 << 20);
+        share.advance(1_000_000_000, 1_000_000_000);
+        Bandwidth plenty = new Bandwidth(1 << 30, time);
+        RepairBudget usual = new RepairBudget(plenty, 5, true, _ -> Optional.of(source.store), time);
+        RepairBudget configured = new RepairBudget(plenty, 5, false, _ -> Optional.of(source.store), time);
+
+        assertThat(ask(1, usual::grant).bytes()).isZero();
+        assertThat(usual.pause(ask(1, usual::grant))).isPositive();
+        assertThat(ask(2, usual::grant).bytes()).as("urgent").isPositive();
+        assertThat(ask(1, configured::grant).bytes()).isPositive();
     }
 }

@@ -7,6 +7,7 @@ import io.coffer.common.checksum.BlockChecksums;
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.chunk.wire.ChunkCodec;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.coffer.proto.rpc.ChunkMessages;
@@ -222,7 +223,7 @@ abstract class GrpcChunks<M> {
             int[] pieces = new int[BlockChecksums.piecesIn(asked.getOffset(), asked.getLength())];
             ByteBuffer bytes = DirectBuffers.take(asked.getLength() + pieces.length * Integer.BYTES);
             ByteBuffer data = bytes.slice(0, asked.getLength());
-            store.read(ChunkCodec.decode(asked.getChunk()), asked.getOffset(), data, pieces);
+            store.read(ChunkCodec.decode(asked.getChunk()), asked.getOffset(), data, ReadHint.NONE, pieces);
             bytes.position(asked.getLength());
             for (int piece : pieces) {
                 bytes.putInt(piece);

@@ -6,6 +6,7 @@ import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
@@ -168,7 +169,7 @@ final class ColdDiskSim {
 
             DiskCounts read = host.measure(1, _ -> {
                 if (locates) {
-                    host.server().chunkStore().locate(chunk);
+                    host.server().chunkStore().locate(chunk, ReadHint.NONE);
                 }
                 host.server().chunks().read(chunk, offset, ByteBuffer.allocateDirect(wanted));
             });

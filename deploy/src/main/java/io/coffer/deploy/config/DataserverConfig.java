@@ -54,6 +54,7 @@ public record DataserverConfig(
      *
      * @param bandwidth the bytes per second that repair may read for this node while clients are active. Rebuilding one byte of {@code ec-4+2} reads four.
      *     {@code 0} means 64 MiB for each disk, but at least 100 MiB and at most 2 GiB.
+     *     With {@code 0}, a rebuild also takes only a quarter of the time of a disk that clients keep busy.
      *     There is no limit while a volume's nodes are idle, or while the volume tolerates no further failure
      * @param movePercent the share of the time, from 1 to 100, that this node spends on receiving moved members while clients or repair are active.
      *     It applies to rebalancing, drains and other moves that restore no protection. An idle store moves data at full speed

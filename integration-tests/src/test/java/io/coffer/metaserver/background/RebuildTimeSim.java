@@ -185,7 +185,8 @@ final class RebuildTimeSim {
                         real.crossCheckPeriod(),
                         real.movePercent(),
                         real.workers(),
-                        TimedChunks.CHUNK_BYTES),
+                        TimedChunks.CHUNK_BYTES,
+                        real.sharesDisks()),
                 new RepairQueue(simulation));
         for (RepairStep worker : engine.steps().subList(0, real.workers())) {
             simulation.start("repair", () -> {

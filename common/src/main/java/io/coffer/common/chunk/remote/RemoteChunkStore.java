@@ -11,6 +11,7 @@ import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.LocatedChunk;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.chunk.wire.ChunkCodec;
 import io.coffer.common.chunk.wire.ChunkTransport;
 import io.coffer.common.chunk.wire.FrameType;
@@ -26,11 +27,13 @@ import io.coffer.proto.rpc.ChunkMessages;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -86,16 +89,22 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
 
     @Override
     public void read(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException {
+        read(chunk, offset, target, ReadHint.NONE);
+    }
+
+    @Override
+    public void read(ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint) throws ChunkException {
         if (offset < 0 || offset + target.remaining() > ChunkDescriptor.MAX_LENGTH) {
             throw new IllegalArgumentException("%d bytes at %d".formatted(target.remaining(), offset));
         }
         PeerConnection connection = connection(target.remaining());
         CallTag tag = CallTag.of("read chunk", peer, chunk, target.remaining());
         try {
-            boolean here = readsFiles(connection) && local.read(chunk, offset, target, this::locate);
+            int fromStart = offset == 0 && hint.ahead() > 0 ? target.remaining() + hint.ahead() : 0;
+            boolean here = readsFiles(connection) && local.read(chunk, offset, target, _ -> locate(chunk, fromStart));
             tag.span().put("coffer.from", here ? "file" : "network");
             if (!here) {
-                read(connection, tag, chunk, offset, target);
+                read(connection, tag, chunk, offset, target, hint);
             }
         } catch (ChunkException e) {
             tag.span().fail(e.error().name());
@@ -125,10 +134,11 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
         return client.options().readsFiles() && connection.reachesFiles();
     }
 
-    private LocatedChunk locate(ChunkAddress chunk) throws ChunkException {
+    private LocatedChunk locate(ChunkAddress chunk, int ahead) throws ChunkException {
         return call(
                 FrameType.LOCATE,
                 ChunkMessages.Locate.newBuilder()
+                        .setAhead(ahead)
                         .setTimeoutMillis(readMillis())
                         .setChunk(ChunkCodec.encode(chunk))
                         .setRequest(Work.current().request())
@@ -137,7 +147,8 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
                 client.options().readTimeout());
     }
 
-    private void read(PeerConnection connection, CallTag tag, ChunkAddress chunk, long offset, ByteBuffer target)
+    private void read(
+            PeerConnection connection, CallTag tag, ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint)
             throws ChunkException {
         Duration timeout = client.options().readTimeout();
         ReadStream stream = new ReadStream(offset, target);
@@ -150,6 +161,8 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
                         .setChunk(ChunkCodec.encode(chunk))
                         .setOffset(offset)
                         .setLength(target.remaining())
+                        .setAhead(hint.ahead())
+                        .setRepair(hint.repair())
                         .setRequest(tag.request())
                         .setTrace(tag.trace())
                         .build());
@@ -367,6 +380,13 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     @Override
     public long clientBytes() throws ChunkException {
         return askDisks(disks -> disks.hasClientBytes() ? disks.getClientBytes() : UNKNOWN);
+    }
+
+    @Override
+    public Set<DiskId> crowdedDisks() throws ChunkException {
+        return askDisks(disks -> disks.getCrowdedList().stream()
+                .map(id -> new DiskId(IdCodec.uuid(id)))
+                .collect(Collectors.toSet()));
     }
 
     @Override

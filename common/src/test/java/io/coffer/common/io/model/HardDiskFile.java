@@ -68,6 +68,12 @@ final class HardDiskFile implements StorageFile {
     }
 
     @Override
+    public void prefetch(long position, long length) throws IOException {
+        requireOpen();
+        pages.fetch(floor(position), ceiling(Math.min(position + length, inode.size)), -1);
+    }
+
+    @Override
     public void write(ByteBuffer source, long position) throws IOException {
         requireWritable();
         long end = position + source.remaining();

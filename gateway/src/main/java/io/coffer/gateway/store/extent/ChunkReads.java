@@ -3,16 +3,22 @@ package io.coffer.gateway.store.extent;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
+import io.coffer.common.chunk.ReadHint;
+import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.BuffersExhaustedException;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.placement.ReadOrder;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,8 +36,23 @@ final class ChunkReads {
     /** Longer than any read: the stores have their own limits. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
 
+    /** The longest patience. It stays below the timeout of a remote read. */
+    private static final Duration LONGEST_QUEUE = Duration.ofSeconds(3);
+
+    private static final Duration WAIT_MEMORY = Duration.ofSeconds(10);
+    private static final int WAIT_FACTOR = 4;
+
+    /** For each disk, the longest recent wait of a read that began or followed a run. */
+    private final Map<DiskId, Wait> waits = new ConcurrentHashMap<>();
+
     private final ChunkPlaces places;
     private final LongAdder failures;
+
+    private record Wait(long nanos, long endNanos) {
+        long nanosAt(long now) {
+            return now - endNanos < WAIT_MEMORY.toNanos() ? nanos : 0;
+        }
+    }
 
     ChunkReads(ChunkPlaces places) {
         this.places = places;
@@ -47,8 +68,49 @@ final class ChunkReads {
     /** Fills the buffer and flips it. */
     void read(ChunkRange range, ReadOrder.Copy copy, PooledBuffer into) throws ChunkException {
         into.buffer().clear().limit(range.length());
-        places.store(copy.place()).read(range.chunk(copy), range.position(), into.buffer());
+        read(range, copy, into.buffer());
         into.buffer().flip();
+    }
+
+    private void read(ChunkRange range, ReadOrder.Copy copy, ByteBuffer target) throws ChunkException {
+        ReadHint hint = range.hint();
+        long begun = places.health().ticker().nanos();
+        places.store(copy.place()).read(range.chunk(copy), range.position(), target, hint);
+        long now = places.health().ticker().nanos();
+        if (hint.ahead() > 0) {
+            waits.merge(
+                    copy.place().disk(),
+                    new Wait(now - begun, now),
+                    (old, last) -> old.nanosAt(now) > last.nanos() ? old : last);
+        }
+    }
+
+    /** Reads a short range in the background, for the sake of its hint. */
+    void touch(ChunkRange range, ReadOrder.Copy copy) {
+        Work work = Work.current();
+        Thread.ofVirtual().name("announcement").start(() -> {
+            try (Work.Scope _ = work.enter()) {
+                read(range, copy, ByteBuffer.allocate(range.length()));
+            } catch (ChunkException e) {
+                LOG.debug("extent {} could not be announced: {}", range.extent(), e.getMessage());
+            }
+        });
+    }
+
+    /**
+     * How long a place is given before it counts as late. Reads wait behind the runs of others on busy hard disks, and asking a second disk would
+     * only lengthen its queue too. The waits at the volume's other disks decide, so that a slow disk cannot excuse itself.
+     */
+    Duration patience(ChunkRange range, ReadOrder.@Nullable Copy asked, Duration least) {
+        long now = places.health().ticker().nanos();
+        long longest = 0;
+        for (Member member : range.volume().members()) {
+            Wait wait = waits.get(member.disk());
+            if (wait != null && (asked == null || !asked.place().disk().equals(member.disk()))) {
+                longest = Math.max(longest, wait.nanosAt(now));
+            }
+        }
+        return Duration.ofNanos(Math.clamp(WAIT_FACTOR * longest, least.toNanos(), LONGEST_QUEUE.toNanos()));
     }
 
     /** Fills the target if the place is in another process on this host and has the bytes in the page cache. */
@@ -104,5 +166,20 @@ final class ChunkReads {
         } catch (BuffersExhaustedException e) {
             throw new RequestException(RequestError.SLOW_DOWN);
         }
+    }
+
+    /** The next read of a race that ends, or null if it is late. The patience may grow meanwhile, when a burst of reads meets idle disks. */
+    HedgedRead.@Nullable Finish awaitInTime(
+            HedgedRead race, ChunkRange range, ReadOrder.@Nullable Copy asked, Duration least)
+            throws InterruptedException {
+        Duration waited = Duration.ZERO;
+        for (Duration limit = least; limit.compareTo(waited) > 0; limit = patience(range, asked, least)) {
+            HedgedRead.Finish finish = race.await(limit.minus(waited));
+            if (finish != null) {
+                return finish;
+            }
+            waited = limit;
+        }
+        return null;
     }
 }

@@ -232,7 +232,9 @@ final class CodedReader {
                 try (HedgedRead race = reads.race(range)) {
                     long begun = System.nanoTime();
                     race.start(copy, ChunkReads.acquire(pool, 1).getFirst());
-                    HedgedRead.Finish finish = race.await(impatient ? patience() : ChunkReads.READ_TIMEOUT);
+                    HedgedRead.Finish finish = impatient
+                            ? reads.awaitInTime(race, range, copy, patience())
+                            : race.await(ChunkReads.READ_TIMEOUT);
                     if (finish == null && impatient && !hedging.tryHedge()) {
                         finish = race.await(UNHEDGED_PATIENCE);
                     }
@@ -260,7 +262,10 @@ final class CodedReader {
                 return false;
             }
             hedging.took(finish.nanos());
-            if (!finish.copy().remote() && finish.nanos() > SLOW_LOCAL_READ.toNanos()) {
+            if (!finish.copy().remote()
+                    && finish.nanos()
+                            > reads.patience(range, finish.copy(), SLOW_LOCAL_READ)
+                                    .toNanos()) {
                 reads.slow(finish.copy(), finish.nanos());
             }
             return true;
@@ -321,7 +326,9 @@ final class CodedReader {
                         return false;
                     }
                     boolean mayHedge = untried().anyMatch(ReadOrder.Copy::answers);
-                    HedgedRead.Finish finish = race.await(mayHedge ? patience() : ChunkReads.READ_TIMEOUT);
+                    HedgedRead.Finish finish = mayHedge
+                            ? reads.awaitInTime(race, range, null, patience())
+                            : race.await(ChunkReads.READ_TIMEOUT);
                     if (finish != null) {
                         ended(finish);
                     } else if (!mayHedge || System.nanoTime() - begun > ChunkReads.READ_TIMEOUT.toNanos()) {

@@ -2,12 +2,15 @@ package io.coffer.gateway.store.extent;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.io.AccessTimer;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.Hedging;
 import io.coffer.gateway.store.placement.ReadOrder;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +19,9 @@ import java.util.Optional;
  * the next replica is asked too. Thread-safe.
  */
 final class CopyReader {
+    /** A hedge with a hint has a second disk fetch a whole run. */
+    private static final Duration LEAST_PATIENCE_IN_A_RUN = Duration.ofMillis(100);
+
     private final ChunkReads reads;
     private final ChunkPlaces places;
     private final BufferPool buffers;
@@ -72,6 +78,12 @@ final class CopyReader {
         }
     }
 
+    private Duration delay(ChunkRange range) {
+        return range.ahead() > AccessTimer.ACCESS_BYTES
+                ? Collections.max(List.of(hedging.delay(), LEAST_PATIENCE_IN_A_RUN))
+                : hedging.delay();
+    }
+
     private PooledBuffer race(ChunkRange range, List<ReadOrder.Copy> order)
             throws ChunkException, RequestException, InterruptedException {
         try (HedgedRead race = reads.race(range)) {
@@ -82,7 +94,9 @@ final class CopyReader {
             ChunkException last = null;
             while (true) {
                 boolean mayHedge = !hedged && next < order.size();
-                HedgedRead.Finish finish = race.await(mayHedge ? hedging.delay() : ChunkReads.READ_TIMEOUT);
+                HedgedRead.Finish finish = mayHedge
+                        ? reads.awaitInTime(race, range, order.getFirst(), delay(range))
+                        : race.await(ChunkReads.READ_TIMEOUT);
                 if (finish == null) {
                     if (!mayHedge) {
                         throw ChunkReads.timedOut();

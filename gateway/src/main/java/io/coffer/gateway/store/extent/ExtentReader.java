@@ -2,7 +2,9 @@ package io.coffer.gateway.store.extent;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
@@ -11,11 +13,14 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.placement.ReadOrder;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +62,7 @@ public final class ExtentReader {
         while (volume != null) {
             try {
                 return read(
-                        inVolume(volume, range),
-                        order(map, volume, slice, turns.getAndIncrement()),
-                        slice.lengthOnDisks());
+                        inVolume(volume, range), order(map, volume, slice, turn(volume, range)), slice.lengthOnDisks());
             } catch (ChunkException e) {
                 // Whatever the reason: members may have moved since this map.
                 map = refreshed ? places.maps().get() : places.maps().refresh();
@@ -136,7 +139,8 @@ public final class ExtentReader {
         try {
             ByteBuffer target = buffer.buffer().limit(range.length()).duplicate();
             filled = volume.scheme().layout() instanceof ProtectionScheme.Replicated
-                    ? copies.readCached(inVolume(volume, range), order(map, volume, range.of(), 0), target)
+                    ? copies.readCached(
+                            inVolume(volume, range), order(map, volume, range.of(), steadyTurn(volume, range)), target)
                     : codes.readCached(
                             inVolume(volume, range),
                             order(map, volume, range.of(), 0),
@@ -178,7 +182,7 @@ public final class ExtentReader {
         }
         for (int i = 0; i < scheme.data(); i++) {
             long position = first.position() + (long) i * Striping.CELL_BYTES;
-            if (!ranges.get(i).equals(new ExtentRange(first.of(), position, Striping.CELL_BYTES))) {
+            if (!ranges.get(i).equals(new ExtentRange(first.of(), position, Striping.CELL_BYTES, first.wanted()))) {
                 return 1;
             }
         }
@@ -193,7 +197,46 @@ public final class ExtentReader {
         if (volume == null) {
             throw unknownVolume(firstCell.of());
         }
-        return codes.readRow(inVolume(volume, firstCell), order(map, volume, firstCell.of(), turns.getAndIncrement()));
+        return codes.readRow(inVolume(volume, firstCell), order(map, volume, firstCell.of(), turn(volume, firstCell)));
+    }
+
+    private long turn(Volume volume, ExtentRange range) {
+        return range.isOneOfMany() ? steadyTurn(volume, range) : turns.getAndIncrement();
+    }
+
+    /** The pieces of a run come from the members whose disks have prefetched them. Copies take turns with the runs, and requests differ in their choice. */
+    private long steadyTurn(Volume volume, ExtentRange range) {
+        long run = volume.scheme().readQuorum() == 1
+                ? (range.of().packStart() + range.position()) / ReadHint.MAX_AHEAD
+                : 0;
+        return range.of().extent().low() + Work.current().request().hashCode() + run;
+    }
+
+    /** Has each disk begin to read its first run of a slice, and does not wait for them. */
+    public void announce(ExtentSlice slice) throws RequestException {
+        ClusterMap map = places.maps().get();
+        Volume volume = map.volumes().get(slice.volume());
+        if (volume == null) {
+            return;
+        }
+        int data = volume.scheme().readQuorum();
+        Set<Member.Location> told = new HashSet<>();
+        for (long at = slice.offset();
+                at < slice.offset() + slice.length();
+                at += ReadHint.MAX_AHEAD - at % ReadHint.MAX_AHEAD) {
+            ExtentRange first = new ExtentRange(slice, at, 1);
+            ChunkRange range = inVolume(volume, first)
+                    .part(
+                            new Striping(slice.lengthOnDisks(), data)
+                                    .locate(slice.packStart() + at)
+                                    .chunkOffset(),
+                            1);
+            order(map, volume, slice, steadyTurn(volume, first)).stream()
+                    .filter(copy -> copy.answers() && (data == 1 || range.piece(copy) < data))
+                    .limit(data)
+                    .filter(copy -> told.add(copy.place()))
+                    .forEach(copy -> reads.touch(range, copy));
+        }
     }
 
     private static ChunkException unknownVolume(ExtentSlice slice) {
@@ -203,7 +246,8 @@ public final class ExtentReader {
     }
 
     private static ChunkRange inVolume(Volume volume, ExtentRange range) {
-        return new ChunkRange(volume, range.of().extent(), range.of().packStart() + range.position(), range.length());
+        return new ChunkRange(
+                volume, range.of().extent(), range.of().packStart() + range.position(), range.length(), range.ahead());
     }
 
     private List<ReadOrder.Copy> order(ClusterMap map, Volume volume, ExtentSlice slice, long turn) {
@@ -215,7 +259,7 @@ public final class ExtentReader {
     void readAll(ExtentSlice extent, Pieces pieces) throws ChunkException, RequestException {
         for (long offset = 0; offset < extent.extentLength(); offset += BufferPool.DEFAULT_DATA_BYTES) {
             int length = (int) Math.min(BufferPool.DEFAULT_DATA_BYTES, extent.extentLength() - offset);
-            try (PooledBuffer piece = read(new ExtentRange(extent, offset, length))) {
+            try (PooledBuffer piece = read(new ExtentRange(extent.stored(), offset, length))) {
                 pieces.accept(piece.buffer());
             }
         }

@@ -9,6 +9,8 @@ import io.coffer.gateway.store.placement.ReadOrder;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,9 @@ final class HedgedRead implements AutoCloseable {
     private final Deque<Finish> finished = new ArrayDeque<>();
 
     private boolean over;
+
+    /** One permit for each of the finished reads. */
+    private final Semaphore ready = new Semaphore(0);
 
     /** Reads a copy. Fills the buffer and flips it. */
     @FunctionalInterface
@@ -78,7 +83,7 @@ final class HedgedRead implements AutoCloseable {
             giveBack(finish);
         } else {
             finished.add(finish);
-            notifyAll();
+            ready.release();
         }
     }
 
@@ -87,16 +92,14 @@ final class HedgedRead implements AutoCloseable {
     }
 
     /** The next read that ends, or null if none does in time. Its buffer is the caller's. */
-    synchronized @Nullable Finish await(Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (finished.isEmpty()) {
-            long left = deadline - System.nanoTime();
-            if (left <= 0) {
-                return null;
-            }
-            wait(left / 1_000_000, (int) (left % 1_000_000));
+    @Nullable
+    Finish await(Duration timeout) throws InterruptedException {
+        if (!ready.tryAcquire() && !ready.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+            return null;
         }
-        return finished.poll();
+        synchronized (this) {
+            return finished.poll();
+        }
     }
 
     /** Whatever ends from here on gives its buffer back. */

@@ -20,10 +20,10 @@ final class CompressedReads {
     private @Nullable ExtentSlice current;
     private @Nullable BlockTable table;
 
-    /** Reads and decrypts a range of an extent. */
+    /** Reads and decrypts a range of the stored bytes of a compressed slice's extent. */
     @FunctionalInterface
     interface Source {
-        PooledBuffer read(ExtentSlice stored, long start, int length) throws RequestException, IOException;
+        PooledBuffer read(ExtentSlice slice, long start, int length) throws RequestException, IOException;
     }
 
     /** The table and all blocks of a compressed slice's extent, as a slice that is read and decrypted like any other. */
@@ -42,7 +42,7 @@ final class CompressedReads {
             current = stored;
         }
         BlockTable.Span span = spanAt(blocks, slice, offset, most);
-        PooledBuffer buffer = source.read(stored, span.storedStart(), span.storedLength());
+        PooledBuffer buffer = source.read(slice, span.storedStart(), span.storedLength());
         boolean inflated = false;
         try {
             blocks.inflate(span, buffer.buffer());
@@ -63,7 +63,7 @@ final class CompressedReads {
         if (length >= stored.length()) {
             throw damaged(slice, new IOException("it is shorter than its table"));
         }
-        try (PooledBuffer bytes = length == 0 ? null : source.read(stored, 0, length)) {
+        try (PooledBuffer bytes = length == 0 ? null : source.read(slice, 0, length)) {
             try {
                 return BlockTable.decode(
                         bytes == null ? ByteBuffer.allocate(0) : bytes.buffer(), slice.plainLength(), stored.length());
@@ -97,13 +97,13 @@ final class CompressedReads {
             if (length > Math.min(stored.length(), BufferPool.DEFAULT_DATA_BYTES)) {
                 return false;
             }
-            PieceLayout.of(stored, 0, (int) length, hasTags).addTo(ranges);
+            PieceLayout.ofCompressed(slice, 0, (int) length, hasTags).addTo(ranges);
             return tableLength == 0;
         }
         boolean tags = hasTags;
         for (long at = offset; at < slice.length() && ranges.size() < count; ) {
             BlockTable.Span span = spanAt(blocks, slice, at, BufferPool.DEFAULT_DATA_BYTES);
-            PieceLayout piece = PieceLayout.of(stored, span.storedStart(), span.storedLength(), tags);
+            PieceLayout piece = PieceLayout.ofCompressed(slice, span.storedStart(), span.storedLength(), tags);
             piece.addTo(ranges);
             tags |= piece.tags() != null;
             at += span.plainLength();

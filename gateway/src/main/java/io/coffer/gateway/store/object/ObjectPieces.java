@@ -1,12 +1,15 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.io.AccessTimer;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.store.extent.ExtentRange;
@@ -19,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Walks the runs of an object and gives their bytes piece by piece. It asks for more runs when it knows only some. Used by one thread. */
 final class ObjectPieces implements AutoCloseable {
+    /** Disks are told of the extents that begin within so many bytes. These take room in their hosts' page caches. */
+    private static final long ANNOUNCED_BYTES = MemoryBudget.PROCESS.atMost(ChunkDescriptor.MAX_LENGTH);
+
+    private static final int ANNOUNCED_RUNS = 8;
+
     private final long length;
     private final MoreRuns more;
     private final ReadAhead ahead;
@@ -32,6 +40,10 @@ final class ObjectPieces implements AutoCloseable {
     private int nextRun;
     private long inRun;
     private long done;
+
+    /** The position in the read up to which the extents were announced. */
+    private long announced;
+
     private int mostBytes = BufferPool.DEFAULT_DATA_BYTES;
 
     /** Asks the metadata for the runs that follow so many bytes of the read. */
@@ -72,6 +84,9 @@ final class ObjectPieces implements AutoCloseable {
         if (nextRun == runs.size()) {
             askForRuns(false);
         }
+        if (ahead.hasWaited()) {
+            announce();
+        }
         DataRun run = runs.get(nextRun);
         Piece piece;
         try {
@@ -99,6 +114,23 @@ final class ObjectPieces implements AutoCloseable {
             inRun = 0;
         }
         return piece;
+    }
+
+    /** Keeps further disks busy. The distance grows with the bytes that were read, because a client may ask for everything and take little. */
+    private void announce() throws RequestException {
+        long start = done - inRun;
+        long horizon = done + Math.min(ANNOUNCED_BYTES, 4 * done);
+        for (int i = nextRun; i < Math.min(runs.size(), nextRun + ANNOUNCED_RUNS) && start <= horizon; i++) {
+            DataRun run = runs.get(i);
+            if (start >= announced
+                    && run instanceof DataRun.ExtentRun(ExtentSlice slice)
+                    && slice.length() > AccessTimer.ACCESS_BYTES
+                    && !slice.isCompressed()) {
+                ahead.announce(slice);
+                announced = start + slice.length();
+            }
+            start += run.length();
+        }
     }
 
     /** If the other place is archived, the client should try the first one again unless that is lost. */
@@ -175,8 +207,8 @@ final class ObjectPieces implements AutoCloseable {
         return sealed != null && sealed.hasTags(slice.isCompressed() ? CompressedReads.stored(slice) : slice);
     }
 
-    private PooledBuffer read(ExtentSlice stored, long start, int length) throws RequestException, IOException {
-        return read(PieceLayout.of(stored, start, length, hasTags(stored)));
+    private PooledBuffer read(ExtentSlice slice, long start, int length) throws RequestException, IOException {
+        return read(PieceLayout.ofCompressed(slice, start, length, hasTags(slice)));
     }
 
     /** A buffer with the piece, decrypted. */

@@ -57,6 +57,15 @@ record PieceLayout(
         return new PieceLayout(start, length, new ExtentRange(slice, from, (int) (to - from)), tags);
     }
 
+    /** The same for a piece of a compressed slice. Its range names the whole extent, although the reader may want little of it. */
+    static PieceLayout ofCompressed(ExtentSlice slice, long start, int length, boolean hasTags) {
+        PieceLayout piece = of(CompressedReads.stored(slice), start, length, hasTags);
+        ExtentRange range = piece.stored;
+        long wanted = slice.length() * slice.extentLength() / slice.plainLength();
+        return new PieceLayout(
+                start, length, new ExtentRange(range.of(), range.position(), range.length(), wanted), piece.tags);
+    }
+
     /** Adds the ranges to be read for this piece, in their order. */
     void addTo(List<ExtentRange> ranges) {
         if (tags != null) {

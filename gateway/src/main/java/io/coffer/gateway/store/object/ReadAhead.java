@@ -3,11 +3,13 @@ package io.coffer.gateway.store.object;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.extent.ExtentRange;
 import io.coffer.gateway.store.extent.ExtentReader;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -35,6 +37,9 @@ final class ReadAhead {
     /** Ranges that are planned: enough to see a whole row of the widest code behind those. */
     private static final int PLANNED = DEPTH + 1 + ProtectionScheme.MAX_DATA;
 
+    /** A read that takes longer has probably waited for a disk that seeks. */
+    private static final Duration SEEK = Duration.ofMillis(5);
+
     private final ExtentReader extents;
     private final ReadAheadShare share;
 
@@ -42,6 +47,8 @@ final class ReadAhead {
     private final Deque<Early> queue = new ArrayDeque<>(0);
 
     private volatile long lastReadNanos;
+
+    private boolean waited;
 
     /**
      * A range that was asked for early.
@@ -64,14 +71,25 @@ final class ReadAhead {
      */
     PooledBuffer read(ExtentRange range, IntFunction<List<ExtentRange>> plan, boolean underWay)
             throws ChunkException, RequestException {
+        long begun = share.nanos();
         Early early = take(range);
         PooledBuffer buffer = early == null ? extents.readNearby(range) : null;
         if (buffer == null) {
             buffer = fetch(range, early, plan, underWay);
         }
         lastReadNanos = share.nanos();
+        waited = lastReadNanos - begun > SEEK.toNanos();
         share.yieldIfShort();
         return buffer;
+    }
+
+    /** Whether the last read was so slow that the disks should be told of the next ones. */
+    boolean hasWaited() {
+        return waited;
+    }
+
+    void announce(ExtentSlice slice) throws RequestException {
+        extents.announce(slice);
     }
 
     private PooledBuffer fetch(

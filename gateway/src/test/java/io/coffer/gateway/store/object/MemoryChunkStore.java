@@ -10,11 +10,14 @@ import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -72,6 +75,8 @@ final class MemoryChunkStore implements ChunkStore {
 
     /** Runs at the start of every read, on its thread, and may hold it up or fail it. */
     volatile Hook beforeRead = () -> {};
+
+    final List<ReadHint> hints = Collections.synchronizedList(new ArrayList<>());
 
     /** The disks whose chunks lie in this host's page cache. */
     final Set<DiskId> cached = ConcurrentHashMap.newKeySet();
@@ -159,6 +164,12 @@ final class MemoryChunkStore implements ChunkStore {
             @Override
             public void close() {}
         };
+    }
+
+    @Override
+    public void read(ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint) throws ChunkException {
+        hints.add(hint);
+        read(chunk, offset, target);
     }
 
     @Override

@@ -331,4 +331,18 @@ class ReadAheadTest extends ObjectDataFixture {
         assertThat(store.bytesRead.sum())
                 .isBetween(16L * PIECE, (16 + places.metrics().value("coffer.reads.hedged")) * PIECE);
     }
+
+    @ParameterizedTest
+    @CsvSource({"replica-1, 8, 7", "replica-1, 1, 0", "ec-4+2, 8, 1", "ec-4+2, 4, 0"})
+    void disksAreToldOnlyOfTheRangeThatTheClientWants(String scheme, int pieces, int piecesAhead) throws Exception {
+        given(scheme, 12 * PIECE, 12 * PIECE);
+        downloads
+                .body(
+                        bucket(),
+                        "k",
+                        found(List.of(slices.getFirst().cut(0, (long) pieces * PIECE)), 0, (long) pieces * PIECE),
+                        null)
+                .close();
+        assertThat(store.hints.getFirst().ahead() / PIECE).isEqualTo(piecesAhead);
+    }
 }

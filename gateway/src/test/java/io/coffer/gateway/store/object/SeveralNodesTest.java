@@ -32,6 +32,7 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
+import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.extent.ChunkPlaces;
@@ -335,7 +336,7 @@ class SeveralNodesTest {
         ChunkAddress lost = new ChunkAddress(
                 only.members().get(1).disk(), only.id(), 1, slices.getFirst().extent(), 1);
         store.delete(lost);
-        assertRead(slices, bytes); // from each member in turn
+        assertReadFromEachMember(slices, bytes);
         Awaitility.await().untilAsserted(() -> assertThat(store.missing).isNotEmpty());
         assertThat(store.missing).containsOnly(lost);
     }
@@ -347,7 +348,7 @@ class SeveralNodesTest {
         byte[] bytes = bytes(SHORT);
         List<ExtentSlice> slices = write(bytes, () -> {});
         fault(only, 0, MemoryChunkStore.Fault.READ_HANGS);
-        assertRead(slices, bytes);
+        assertReadFromEachMember(slices, bytes);
         assertThat(health.avoidReads(only.members().getFirst().location())).isTrue();
         assertThat(buffers.inUse()).as("the late reader's own").isOne();
         store.thaw.countDown();
@@ -360,7 +361,7 @@ class SeveralNodesTest {
         byte[] bytes = bytes(SHORT);
         List<ExtentSlice> slices = write(bytes, () -> {});
         fault(only, 2, MemoryChunkStore.Fault.UNAVAILABLE);
-        assertRead(slices, bytes);
+        assertReadFromEachMember(slices, bytes);
         assertThat(health.avoidReads(only.members().getLast().location())).isTrue();
     }
 
@@ -426,5 +427,14 @@ class SeveralNodesTest {
         return group.calls(MarkBehind.class).stream()
                 .flatMap(mark -> mark.missed().stream())
                 .toList();
+    }
+
+    /** A request stays with one copy, which its id selects. */
+    private void assertReadFromEachMember(List<ExtentSlice> slices, byte[] bytes) throws Exception {
+        for (String request : List.of("A1", "A2", "A3")) {
+            try (Work.Scope _ = new Work(request).enter()) {
+                assertRead(slices, bytes);
+            }
+        }
     }
 }

@@ -1,0 +1,22 @@
+package io.coffer.common.chunk;
+
+/**
+ * Tells a disk about the reads that follow one, so that it can fetch their bytes without further seeks. It never changes a result.
+ *
+ * @param ahead about how many further bytes the caller will read in order. For repair, they may be those of the member's next chunks
+ * @param repair whether the read counts as upkeep of the disk
+ */
+public record ReadHint(int ahead, boolean repair) {
+    /** A hard disk reads this much in the time of ten seeks. */
+    public static final int MAX_AHEAD = 16 << 20;
+
+    public static final ReadHint NONE = new ReadHint(0, false);
+
+    public ReadHint {
+        ahead = Math.clamp(ahead, 0, MAX_AHEAD);
+    }
+
+    public ReadHint atMost(int bytes) {
+        return ahead <= bytes ? this : new ReadHint(bytes, repair);
+    }
+}
