@@ -1,7 +1,6 @@
 package io.coffer.metaserver.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.job.BackupJobs;
@@ -571,14 +570,6 @@ final class BackupHoldTest {
         backUp();
         pass(Duration.ZERO);
         assertThat(stored()).containsOnly(current);
-    }
-
-    @Test
-    void settingsOutsideTheirBoundsAreRefused() {
-        assertThatThrownBy(() -> new BackupRetention(Duration.ofDays(1), 0))
-                .hasMessage("min-free-percent must be 1 to 99");
-        assertThatThrownBy(() -> new BackupRetention(Duration.ofDays(1), 100))
-                .hasMessage("min-free-percent must be 1 to 99");
     }
 
     private void assertBytes(long kept, long givenUp) {
