@@ -383,9 +383,9 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                 .count();
     }
 
-    /** An empty mount point must not raise the number of copies, which would stop the start, nor lower the number that the store has had. */
+    /** An empty mount point or a disk of another class must not raise the number of copies, which would stop the start, nor lower the number that the store has had. */
     private int usableDirectories(ClusterMap map, int classed) {
-        int given = Math.max(1, config.directories().size() - classed);
+        int given = config.directories().size();
         int unmounted = (int)
                 directories.all().stream().filter(StoreDirectory::awaitsMount).count();
         int widest = map.volumes().values().stream()
@@ -393,7 +393,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                 .mapToInt(volume -> volume.scheme().width())
                 .max()
                 .orElse(1);
-        return Math.min(given, Math.max(given - unmounted, widest));
+        return Math.min(given, Math.max(given - classed - unmounted, widest));
     }
 
     /** The store as its cluster map has it. */
