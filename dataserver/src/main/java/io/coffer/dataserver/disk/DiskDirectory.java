@@ -109,6 +109,14 @@ public final class DiskDirectory implements AutoCloseable {
             DiskLabel label =
                     new DiskLabel(files, path, !known, mapped == null ? DiskClass.DEFAULT : mapped.diskClass());
             label.inherit(classOfLostDisks(owner));
+            if (!known
+                    && !files.exists(DiskLabel.FILE_NAME)
+                    && !owner.map().diskClasses().stream().allMatch(DiskClass::isDefault)) {
+                LOG.warn(
+                        "the new disk at {} has no file '{}', so its class is a guess: check it with 'coffer admin disk list', and change it with 'coffer admin disk class'",
+                        path,
+                        DiskLabel.FILE_NAME);
+            }
             DiskIdentity own =
                     new DiskIdentity(identity.cluster(), owner.node(), identity.disk(), identity.createdMillis());
             DiskDirectory directory = new DiskDirectory(files, path, own, lock, obeyed, label);
