@@ -70,6 +70,10 @@ public final class SmallClassNotes {
                                         lasting.diskClass(),
                                         layout.tolerated(lasting, level),
                                         level)));
+        Overflow.exposedLevel(layout.map(), policy)
+                .ifPresent(level ->
+                        warnings.add("Class %s gets no objects until they would survive the loss of a %s there."
+                                .formatted(small.diskClass(), level)));
         Optional<FailureDomain> stuck = weakerAt(layout, lasting, small);
         if (stuck.isPresent()) {
             warnings.add(

@@ -116,17 +116,14 @@ public final class ExtentPlacer {
     }
 
     /**
-     * Opens an extent. While nodes that should take it can't be asked it waits a little.
+     * Opens an extent in the large class. While nodes that should take it can't be asked it waits a little.
      *
      * @param refused gets the volumes that didn't take it
      * @throws ChunkException if no volume does
      */
     ExtentWriter open(Destination destination, long length, Set<VolumeId> refused)
             throws ChunkException, RequestException {
-        Optional<ExtentWriter> first = openFirst(destination, length, refused);
-        if (first.isPresent()) {
-            return first.get();
-        }
+
         RetryWindow patience = new RetryWindow();
         while (true) {
             Set<VolumeId> tried = new HashSet<>(refused);
@@ -151,9 +148,9 @@ public final class ExtentPlacer {
     }
 
     /** The small class gets one attempt and no wait, because the large class can take the extent. */
-    private Optional<ExtentWriter> openFirst(Destination destination, long length, Set<VolumeId> refused)
+    Optional<ExtentWriter> openFirst(Destination destination, long length, Set<VolumeId> refused)
             throws RequestException {
-        Optional<Volume> volume = refused.isEmpty() ? chooseFirst(destination) : Optional.empty();
+        Optional<Volume> volume = chooseFirst(destination);
         if (volume.isEmpty()) {
             return Optional.empty();
         }

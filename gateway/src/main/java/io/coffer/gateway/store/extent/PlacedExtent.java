@@ -13,6 +13,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.payload.SealedLayout;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -53,19 +54,23 @@ public final class PlacedExtent implements AutoCloseable {
         this.owner = owner;
         this.length = length;
         this.seal = seal;
-        this.writer = placer.open(destination, length, refused);
-        boolean mayOverflow = destination.isFirst(writer.volume());
-        if (mayOverflow || isOnSeveralNodes(writer.volume())) {
-            kept = placer.kept().tryAcquire(length);
-        }
-        if (mayOverflow && kept == null) {
-            // Without a copy of the bytes, a refusal must be known before the first of them is sent.
-            writer.awaitOpenings();
-            if (!writer.hasQuorum()) {
-                writer.close();
-                refused.add(writer.volume().id());
-                writer = placer.open(destination, length, refused);
+        // Only an extent whose bytes are kept can still overflow when the small class fails it halfway.
+        this.kept = destination.first() == null ? null : placer.kept().tryAcquire(length);
+        try {
+            Optional<ExtentWriter> first =
+                    kept == null ? Optional.empty() : placer.openFirst(destination, length, refused);
+            if (first.isPresent()) {
+                this.writer = first.get();
+                return;
             }
+        } catch (RequestException | RuntimeException e) {
+            release();
+            throw e;
+        }
+        release();
+        this.writer = placer.open(destination, length, refused);
+        if (isOnSeveralNodes(writer.volume())) {
+            kept = placer.kept().tryAcquire(length);
         }
     }
 

@@ -2,11 +2,17 @@ package io.coffer.gateway.store.placement;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskId;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The state of a policy whose small extents go to the class of its large ones. It is a pure function of the cluster map.
@@ -27,7 +33,11 @@ public record Overflow(boolean isFull, String reason) {
         VolumePlacement.Request request =
                 new VolumePlacement.Request(small.toString(), volume -> passesOver(map, volume), _ -> false, false);
         if (new VolumePlacement(map).choose(request, 0, 0).isPresent()) {
-            return Optional.empty();
+            return exposedLevel(map, policy)
+                    .map(level -> new Overflow(
+                            false,
+                            "class %s is in too few %ss to survive the loss of one"
+                                    .formatted(small.diskClass(), level)));
         }
         Optional<String> lack = new FailureDomains(map).lacks(small);
         if (lack.isEmpty() && map.openVolumes(small.toString()).stream().anyMatch(volume -> lacksRoom(map, volume))) {
@@ -38,6 +48,28 @@ public record Overflow(boolean isFull, String reason) {
         }
         return Optional.of(
                 new Overflow(false, lack.orElse("too few disks of class " + small.diskClass() + " take writes")));
+    }
+
+    /**
+     * The narrowest level at which one failure would lose small objects in their own class, but not in the large one. A policy may be older than
+     * the other hosts. One that names its level, or has a scheme for each site, has the same rule in both classes.
+     */
+    public static Optional<FailureDomain> exposedLevel(ClusterMap map, ProtectionPolicy policy) {
+        if (policy.across() != null || policy.small() instanceof PerSiteScheme) {
+            return Optional.empty();
+        }
+        FailureDomains domains = new FailureDomains(map);
+        return Stream.of(FailureDomain.HOST, FailureDomain.RACK, FailureDomain.SITE)
+                .filter(survivesOne(domains, policy.kindFor(0)).negate())
+                .filter(survivesOne(domains, policy.lastingKindFor(0)))
+                .findFirst();
+    }
+
+    private static Predicate<FailureDomain> survivesOne(FailureDomains domains, VolumeKind kind) {
+        List<DiskId> disks =
+                domains.within(kind.filter()).serving().stream().map(Disk::id).toList();
+        return level -> domains.room(level, kind.scheme().losses(), disks)
+                >= kind.scheme().width();
     }
 
     /** Whether the large class is a better place for a new extent than this volume of the small class. */

@@ -101,10 +101,15 @@ public final class ClassCatalog {
         return found.isPresent() && staysInSites(bucket, found.get());
     }
 
-    /** The policy under which a new version is written: that of its class if this uses other disks, so that its bytes never fill the disks of the bucket. */
+    /**
+     * The policy under which a new version is written: that of its class if this uses other disks, so that its bytes never fill the disks of the bucket.
+     * A version that may be locked is left to the job that moves it, because only that job refuses a weaker protection.
+     */
     public String policyFor(Bucket bucket, ObjectAttributes attributes) throws RequestException {
         long id = ClassMark.of(attributes).id();
-        String own = id == 0
+        boolean mayBeLocked = bucket.settings().partition().lock().enabled()
+                || bucket.window().isOn();
+        String own = id == 0 || mayBeLocked
                 ? ""
                 : placeOf(bucket, recent(), id).map(StorageClass::policy).orElse("");
         return own.isEmpty() || diskClasses(own).equals(diskClasses(bucket.policy())) ? bucket.policy() : own;

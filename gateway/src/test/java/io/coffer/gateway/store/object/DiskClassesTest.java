@@ -15,8 +15,12 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
+import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.VersionSelector;
@@ -26,13 +30,20 @@ import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.store.extent.ExtentPlacer;
+import io.coffer.gateway.store.extent.ExtentReader;
+import io.coffer.gateway.store.extent.PlacedExtent;
+import io.coffer.gateway.store.metadata.DegradedWrites;
 import io.coffer.gateway.store.placement.Overflow;
 import io.coffer.gateway.store.rewrite.Packer;
 import io.coffer.gateway.store.rewrite.Rewrites;
 import io.coffer.gateway.store.tier.LockSettings;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -266,5 +277,68 @@ class DiskClassesTest extends SplitFixture {
         assertThat(chunksOnFlash()).isZero();
         write(hot, "plain", SMALL, plain);
         assertThat(placeOf(hot, "plain")).isEqualTo(ON_FLASH);
+    }
+
+    @Test
+    void aWeakerClassOnOtherDisksGetsNoUploadThatMayBeLocked() throws Exception {
+        Bucket hot = bucketWith("hot", "replica-3", FLASH);
+        group.given()
+                .volume(new Volume(
+                        new VolumeId(4),
+                        1,
+                        "replica-1",
+                        ProtectionScheme.parse("replica-1"),
+                        Volume.State.OPEN,
+                        members.subList(0, 1)));
+        maps.refresh();
+        tiers.define("WEAK", "replica-1", null, false);
+        buckets.set(
+                hot,
+                new BucketSetting.Locks(
+                        new ObjectLock(true, new ObjectLock.DefaultRetention(RetentionMode.COMPLIANCE, 1, 0))));
+        hot = group.bucket("hot");
+        ObjectAttributes weak = tiers.classes().assign(hot, ClassMark.NONE.onto(ObjectAttributes.EMPTY, "WEAK"));
+
+        objects.put(
+                new NewObject(hot, "k", OWNER, weak, plain, WriteCondition.NONE, Switches.DEFAULT),
+                content("k", SMALL));
+        finish(rewrites.moves(() -> _ -> true));
+
+        assertThat(placeOf(hot, "k")).isEqualTo(ON_FLASH);
+    }
+
+    @Test
+    void flashInOneHostTakesNothingWhileTheOtherClassSurvivesThatHost() throws Exception {
+        for (int i = 0; i < 6; i++) {
+            group.given().node(new Node(members.get(i).node(), "s/r/" + Math.max(i, 2), "host:" + i));
+        }
+        maps.refresh();
+        assertThat(putSmall()).isEqualTo(COPIES);
+        assertThat(overflow().orElseThrow().reason()).contains("class flash is in too few hosts");
+
+        group.given().node(new Node(members.getFirst().node(), "s/r/0", "host:0"));
+        maps.refresh();
+        assertThat(putSmall()).isEqualTo(ON_FLASH);
+    }
+
+    @Test
+    void aWriteWithoutARetryBufferDoesNotDependOnTheFlash() throws Exception {
+        ExtentPlacer placer =
+                new ExtentPlacer(places, new DegradedWrites(metadata), InstantSource.system(), () -> random);
+        List<PlacedExtent> open = new ArrayList<>();
+        try {
+            while (open.size() <= MemoryBudget.PROCESS.buffers(64)) {
+                open.add(new PlacedExtent(
+                        placer, new ExtentReader(places, buffers), "mixed", GROUP, 100_000, Seal.NONE));
+            }
+            flash.forEach(disk -> store.faults.put(disk.id(), Set.of(MemoryChunkStore.Fault.FULL_AT_COMMIT)));
+            PlacedExtent last = open.getLast();
+            last.write(ByteBuffer.allocate(100_000));
+            last.commit();
+            last.await();
+            assertThat(last.slice(0).volume()).isEqualTo(COPIES);
+        } finally {
+            open.forEach(PlacedExtent::close);
+        }
     }
 }
