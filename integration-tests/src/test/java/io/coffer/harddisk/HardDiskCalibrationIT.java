@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.assertj.core.data.Offset;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,9 +182,13 @@ final class HardDiskCalibrationIT {
                 System.out.printf("%s %s: model %s, %s %s%n", load, COUNTS, modelled.get(load), kind, real));
         traced.forEach((load, real) -> {
             for (int i = 0; i < COUNTS.size(); i++) {
+                // A dataserver that finds its disk fast writes directly, and then goes back for the head of each
+                // record.
+                long heads = i == 0 && load.equals("PUT " + Load.MEDIUM) ? Load.MEDIUM.objects : 0;
+                long slack = real.get(i) / 5 + 20;
                 assertThat(modelled.get(load).get(i))
                         .as("%s of %s", COUNTS.get(i), load)
-                        .isCloseTo(real.get(i), Offset.offset(real.get(i) / 5 + 20));
+                        .isBetween(real.get(i) - heads - slack, real.get(i) + slack);
             }
         });
     }

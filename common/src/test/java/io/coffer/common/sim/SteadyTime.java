@@ -1,5 +1,6 @@
 package io.coffer.common.sim;
 
+import io.netty.util.ResourceLeakDetector;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -49,6 +50,9 @@ public final class SteadyTime implements InvocationInterceptor, ParameterResolve
 
     /** Calls a method as if it were such a test, and returns its result. The last argument is replaced by the simulation. */
     public static Object call(Method method, Object... arguments) throws Throwable {
+        // A stack trace for each use of a buffer would take most of the time of a run that moves gigabytes.
+        ResourceLeakDetector.Level before = ResourceLeakDetector.getLevel();
+        ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.SIMPLE);
         try {
             return Loaded.CLASSES
                     .loadClass(SteadyTime.class.getName())
@@ -56,6 +60,8 @@ public final class SteadyTime implements InvocationInterceptor, ParameterResolve
                     .invoke(null, method, arguments);
         } catch (InvocationTargetException e) {
             throw e.getCause();
+        } finally {
+            ResourceLeakDetector.setLevel(before);
         }
     }
 
