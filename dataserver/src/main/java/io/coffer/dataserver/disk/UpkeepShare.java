@@ -39,10 +39,10 @@ public final class UpkeepShare {
         lastBusyNanos = busyNanos;
         long upkeep = upkeepWork.sumThenReset();
         long all = upkeep + clientWork.sumThenReset();
-        upkeepPart = all == 0 ? upkeepPart : (double) upkeep / all;
-        pressureNanos = pressureNanos * Math.exp(-(double) elapsedNanos / MEMORY_NANOS)
-                + busy * (1 - upkeepPart)
-                - (elapsedNanos - busy);
+        double kept = Math.exp(-(double) elapsedNanos / MEMORY_NANOS);
+        // Deletes take time without any bytes, and must not be charged to upkeep for as long as it waits.
+        upkeepPart = all == 0 ? upkeepPart * kept : (double) upkeep / all;
+        pressureNanos = pressureNanos * kept + busy * (1 - upkeepPart) - (elapsedNanos - busy);
         debtNanos = Math.clamp(
                 debtNanos + busy * upkeepPart - SHARE * elapsedNanos,
                 -REPAIR_CREDIT_NANOS,

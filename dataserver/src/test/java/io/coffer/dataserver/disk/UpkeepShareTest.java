@@ -33,6 +33,17 @@ final class UpkeepShareTest {
         assertThat(total / 100).isBetween(least, most);
     }
 
+    /** Deletes keep a disk busy with syncs, and are counted for neither side. */
+    @Test
+    void upkeepThatWaitsIsNotChargedForWorkWithoutBytes() {
+        second(50, 50);
+        for (int i = 0; i < 30; i++) {
+            busyNanos += 100 * PERCENT_NANOS;
+            share.advance(100 * PERCENT_NANOS, busyNanos);
+        }
+        assertThat(share.isUsedUp()).isFalse();
+    }
+
     @Test
     void urgentRepairLeavesOnlyAShortDebt() {
         IntStream.range(0, 3600).forEach(_ -> second(10, 90));
