@@ -12,6 +12,8 @@ public final class IndexException extends IOException {
         DAMAGED,
         /** The disk is full; the same call may succeed later. */
         NO_SPACE,
+        /** Another server has the index open. */
+        IN_USE,
         /** The disk failed. */
         FAILED
     }

@@ -70,10 +70,12 @@ final class IndexOpening {
                 }
                 return linked(found);
             }
-            moveBack(found.directory());
+            if (!isInUse(found.directory())) {
+                moveBack(found.directory());
+            }
         }
         ChunkIndex local = local();
-        if (wanted.isEmpty() || disk.readOnly()) {
+        if (wanted.isEmpty() || disk.readOnly() || isInUse(wanted)) {
             return local;
         }
         local.close();
@@ -124,6 +126,21 @@ final class IndexOpening {
             requireDamage(e);
             return null;
         }
+    }
+
+    /** A copy of a disk has the same id and link as the original, whose server may be running on this host. */
+    private boolean isInUse(String directory) {
+        try {
+            if (at(directory).exists(name)) {
+                table(directory, IndexTable.Mode.WRITE_ON_FLUSH).close();
+            }
+        } catch (IOException e) { // The move reports any other failure.
+            if (e instanceof IndexException known && known.reason() == IndexException.Reason.IN_USE) {
+                LOG.warn("disk {} has its own index, because another server uses {}/{}", disk.path(), directory, name);
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The directory is never created, because an unmounted drive looks the same. */

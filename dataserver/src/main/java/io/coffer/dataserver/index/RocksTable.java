@@ -226,6 +226,9 @@ final class RocksTable implements IndexTable {
         if (status != null && status.getSubCode() == Status.SubCode.NoSpace || NoSpaceException.isBehind(e)) {
             return IndexException.Reason.NO_SPACE;
         }
+        if (text.contains("While lock file") || text.contains("lock hold by current process")) {
+            return IndexException.Reason.IN_USE;
+        }
         boolean ioError = status != null && status.getCode() == Status.Code.IOError && !text.contains("No such file");
         return ioError ? IndexException.Reason.FAILED : IndexException.Reason.DAMAGED;
     }

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullAndEmptySource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Indexes on another drive than their disk. A rebuilt index is recognised by its doubt. */
 final class IndexDirectoryTest {
@@ -91,6 +92,28 @@ final class IndexDirectoryTest {
         assertThat(files.list("other")).hasSize(1);
         run("", 5, false);
         assertThat(files.list("other")).isEmpty();
+    }
+
+    @Tag(Suite.STORAGE)
+    @ParameterizedTest
+    @ValueSource(strings = {"", "flash"})
+    void aServerOnACopyOfTheDiskLeavesTheIndexOfTheRunningOneAlone(String setting, @TempDir Path directory)
+            throws Exception {
+        files = RealFileSystem.at(directory);
+        begin("flash");
+        copy("disk", "image");
+        try (OpenStore original = open("flash")) {
+            if (setting.isEmpty()) {
+                copy("disk", "image"); // This copy matches the index.
+            }
+            IndexPlaces places = new IndexPlaces(Optional.of(setting), files::subdirectory);
+            try (OpenStore second = OpenStore.on(files.subdirectory("image"), places, ++starts)) {
+                assertThat(second.get(second.address(0), 100)).isEqualTo(OpenStore.bytes(0, 100));
+            }
+            put(original, 1);
+        }
+
+        run("flash", 2, false);
     }
 
     @Tag(Suite.STORAGE)
