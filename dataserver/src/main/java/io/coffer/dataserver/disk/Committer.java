@@ -109,8 +109,7 @@ final class Committer implements AutoCloseable {
     }
 
     /**
-     * Counts bytes of an unfinished record that went into the page cache. If too many are there, it waits until their sync begins. The writer must
-     * not sync them itself, because Linux reports a failed write to only one sync, and the committer would miss it.
+     * Counts bytes of an unfinished record that went into the page cache. If too many are there, it waits until their sync begins.
      */
     void cached(Segment segment, long bytes) {
         lock.lock();

@@ -258,7 +258,7 @@ public final class LocalDisk implements AutoCloseable {
             for (DeadRecord record : records) {
                 holes += erase(segment, record);
             }
-            sync(segment.file());
+            syncPinned(segment);
             return OptionalLong.of(holes);
         } finally {
             segment.unpin();
@@ -297,9 +297,9 @@ public final class LocalDisk implements AutoCloseable {
         }
     }
 
-    private void sync(StorageFile file) throws ChunkException {
+    private void syncPinned(Segment segment) throws ChunkException {
         try {
-            file.sync();
+            segment.sync();
         } catch (IOException e) {
             throw health.writeFailed(e);
         }
@@ -341,7 +341,7 @@ public final class LocalDisk implements AutoCloseable {
             throw health.readFailed(segment.id(), e);
         }
         try {
-            sync(segment.file());
+            syncPinned(segment);
         } finally {
             segment.unpin();
         }

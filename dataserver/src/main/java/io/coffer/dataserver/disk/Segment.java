@@ -49,6 +49,7 @@ public final class Segment {
     private final long id;
     private final long size;
     private final AtomicInteger pins = new AtomicInteger();
+    private final SharedSync syncs = new SharedSync();
 
     /** Held while the file is opened, closed or formatted. */
     private final ReentrantLock fileLock = new ReentrantLock();
@@ -259,6 +260,11 @@ public final class Segment {
     /** Where other processes on this machine find the file; empty if they can't. */
     public String location() {
         return files.location(id);
+    }
+
+    /** Makes all written bytes durable; only while pinned. */
+    void sync() throws IOException {
+        syncs.sync(file());
     }
 
     /** The file; only while pinned. */

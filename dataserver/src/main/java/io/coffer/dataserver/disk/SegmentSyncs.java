@@ -59,7 +59,7 @@ final class SegmentSyncs implements AutoCloseable {
 
     private @Nullable ChunkException sync(Segment segment) {
         try {
-            segment.file().sync();
+            segment.sync();
             return null;
         } catch (IOException e) {
             LOG.error("sync of {} failed", segment, e);

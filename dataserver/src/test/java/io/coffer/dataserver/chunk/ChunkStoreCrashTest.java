@@ -160,6 +160,7 @@ final class ChunkStoreCrashTest {
         @Override
         void live(OpenStore store) throws Exception {
             for (long group = 0; group < 6; group++) {
+                store.seeks(group % 2 == 1);
                 Map<Long, CompletableFuture<Void>> commits = new HashMap<>();
                 List<ChunkWriter> open = new ArrayList<>();
                 for (long number = group * 10; number < group * 10 + 5; number++) {

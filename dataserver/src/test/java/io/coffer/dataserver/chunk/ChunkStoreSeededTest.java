@@ -73,6 +73,7 @@ final class ChunkStoreSeededTest {
         TreeMap<Long, ChunkWriter> unfinished = new TreeMap<>();
         OpenStore store = OpenStore.on(files);
         for (int step = 0; step < STEPS; step++) {
+            store.seeks(step / 7 % 2 == 1);
             try {
                 switch (random.nextInt(24)) {
                     case 0, 1, 2, 3, 4, 5, 6 -> {

@@ -14,6 +14,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.io.AccessTimer;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.fault.CrashableFileSystem;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A store over one disk, without its upkeep thread, and short words for what tests do with it. */
 public final class OpenStore implements AutoCloseable {
@@ -143,6 +145,17 @@ public final class OpenStore implements AutoCloseable {
                 SMALL,
                 ChunkMemory.of(MEMORY_BYTES, LONG_WRITE_BYTES),
                 1);
+    }
+
+    /** Shows the disk's timer the syncs of a hard disk or of flash, which decides how the next long chunks are written. */
+    void seeks(boolean seeks) throws IOException {
+        AccessTimer timer = disk.speed().timer();
+        AtomicLong nanos = new AtomicLong();
+        timer.start(nanos::get);
+        while (timer.isCostly() != seeks) {
+            timer.time(AccessTimer.Kind.SYNC, 0, () -> nanos.addAndGet(seeks ? 30_000_000 : 0));
+            timer.tick();
+        }
     }
 
     /** Returns once the index knows of every change so far, as a listing has to. */
