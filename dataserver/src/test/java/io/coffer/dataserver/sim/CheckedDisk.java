@@ -109,7 +109,7 @@ final class CheckedDisk {
 
     /** The content of the chunk with this number. */
     static ByteBuffer content(long number, int length) {
-        int start = (int) (number * 7919 % (CONTENT.length - MAX_LENGTH));
+        int start = (int) (number * 7919 % (CONTENT.length - Math.max(length, MAX_LENGTH)));
         return ByteBuffer.wrap(CONTENT, start, length).slice();
     }
 

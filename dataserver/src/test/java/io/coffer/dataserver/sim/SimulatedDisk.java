@@ -50,6 +50,7 @@ final class SimulatedDisk {
     private FaultyFileSystem attached = new FaultyFileSystem(platter);
     private long hangsUntil;
     private boolean slow;
+    private boolean seeks;
     private int damages;
     private long faults;
     private boolean writesFailed;
@@ -145,6 +146,7 @@ final class SimulatedDisk {
         attached.inject(this::remember, new Fault.ShortRead());
         fail(attempt -> badPlaces.stream().anyMatch(bad -> bad.meets(attempt)), Long.MAX_VALUE);
         FaultyFileSystem timed = new FaultyFileSystem(attached);
+        timed.inject(attempt -> seeks && attempt.is(Operation.SYNC), new Fault.Before(this::seek));
         timed.inject(attempt -> true, new Fault.Before(this::takeTime));
         return timed;
     }
@@ -160,6 +162,16 @@ final class SimulatedDisk {
             }
         }
         return false;
+    }
+
+    /** From now on, syncs take as long as those of a hard disk. */
+    void becomeHardDisk() {
+        seeks = true;
+    }
+
+    private void seek() {
+        simulation.sleep(Duration.ofMillis(random.nextInt(10, 40)));
+        takeTime();
     }
 
     private void takeTime() {

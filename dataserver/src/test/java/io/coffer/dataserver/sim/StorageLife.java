@@ -11,6 +11,7 @@ import io.coffer.dataserver.DataServer;
 import io.coffer.dataserver.DataServerOptions;
 import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.disk.DiskOptions;
+import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -43,6 +44,17 @@ public final class StorageLife implements Simulation.Scenario {
     private DataServer server;
     private boolean dying;
     private long chunksMade;
+    private boolean hardDisks;
+
+    /** Adds long chunks, which each process writes directly at first, and through the page cache once it has timed its disks. */
+    public static final class OnHardDisks implements Simulation.Scenario {
+        @Override
+        public void run(Simulation simulation) throws InterruptedException {
+            StorageLife life = new StorageLife();
+            life.hardDisks = true;
+            life.run(simulation);
+        }
+    }
 
     @Override
     public void run(Simulation chosen) throws InterruptedException {
@@ -52,6 +64,9 @@ public final class StorageLife implements Simulation.Scenario {
         int count = random.nextInt(3) == 0 ? 3 : 1;
         for (int index = 0; index < count; index++) {
             disks.add(new CheckedDisk(new SimulatedDisk(simulation), index));
+        }
+        if (hardDisks) {
+            disks.forEach(disk -> disk.disk().becomeHardDisk());
         }
         int processes = 1 + random.nextInt(MAX_PROCESSES);
         try {
@@ -67,7 +82,7 @@ public final class StorageLife implements Simulation.Scenario {
 
     /** Small figures, so that what is rare happens often. */
     private DataServerOptions options() {
-        int segmentBytes = (64 << 10) << random.nextInt(3);
+        int segmentBytes = hardDisks ? 1 << 20 : (64 << 10) << random.nextInt(3);
         int maxOpenFiles = random.nextInt(4) == 0 ? 3 : 500;
         return new DataServerOptions(
                 new DiskOptions(segmentBytes, 64 << 10, 0, 16 << 10, 16 << 10, maxOpenFiles),
@@ -197,7 +212,7 @@ public final class StorageLife implements Simulation.Scenario {
     private void checkSpace() throws IOException {
         for (DiskStatus status : server.disks()) {
             SimulatedDisk disk = disks.get(Integer.parseInt(status.path())).disk();
-            if (disk.damages() == 0) {
+            if (disk.damages() == 0 && !hardDisks) {
                 assertThat(disk.usedBytes())
                         .as("used bytes beside %d live ones", status.liveBytes())
                         .isLessThan(3 * status.liveBytes() + OVERHEAD_BYTES);
@@ -223,6 +238,9 @@ public final class StorageLife implements Simulation.Scenario {
                 case 0, 1, 2 -> {
                     long number = ++chunksMade;
                     int length = random.nextInt(random.nextBoolean() ? 2000 : CheckedDisk.MAX_LENGTH);
+                    if (hardDisks && random.nextInt(4) == 0) {
+                        length += random.nextInt(1, 3) * DataserverLimits.LONG_WRITE_BYTES / 2;
+                    }
                     boolean acknowledged = true;
                     for (CheckedDisk disk : disks) {
                         acknowledged &= disk.write(server.chunkStore(), number, length);

@@ -35,6 +35,11 @@ final class StorageSim {
     }
 
     @Test
+    void longChunksOnHardDisksAreThereToo() {
+        Seeds.simulate("StorageSim", SEEDS / 2, seed -> live(StorageLife.OnHardDisks.class, seed));
+    }
+
+    @Test
     void aSeedRepeatsItsRun() throws Exception {
         long seed = Long.getLong("seed", 1);
         assertThat(live(StorageLife.class, seed)).isEqualTo(live(StorageLife.class, seed));
