@@ -39,7 +39,6 @@ final class ReferenceBuildsSim {
     private static final int SMALL_ROUNDS = 8;
 
     private static void assertOnPage(String row, int column, double value, int percent) throws IOException {
-        System.out.println("RES " + row + " " + column + " " + value);
         String line = Files.readAllLines(Path.of("../docs/deploy/sizing.md")).stream()
                 .filter(one -> one.startsWith("| " + row))
                 .findFirst()

@@ -6,7 +6,7 @@ import java.util.Collection;
 /**
  * The work of one or several disks in a span of time.
  *
- * @param commits of the file system's journal; their seeks and flushes are included in the other counts
+ * @param commits the journal's commits; their seeks and flushes are included in the other counts
  * @param busyNanos summed over the disks
  * @param nanos the span
  */

@@ -9,6 +9,7 @@ import io.coffer.common.io.StorageFile;
 import io.coffer.common.io.model.HardDisk;
 import io.coffer.common.sim.Simulation;
 import io.coffer.common.sim.SteadyTime;
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.bench.DiskProbe.Figures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -37,6 +39,7 @@ final class DiskCheckTest {
     }
 
     @Test
+    @Tag(Suite.STORAGE)
     @ExtendWith(SteadyTime.class)
     void theModelMeasuresAsItself(Simulation simulation) throws Exception {
         HardDisk flash = new HardDisk(simulation);
@@ -52,6 +55,7 @@ final class DiskCheckTest {
     }
 
     @Test
+    @Tag(Suite.STORAGE)
     @ExtendWith(SteadyTime.class)
     void aSharedBottleneckShowsOnlyTogether(Simulation simulation) throws Exception {
         HardDisk shared = new HardDisk(simulation);
