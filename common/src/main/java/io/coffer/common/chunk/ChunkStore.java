@@ -48,7 +48,7 @@ public interface ChunkStore {
      */
     void read(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException;
 
-    /** Reads for a caller that knows its next reads. A node of an older release ignores the hint. */
+    /** Reads for a caller that knows its next reads. With an empty target, it does not wait for the hinted bytes. A node of an older release ignores the hint. */
     default void read(ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint) throws ChunkException {
         read(chunk, offset, target);
     }

@@ -90,6 +90,10 @@ final class ChunkReader {
                 return Outcome.GONE;
             }
             try {
+                if (hint != null && hint.ahead() > 0 && !target.hasRemaining()) {
+                    prefetches.before(segment, located, offset, 0, hint);
+                    return new Outcome(Result.DONE, located.table());
+                }
                 Source source = hint == null
                         ? fromDisk(segment)
                         : prefetching(segment, located, offset, target.remaining(), hint);

@@ -58,10 +58,11 @@ final class Prefetches {
 
     /** A read at the very start of a known run belongs to a new reader, which may come much later. */
     private synchronized boolean claim(Run run, int length, boolean upkeep) {
-        for (Run known : latest) {
-            if (known.from < run.from && known.overlap(run) >= Math.max(1, length)) {
-                return false;
-            }
+        // Repair fetches an evicted run again, because each of its pieces would otherwise wait behind the clients.
+        if (latest.stream()
+                .limit(upkeep ? ARRIVING : REMEMBERED)
+                .anyMatch(known -> known.from < run.from && known.overlap(run) >= Math.max(1, length))) {
+            return false;
         }
         long arriving =
                 latest.stream().limit(ARRIVING).mapToLong(run::overlap).max().orElse(0);

@@ -3,12 +3,14 @@ package io.coffer.dataserver.repair;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.erasure.Striping;
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.io.AccessTimer;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.repair.ChunkSource;
 import java.nio.ByteBuffer;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -201,6 +204,9 @@ final class ChunkRebuilder {
             private boolean compute(long offset, ByteBuffer[] buffers) {
                 untried.addAll(damaged);
                 damaged.clear();
+                if (chunk.length() > AccessTimer.ACCESS_BYTES && offset % ReadHint.MAX_AHEAD == 0) {
+                    announce(offset);
+                }
                 ByteBuffer[] cells = Arrays.copyOfRange(buffers, 2, buffers.length);
                 for (int i = 0; i < cells.length; ) {
                     if (i == delivering.size()) {
@@ -223,6 +229,26 @@ final class ChunkRebuilder {
                 }
                 ErasureCode.of(scheme).rebuild(indexes, cells, volume.scheme().piece(index), buffers[0]);
                 return true;
+            }
+
+            /** Has the sources fetch their runs side by side. On busy disks, the first run could otherwise be evicted before the last arrives. */
+            private void announce(long offset) {
+                for (ChunkSource source : Stream.concat(delivering.stream(), untried.stream())
+                        .limit(scheme.data())
+                        .filter(Job.this::isPromising)
+                        .toList()) {
+                    try {
+                        copier.store(source)
+                                .read(
+                                        source.chunk(volume, extent),
+                                        offset,
+                                        ByteBuffer.allocate(0),
+                                        ChunkCopier.hint(volume, chunk, index, offset));
+                    } catch (ChunkException e) {
+                        LOG.debug("extent {} could not be announced: {}", extent, e.getMessage());
+                        return;
+                    }
+                }
             }
 
             /** Verifies the sources: decodes the last piece of a further chunk, which includes the padding, and compares it with the stored one. */

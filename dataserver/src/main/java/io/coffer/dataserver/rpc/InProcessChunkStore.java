@@ -105,7 +105,7 @@ public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
 
     @Override
     public void read(ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint) throws ChunkException {
-        if (store.tryRead(chunk, offset, target)) {
+        if (target.hasRemaining() && store.tryRead(chunk, offset, target)) {
             return;
         }
         HangWatch watch = answering(chunk.disk(), READ);

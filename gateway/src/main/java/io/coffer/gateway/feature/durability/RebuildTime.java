@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * {@link RepairCapacity}, or the busiest disk does. Used by one thread.
  */
 final class RebuildTime {
-    /** An assumption: about half the sequential rate of a large hard disk. A disk that clients keep busy gives a third of this. */
+    /** An assumption: about half the sequential rate of a large hard disk. A disk that clients keep busy gives at most a third of this. */
     static final int DISK_MIB_PER_SECOND = 120;
 
     private static final double DISK_RATE = DISK_MIB_PER_SECOND << 20;

@@ -350,7 +350,9 @@ class SeveralNodesTest {
         fault(only, 0, MemoryChunkStore.Fault.READ_HANGS);
         assertReadFromEachMember(slices, bytes);
         assertThat(health.avoidReads(only.members().getFirst().location())).isTrue();
-        assertThat(buffers.inUse()).as("the late reader's own").isOne();
+        assertThat(buffers.inUse())
+                .as("the late readers' own")
+                .isBetween(1, Math.ceilDiv(SHORT, BufferPool.DEFAULT_DATA_BYTES));
         store.thaw.countDown();
     }
 
