@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.STORAGE)
 final class RelabelledStoreIT {
     @Test
-    void aRestartKeepsTheNumberOfCopies(@TempDir Path temp) throws Exception {
+    void aRestartKeepsTheNumberOfCopiesAndWarnsOfANewDiskWithoutAClass(@TempDir Path temp) throws Exception {
         List<Path> directories = List.of(temp.resolve("a"), temp.resolve("b"));
         try (StoreProcess process = StoreProcess.start(directories)) {
             String admin = process.admin().toString();
@@ -32,6 +32,11 @@ final class RelabelledStoreIT {
             KnownObjects objects = new KnownObjects(store, store.newBucket());
             objects.put("k", 200_000);
             objects.checkAll();
+            process.stop();
+        }
+        try (StoreProcess process =
+                StoreProcess.start(List.of(temp.resolve("a"), temp.resolve("b"), temp.resolve("c")))) {
+            assertThat(process.output()).contains("protection: replica-2").containsOnlyOnce("its class is a guess");
         }
     }
 }

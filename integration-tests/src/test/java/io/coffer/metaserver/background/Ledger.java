@@ -208,9 +208,10 @@ final class Ledger implements Interceptor {
             Volume volume = metadata.map().volumes().get(slice.volume());
             // Rewriting checks the layout once the bucket was converted.
             boolean isConverted = !metadata.bucket(bucket.name()).policyChange().equals(PolicyChange.NONE);
+            long length = slice.packing() == null ? slice.extentLength() : Long.MAX_VALUE;
             if (!isConverted
-                    && !VolumeKind.of(volume)
-                            .equals(policy.kindFor(slice.packing() == null ? slice.extentLength() : Long.MAX_VALUE))) {
+                    && !List.of(policy.kindFor(length), policy.lastingKindFor(length))
+                            .contains(VolumeKind.of(volume))) {
                 assertThat(standIns())
                         .as("what waits to be coded, with an extent in %s", volume)
                         .anyMatch(standIn -> standIn.extent().equals(slice.extent()));
