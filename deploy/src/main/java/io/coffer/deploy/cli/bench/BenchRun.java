@@ -117,7 +117,7 @@ final class BenchRun {
         double serverAfter = serverCpuSeconds();
         double clientAfter = clientCpuSeconds();
         long resident = server.isPresent() ? server.get().residentBytes() : 0;
-        double seconds = Math.max(all.lastNanos() - begin, 1) / NANOS_PER_SECOND;
+        double seconds = (Math.max(all.lastNanos(), begin + 1) - begin) / NANOS_PER_SECOND;
         return new BenchResult(
                 settings.workload(),
                 settings.concurrency(),

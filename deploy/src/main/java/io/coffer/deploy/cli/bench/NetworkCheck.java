@@ -48,6 +48,9 @@ record NetworkCheck(String host, BenchResult downloads) implements Report {
 
     @Override
     public String toText() {
+        if (downloads.tally().operations() + downloads.tally().failures() == 0) {
+            return "The downloads of the warm-up outlasted the measurement. Give a longer --duration.\n";
+        }
         if (failed()) {
             return downloads.toText() + "Not all downloads succeeded, so the rate says nothing about the network.\n";
         }

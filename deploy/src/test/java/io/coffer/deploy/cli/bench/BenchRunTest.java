@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class BenchRunTest {
+    private Duration warmup = Duration.ZERO;
     private MemoryStore store;
 
     @BeforeEach
@@ -36,7 +37,7 @@ final class BenchRunTest {
                 "b",
                 size,
                 3,
-                Duration.ZERO,
+                warmup,
                 Duration.ofSeconds(30),
                 workload == Workload.DELETE ? 0 : 200,
                 25,
@@ -87,6 +88,14 @@ final class BenchRunTest {
         assertThat(check.failed()).isEqualTo(lying);
         assertThat(check.toText()).contains(verdict);
         assertThat(store.objects).isEmpty();
+    }
+
+    @Test
+    void aRunWhoseOperationsAllBeganInTheWarmUpSaysSo() throws Exception {
+        warmup = Duration.ofMinutes(1);
+        BenchResult result = run(settings(Workload.DELETE, 1, true, 1, true));
+        assertThat(result.toText()).contains(", 0.0 s");
+        assertThat(new NetworkCheck("host", result).toText()).contains("longer --duration");
     }
 
     @Test
