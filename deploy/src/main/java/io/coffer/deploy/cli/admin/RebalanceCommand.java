@@ -66,12 +66,20 @@ final class RebalanceCommand extends Noun {
         Map<String, List<String>> tables = new LinkedHashMap<>();
         tables.put(
                 "disks",
-                List.of("disk", "totalBytes", "usedPercent", "plannedPercent", "incomingBytes", "outgoingBytes"));
+                List.of(
+                        "disk",
+                        "class?",
+                        "totalBytes",
+                        "usedPercent",
+                        "plannedPercent",
+                        "incomingBytes",
+                        "outgoingBytes"));
         if (status.has("moves")) {
             tables.put("moves", List.of("volumeId", "index", "bytes", "reason", "from", "to"));
         }
         ObjectNode shown = (ObjectNode) status.deepCopy();
         HostNames.forTables(admin, client).addTo(shown.path("disks"));
+        NodeCommand.addClassColumn(shown.path("disks"));
         shown.remove("advice");
         shown.put(
                 "bytesPerSecond",

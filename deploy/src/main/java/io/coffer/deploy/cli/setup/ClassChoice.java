@@ -36,17 +36,19 @@ final class ClassChoice {
     /**
      * Returns the disks with their classes, or unchanged if neither they nor the cluster use classes.
      *
-     * @param introduces whether to propose the class flash to a cluster that lacks it
+     * @param founds whether these are the first disks of a new cluster
      * @param precedent the class that other disks of this host suggest
      */
     List<DiskSurvey.Verdict> choose(
             List<DiskSurvey.Verdict> disks,
             List<String> given,
-            boolean introduces,
+            boolean founds,
             Function<DiskSurvey.Verdict, Optional<DiskClass>> precedent)
             throws SetupException, IOException {
         boolean isMixed = survey.hasBothKindsWith(disks);
         boolean hasClasses = !present.stream().allMatch(DiskClass::isDefault);
+        // Only a person or an option introduces classes, so that unattended command lines keep their result.
+        boolean introduces = founds && dialogue.asks();
         boolean isLabelled = false;
         Map<DiskSurvey.Verdict, DiskClass> proposed = new LinkedHashMap<>();
         for (DiskSurvey.Verdict disk : disks) {
@@ -61,13 +63,15 @@ final class ClassChoice {
         }
         boolean asks = given.isEmpty() && dialogue.asks();
         if (asks) {
+            dialogue.say(
+                    "Disk classes keep flash apart from hard disks. Check them, because some controllers report the wrong kind.");
             show(proposed);
         }
         Map<DiskSurvey.Verdict, DiskClass> chosen = dialogue.ask(
                 String.join(",", given),
                 "Corrections as DISK=CLASS or all=CLASS, separated by commas (none if empty)",
                 "",
-                reply -> corrected(proposed, reply, isMixed));
+                reply -> corrected(proposed, reply, isMixed, founds));
         if (!asks || !chosen.equals(proposed)) {
             show(chosen);
         }
@@ -96,7 +100,8 @@ final class ClassChoice {
     }
 
     private Map<DiskSurvey.Verdict, DiskClass> corrected(
-            Map<DiskSurvey.Verdict, DiskClass> proposed, String reply, boolean isMixed) throws SetupException {
+            Map<DiskSurvey.Verdict, DiskClass> proposed, String reply, boolean isMixed, boolean founds)
+            throws SetupException {
         Map<DiskSurvey.Verdict, DiskClass> chosen = new LinkedHashMap<>(proposed);
         for (String word : reply.isEmpty() ? new String[0] : reply.split(",", -1)) {
             int equals = word.lastIndexOf('=');
@@ -118,6 +123,10 @@ final class ClassChoice {
         if (present.isEmpty() && !chosen.values().stream().allMatch(DiskClass::isDefault)) {
             throw new SetupException(
                     "this cluster has no disk classes yet: run 'coffer admin upgrade finish' first, or choose all=default");
+        }
+        if (founds && !chosen.containsValue(DiskClass.DEFAULT)) {
+            throw new IllegalArgumentException(
+                    "no disk is in the class default, which the built-in policies use: leave the disks for most of the data in it");
         }
         return chosen;
     }

@@ -16,11 +16,13 @@ import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.role.DefaultPolicy;
 import io.coffer.gateway.feature.durability.Losses;
 import io.coffer.gateway.feature.durability.ProtectionPlan;
-import io.coffer.gateway.store.placement.UsableSpace;
+import io.coffer.gateway.feature.durability.SmallClassNotes;
+import io.coffer.gateway.store.placement.Overflow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The capacity and fault tolerance of a cluster whose hosts all have the disks of the first.
@@ -74,7 +76,7 @@ record Forecast(
         ProtectionPolicy mixed = DefaultPolicy.mixed(scheme, ClassChoice.FLASH);
         Optional<String> lack = domains.lacks(mixed.kindFor(0));
         ProtectionPolicy policy = lack.isEmpty() ? mixed : ProtectionPolicy.of(scheme);
-        List<String> warnings = map.diskClasses().stream()
+        List<String> unused = map.diskClasses().stream()
                 .filter(one -> !one.isDefault() && !one.equals(policy.smallClass()))
                 .map(one -> "the class " + one + " stays empty until a protection policy names it"
                         + (one.equals(ClassChoice.FLASH) ? ": " + lack.orElseThrow() : ""))
@@ -89,8 +91,9 @@ record Forecast(
                 reads(outlook, "disk"),
                 reads(outlook, "host"),
                 policy,
-                UsableSpace.of(domains, policy.kindFor(0)).total(),
-                warnings);
+                Overflow.room(domains, policy).total(),
+                Stream.concat(unused.stream(), SmallClassNotes.warnings(map, policy, scheme.toString()).stream())
+                        .toList());
     }
 
     private static int reads(ProtectionPlan.Outlook outlook, String domain) {
@@ -116,7 +119,7 @@ record Forecast(
             dialogue.fact(
                     "smallObjects",
                     "Small objects",
-                    "%s more on %s, as %s below %s (default policy '%s')"
+                    "up to %s of new ones on %s, as %s below %s (default policy '%s')"
                             .formatted(
                                     DataSize.ofBytes(smallBytes).rounded(),
                                     policy.smallClass(),

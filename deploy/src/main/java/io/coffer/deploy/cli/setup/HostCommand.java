@@ -387,10 +387,10 @@ abstract class HostCommand implements Callable<Integer> {
                                     ? ". For a host without disks, leave the dataserver out of --roles"
                                     : ""));
         }
-        // Only a person or an option introduces classes, so that unattended command lines keep their result.
+
         List<DiskSurvey.Verdict> classed = new ClassChoice(
                         survey, cluster.map(HostCheck::diskClasses).orElse(List.of(DiskClass.DEFAULT)), dialogue)
-                .choose(taken, answers.diskClasses(), cluster.isEmpty() && dialogue.asks(), _ -> Optional.empty());
+                .choose(taken, answers.diskClasses(), cluster.isEmpty(), _ -> Optional.empty());
         if (plan.runs(Node.Role.METASERVER)
                 && survey.rotates(files.state()).orElse(false)
                 && taken.stream().anyMatch(disk -> !survey.rotates(disk).orElse(true))) {

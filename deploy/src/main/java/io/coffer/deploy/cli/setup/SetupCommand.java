@@ -82,10 +82,7 @@ public final class SetupCommand extends HostCommand {
         List<DiskSurvey.Verdict> disks = plan.disks();
         int inDefaultClass = (int)
                 disks.stream().filter(disk -> disk.classOrDefault().isDefault()).count();
-        if (inDefaultClass == 0) {
-            throw new IllegalArgumentException(
-                    "no disk is in the class default, which the built-in policies use: leave the disks for most of the data in it");
-        }
+
         int count = hostCount(answers, dialogue);
         ProtectionScheme scheme = dialogue.ask(
                 protection.isEmpty() ? answers.protection() : protection,

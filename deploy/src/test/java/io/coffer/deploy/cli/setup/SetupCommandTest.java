@@ -457,7 +457,7 @@ final class SetupCommandTest {
         assertThat(unattended.path("protection").asString()).isEqualTo("ec-4+2");
         assertThat(unattended.toString()).contains("--disk-class auto");
 
-        host.replies.addAll(List.of("yes", "H2=archive", ""));
+        host.replies.addAll(List.of("yes", "all=flash", "H2=archive", ""));
         String asked = host.setupByHand(withPorts(
                         "--dry-run",
                         "--format=all",
@@ -468,13 +468,17 @@ final class SetupCommandTest {
                 .out();
         assertThat(asked)
                 .containsPattern("F +flash +flash")
-                .contains("not 'yes'", "class archive stays empty", "policy 'mixed'");
+                .contains(
+                        "not 'yes'",
+                        "Try again: no disk is in the class default",
+                        "class archive stays empty",
+                        "policy 'mixed'");
 
         JsonNode plan = host.setup("--yes", "--json", "--format", "all", "--disk-class", "auto")
                 .json();
         assertThat(plan.path("protection").asString()).isEqualTo("replica-3");
         assertThat(plan.path("usableBytes").asLong()).isEqualTo(2L << 40);
-        assertThat(plan.path("smallUsableBytes").asLong()).isEqualTo(100L << 30);
+        assertThat(plan.path("smallUsableBytes").asLong()).isEqualTo(80L << 30);
         assertThat(host.root.resolve("disks/3/class")).hasContent("flash");
         assertThat(host.root.resolve("etc/coffer/node.yaml")).content().contains("small-class: flash");
     }
@@ -489,6 +493,14 @@ final class SetupCommandTest {
                         .out())
                 .contains("class flash stays empty", "needs 2 disks")
                 .doesNotContain("mixed");
+    }
+
+    @Test
+    void thePlanWarnsIfSmallObjectsWillNotBePacked() throws IOException {
+        addBothKinds();
+        String plan = host.setup("--dry-run", "--format=all", "--disk-class=auto", "--protection=ec-4+2")
+                .out();
+        assertThat(plan).contains("are not packed");
     }
 
     private void addBelow(String serial, boolean rotates, String mountPoint) throws IOException {

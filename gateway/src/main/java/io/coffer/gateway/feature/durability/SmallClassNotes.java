@@ -8,7 +8,6 @@ import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.placement.Overflow;
-import io.coffer.gateway.store.placement.UsableSpace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +31,7 @@ public final class SmallClassNotes {
         notes.add("Class %s takes about %s of new small objects, with %s. One of its disks is rebuilt in about %s."
                 .formatted(
                         small.diskClass(),
-                        DataSize.ofBytes(UsableSpace.of(layout.domains(), small).total()
-                                        / 100
-                                        * (100 - Overflow.RESERVED_PERCENT))
+                        DataSize.ofBytes(Overflow.room(layout.domains(), policy).total())
                                 .rounded(),
                         small.parts().stream()
                                 .map(part -> ProtectionPlan.rule(layout.domains(), part))

@@ -9,6 +9,7 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskClass;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.history.History;
+import io.coffer.gateway.store.placement.Overflow;
 import io.coffer.gateway.store.placement.UsableSpace;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,7 +75,7 @@ public record ClassUse(DiskClass diskClass, List<ProtectionPolicy> policies, Cap
     private static long usableBytes(ClusterMap map, ProtectionPolicy policy, DiskClass diskClass) {
         return policy.largeClass().equals(diskClass)
                 ? UsableSpace.of(map, policy.name()).free()
-                : UsableSpace.of(new FailureDomains(map), policy.kindFor(0)).free();
+                : Overflow.room(new FailureDomains(map), policy).free();
     }
 
     /** Whether some policy cannot write without this class. Small objects alone overflow into another. */

@@ -72,6 +72,13 @@ public record Overflow(boolean isFull, String reason) {
                 >= kind.scheme().width();
     }
 
+    /** The room for new small extents in the small class of a policy, without the reserve. */
+    public static UsableSpace room(FailureDomains domains, ProtectionPolicy policy) {
+        UsableSpace all = UsableSpace.of(domains, policy.kindFor(0));
+        long reserve = Math.round(all.total() * (RESERVED_PERCENT / 100.0));
+        return new UsableSpace(all.total() - reserve, Math.max(0, all.free() - reserve));
+    }
+
     /** Whether the large class is a better place for a new extent than this volume of the small class. */
     public static boolean passesOver(ClusterMap map, Volume volume) {
         return lacksRoom(map, volume)

@@ -130,6 +130,10 @@ final class ClassAlarmsTest extends AdminFixture {
                             .asString())
                     .contains("policy mixed")
                     .doesNotContain("fail");
+            assertThat(ok("GET", "/v1/health", "")
+                            .at("/capacity/classes/1/usableBytes")
+                            .asLong())
+                    .isZero();
         }
         define("fast", FLASH);
         leave(flash, 0);

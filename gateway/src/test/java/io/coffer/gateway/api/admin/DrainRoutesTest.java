@@ -412,6 +412,8 @@ final class DrainRoutesTest extends AdminFixture {
         assertThat(drain().get("leftBytes").asLong()).isEqualTo(4000);
         volume(1, "replica-3", 4, 2, 3);
         assertThat(drain().isMissingNode()).isTrue();
+        assertThat(ok("GET", "/v1/rebalance", "").findValuesAsString("diskClass"))
+                .contains("flash");
     }
 
     @Test

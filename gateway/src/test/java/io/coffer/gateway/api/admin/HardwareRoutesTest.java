@@ -94,6 +94,13 @@ final class HardwareRoutesTest extends AdminFixture {
     }
 
     @Test
+    void aSerialNumberIsNotTakenForAForgottenClass() {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
+        refused(run("PUT", "/v1/disks/Z1Z0/class?force=true", "{\"diskClass\":\"Z1Z0\"}"), 400, "InvalidArgument");
+        assertThat(first("disks").get("diskClass").asString()).isEqualTo("default");
+    }
+
+    @Test
     void aDiskIsNamedByItsHostAndPathOrByItsSerialNumber() {
         List<String> names = List.of("data:/disks/1", "s/r/data:/disks/1/", "/disks/1", "Z1Z0");
         names.forEach(name -> done(run("PUT", locate(name), "")));

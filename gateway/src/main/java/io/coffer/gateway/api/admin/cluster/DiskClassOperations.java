@@ -79,10 +79,15 @@ final class DiskClassOperations {
     private DiskClassPlan set(AdminRequest request) throws AdminException, RefusedException, RequestException {
         boolean dryRun = request.switchedOn("dryRun");
         boolean force = request.switchedOn("force");
-        DiskClass target = parse(request.required("diskClass"));
+        String typed = request.required("diskClass");
+        DiskClass target = parse(typed);
         parts.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Disk classes");
         ClusterMap map =
                 parts.metadata().query(new ClusterQuery.GetClusterMap()).map();
+        if (!map.diskClasses().contains(target) && names.isSerialNumber(map, typed)) {
+            throw AdminException.invalid(
+                    "'" + typed + "' is the serial number of a disk; give a class such as flash after the disks");
+        }
         Set<Disk> disks = new LinkedHashSet<>(List.of(names.disk(map, request.path("disk"))));
         for (String other : request.parameters("with")) {
             disks.add(names.disk(map, other));

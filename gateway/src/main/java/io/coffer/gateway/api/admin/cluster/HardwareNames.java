@@ -59,6 +59,10 @@ final class HardwareNames {
         return find(map, named, disk -> disk.state() == Disk.State.FAILED);
     }
 
+    boolean isSerialNumber(ClusterMap map, String named) throws RequestException {
+        return !withSerial(map, named).isEmpty();
+    }
+
     private Disk find(ClusterMap map, String named, Predicate<Disk> preferred) throws AdminException, RequestException {
         List<Disk> found = where(map, disk -> disk.id().toString().equals(named));
         if (found.isEmpty()) {
