@@ -220,7 +220,8 @@ public final class DiskCompaction {
             return true;
         }
         try {
-            var ahead = new Prefetches.Scan(segment, moves.budget, disk.speed().share(), true);
+            var ahead = new Prefetches.Scan(
+                    segment, moves.budget, bytes -> disk.speed().share().count(true, bytes));
             SegmentScanner scanner =
                     new SegmentScanner(segment, current.position, segment.tail(), scanBuffer()).with(ahead);
             while (moves.bytes < moves.budget) {

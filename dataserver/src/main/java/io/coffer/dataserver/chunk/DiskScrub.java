@@ -127,9 +127,9 @@ public final class DiskScrub {
                     if (current.position == SegmentHeader.RECORDS_START) {
                         current.segment.file().dropCache();
                     }
-                    // A scrub does not count as upkeep: it cannot wait, and would take the share away from repair.
+
                     var ahead = new Prefetches.Scan(
-                            current.segment, budgetBytes, disk.speed().share(), false);
+                            current.segment, budgetBytes, disk.speed().share()::countScrub);
                     SegmentScanner scanner = new SegmentScanner(
                                     current.segment, current.position, end(current.segment), scanBuffer())
                             .with(ahead);

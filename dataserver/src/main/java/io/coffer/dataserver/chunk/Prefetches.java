@@ -11,6 +11,7 @@ import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.LongConsumer;
 
 /**
  * Has the kernel read long runs of one disk's segments into the page cache. It remembers the latest runs, because a reader also misses the cache
@@ -77,16 +78,14 @@ final class Prefetches {
     /** Stays ahead of one step of a scan, because pages may be evicted before the next. Used by one thread, while the segment is pinned. */
     static final class Scan implements SegmentScanner.Ahead {
         private final Segment segment;
-        private final UpkeepShare share;
-        private final boolean upkeep;
+        private final LongConsumer counter;
         private final long runBytes;
         private long fetched;
 
-        Scan(Segment segment, long stepBytes, UpkeepShare share, boolean upkeep) {
+        Scan(Segment segment, long stepBytes, LongConsumer counter) {
             this.runBytes = Math.min(stepBytes, RUN_BYTES) + 2L * DataserverLimits.SCAN_BUFFER_BYTES;
             this.segment = segment;
-            this.share = share;
-            this.upkeep = upkeep;
+            this.counter = counter;
         }
 
         @Override
@@ -94,7 +93,7 @@ final class Prefetches {
             long from = Math.max(position, fetched);
             if (position + DataserverLimits.SCAN_BUFFER_BYTES > fetched && from < segment.covered()) {
                 fetched = Math.min(from + runBytes, segment.covered());
-                share.count(upkeep, fetched - from + AccessTimer.ACCESS_BYTES);
+                counter.accept(fetched - from + AccessTimer.ACCESS_BYTES);
                 segment.file().prefetch(from, fetched - from);
             }
         }

@@ -21,6 +21,7 @@ public final class UpkeepShare {
 
     private final LongAdder clientWork = new LongAdder();
     private final LongAdder upkeepWork = new LongAdder();
+    private final LongAdder scrubWork = new LongAdder();
     private long lastBusyNanos;
     private double upkeepPart;
     private double debtNanos;
@@ -33,12 +34,23 @@ public final class UpkeepShare {
         (upkeep ? upkeepWork : clientWork).add(bytes);
     }
 
+    /** A scrub cannot wait, so it counts with the clients. Without any clients, its time counts as idle. */
+    public void countScrub(long bytes) {
+        scrubWork.add(bytes);
+    }
+
     /** @param busyNanos the total since the start */
     public synchronized void advance(long elapsedNanos, long busyNanos) {
         long busy = busyNanos - lastBusyNanos;
         lastBusyNanos = busyNanos;
         long upkeep = upkeepWork.sumThenReset();
         long all = upkeep + clientWork.sumThenReset();
+        long scrub = scrubWork.sumThenReset();
+        if (all == upkeep && scrub > 0) {
+            busy = (long) ((double) busy * upkeep / (upkeep + scrub));
+        } else {
+            all += scrub;
+        }
         double kept = Math.exp(-(double) elapsedNanos / MEMORY_NANOS);
         // Deletes take time without any bytes, and must not be charged to upkeep for as long as it waits.
         upkeepPart = all == 0 ? upkeepPart * kept : (double) upkeep / all;

@@ -51,4 +51,14 @@ final class UpkeepShareTest {
         IntStream.range(0, 15).forEach(_ -> second(100, 0));
         assertThat(share.isUsedUp()).isFalse();
     }
+
+    @Test
+    void aScrubAloneHoldsNoRebuildBack() {
+        for (int i = 0; i < 30; i++) {
+            share.countScrub(40);
+            busyNanos += 40 * PERCENT_NANOS;
+            second(0, 60);
+        }
+        assertThat(share.isUsedUp()).isFalse();
+    }
 }
