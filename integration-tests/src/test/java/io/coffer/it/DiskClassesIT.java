@@ -36,6 +36,7 @@ import tools.jackson.databind.JsonNode;
 final class DiskClassesIT {
     private static final int FLASH_MEBIBYTES = 64;
     private static final int SMALL = 200_000;
+    private static final int FILLING = (FLASH_MEBIBYTES << 20) / SMALL + 1;
     private static final int MORE_THAN_FIT = 2000;
 
     @TempDir
@@ -87,7 +88,7 @@ final class DiskClassesIT {
                 load.awaitRound();
                 earlier = load.stop();
             }
-            pack(cluster, clock, mixed);
+            pack(cluster, clock);
             fast.put("again", SMALL);
 
             try (MixedLoad load = new MixedLoad(store, store.newBucket())) {
@@ -121,7 +122,7 @@ final class DiskClassesIT {
 
     private static void fillTheFlash(JoinedCluster cluster, KnownObjects mixed, KnownObjects fast) throws IOException {
         // These objects are larger than the flash, so some of them must overflow.
-        for (int i = 0; i <= (FLASH_MEBIBYTES << 20) / SMALL; i++) {
+        for (int i = 0; i < FILLING; i++) {
             mixed.put("small-" + i, SMALL);
         }
         awaitCauses(cluster, "WARNING CLASS_OVERFLOWS");
@@ -150,16 +151,22 @@ final class DiskClassesIT {
     }
 
     /** The backup names the copies on flash, which must not keep it full. */
-    private void pack(JoinedCluster cluster, SteppedClock clock, KnownObjects mixed) throws Exception {
+    private void pack(JoinedCluster cluster, SteppedClock clock) throws Exception {
         admin(cluster, "backup", "create", temp.resolve("backup").toString(), "--unencrypted");
         admin(cluster, "job", "resume", "packing");
-        soon().untilAsserted(() -> assertThat(cluster.metrics("gateway-1").stream()
-                        .filter(line -> line.startsWith("coffer_packing_rewritten_bytes_total"))
-                        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-                        .sum())
-                .isGreaterThan(0.9 * mixed.totalBytes()));
+        // On three hosts small objects stay copies, so those that have overflowed are in their place.
+        double onFlash = FILLING - metric(cluster, "coffer_writes_overflowed_total");
+        assertThat(onFlash).isStrictlyBetween(0.0, (double) FILLING);
+        soon().until(() -> metric(cluster, "coffer_packing_rewritten_bytes_total") >= onFlash * SMALL);
         clock.advance(Duration.ofMinutes(20));
         awaitCauses(cluster);
+    }
+
+    private static double metric(JoinedCluster cluster, String name) throws Exception {
+        return cluster.metrics("gateway-1").stream()
+                .filter(line -> line.startsWith(name))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .sum();
     }
 
     private JoinedCluster start(SteppedClock clock) throws Exception {

@@ -1,7 +1,7 @@
 package io.coffer.common.cluster;
 
-import io.coffer.common.id.DiskClass;
 import io.coffer.common.codec.Messages;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;

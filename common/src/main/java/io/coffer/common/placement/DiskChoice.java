@@ -1,6 +1,5 @@
 package io.coffer.common.placement;
 
-import io.coffer.common.id.DiskClass;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomains;
@@ -9,6 +8,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import java.util.ArrayList;

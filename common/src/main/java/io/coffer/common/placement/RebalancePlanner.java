@@ -1,10 +1,10 @@
 package io.coffer.common.placement;
 
-import io.coffer.common.id.DiskClass;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import java.util.ArrayList;
