@@ -281,7 +281,8 @@ public record ClusterMap(
 
     /** Whether a disk is known and has another class than the given one. */
     public boolean hasOtherClass(DiskId id, DiskClass diskClass) {
-        return disks.get(id) instanceof Disk disk && !disk.diskClass().equals(diskClass);
+        Disk disk = disks.get(id);
+        return disk != null && !disk.diskClass().equals(diskClass);
     }
 
     /** Whether a disk has members of volumes of a class, whatever its own class is. */

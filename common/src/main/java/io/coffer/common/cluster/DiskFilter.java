@@ -13,8 +13,8 @@ public record DiskFilter(Sites sites, DiskClass diskClass) {
         if (disk == null) {
             return sites.isAny() && diskClass.isDefault();
         }
-        return disk.diskClass().equals(diskClass)
-                && (sites.isAny() || map.nodes().get(disk.node()) instanceof Node node && sites.include(node));
+        Node node = map.nodes().get(disk.node());
+        return disk.diskClass().equals(diskClass) && (sites.isAny() || node != null && sites.include(node));
     }
 
     /** Begins a message about these disks, as in {@code in site a and class flash, }. Empty if the filter excludes no disk by its class or site. */

@@ -44,8 +44,11 @@ final class Sightings {
                 (earlier, later) -> Stream.concat(
                                 earlier.unsettledVolumes().stream(), later.unsettledVolumes().stream())
                         .map(Volume::id),
-                (map, id) -> map.volumes().get(id) instanceof Volume volume
-                        && volume.members().stream().anyMatch(member -> map.mustLeave(volume, member)));
+                (map, id) -> {
+                    Volume volume = map.volumes().get(id);
+                    return volume != null
+                            && volume.members().stream().anyMatch(member -> map.mustLeave(volume, member));
+                });
     }
 
     void follow(ClusterMap map) {
