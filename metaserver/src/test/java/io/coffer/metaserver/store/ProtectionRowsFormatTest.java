@@ -2,6 +2,7 @@ package io.coffer.metaserver.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.InUseFrom;
 import io.coffer.common.cluster.KnownVersions;
@@ -11,11 +12,13 @@ import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.DiskClass;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.metaserver.state.account.AccountRows;
 import io.coffer.metaserver.state.account.StoredAccount;
 import io.coffer.metaserver.state.cluster.ClusterRows;
 import java.util.HexFormat;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** The golden bytes of the rows that hold protection policies and their defaults. */
@@ -64,6 +67,22 @@ final class ProtectionRowsFormatTest {
         assertThat(HexFormat.of().formatHex(policy.toMessage().toByteArray())).endsWith("3201783201793801");
         assertThat(ProtectionPolicy.fromMessage(policy.toMessage())).isEqualTo(policy);
         assertThat(InUseFrom.of(policy.toMessage())).isEqualTo(KnownVersions.RELEASE_0_4);
+    }
+
+    @Test
+    void diskClassesHaveTheirBytesAndNeedVersion7() {
+        ProtectionScheme scheme = ProtectionScheme.parse("replica-1");
+        DiskClass f = new DiskClass("f");
+        ProtectionPolicy policy =
+                new ProtectionPolicy("a", scheme, scheme, 1, null, Sites.ANY, false, new DiskClass("h"), f);
+        Disk disk = Disk.placeholder(new NodeId(new UUID(0, 0)), "");
+
+        assertThat(HexFormat.of().formatHex(policy.toMessage().toByteArray())).endsWith("4201684a0166");
+        assertThat(HexFormat.of().formatHex(disk.withClass(f).toMessage().toByteArray()))
+                .endsWith("fa010166");
+        assertThat(InUseFrom.of(policy.toMessage())).isEqualTo(KnownVersions.RELEASE_0_4);
+        assertThat(InUseFrom.of(disk.withClass(f).toMessage())).isEqualTo(KnownVersions.RELEASE_0_4);
+        assertThat(InUseFrom.of(disk.toMessage())).isEqualTo(KnownVersions.FIRST);
     }
 
     @Test
