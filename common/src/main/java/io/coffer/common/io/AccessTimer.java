@@ -49,6 +49,8 @@ public final class AccessTimer {
     private volatile @Nullable Ticker ticker;
     private volatile long accessMicros;
     private volatile boolean costly;
+    private volatile boolean syncsQuickly;
+
     private long lastTickNanos;
     private long tickedBusyNanos;
     private boolean wasLate;
@@ -125,7 +127,8 @@ public final class AccessTimer {
                 ? 0
                 : Math.max(1, Math.round(sum(Sample::busyNanos) / accesses / 1000));
         if (accessMicros > 0 && sum(Sample::syncs) > 0) {
-            costly = accessMicros >= COSTLY_MICROS && sum(Sample::quickSyncs) * SYNCS_PER_QUICK < sum(Sample::syncs);
+            syncsQuickly = sum(Sample::quickSyncs) * SYNCS_PER_QUICK >= sum(Sample::syncs);
+            costly = accessMicros >= COSTLY_MICROS && !syncsQuickly;
         }
     }
 
@@ -146,5 +149,10 @@ public final class AccessTimer {
     /** Whether accesses took as long as those of a hard disk, in the last ten seconds that had a sync. */
     public boolean isCostly() {
         return costly;
+    }
+
+    /** Whether the disk is clearly faster than a hard disk. Its syncs must show that too, because reads of prefetched bytes take no time on any disk. */
+    public boolean isQuick() {
+        return syncsQuickly && accessMicros < COSTLY_MICROS / 2;
     }
 }

@@ -116,6 +116,10 @@ public final class WatchedFileSystem implements FileSystem {
 
         @Override
         public void prefetch(long position, long length) throws IOException {
+            // On flash, the read-ahead of the kernel is faster.
+            if (timer.isQuick()) {
+                return;
+            }
             timer.time(AccessTimer.Kind.PREFETCH, length, () -> {
                 calls.run(READ, () -> file.prefetch(position, length));
                 return length;
