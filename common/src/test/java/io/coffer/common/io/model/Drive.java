@@ -72,6 +72,7 @@ final class Drive {
     /** All callers share the flush that has not begun yet. */
     CompletableFuture<Void> flush() {
         if (instant) {
+            simulation.sleep(HardDiskModel.SEEK.dividedBy(2));
             return CompletableFuture.completedFuture(null);
         }
         if (flush == null) {

@@ -56,7 +56,7 @@ public final class HardDisk {
         return drive.counts(journal.commits());
     }
 
-    /** While this is on, requests take no time. It serves to prepare a test, or to stand for flash. */
+    /** Prepares a test: while this is on, nothing is counted, and only flushes take time, so that a server does not take the disk for flash. */
     public void instant(boolean on) {
         drive.instant(on);
     }
