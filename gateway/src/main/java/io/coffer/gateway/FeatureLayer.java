@@ -222,6 +222,7 @@ final class FeatureLayer implements Measured {
         Residency residency = new Residency(metadata, store.maps, subscriptions);
         health = measured(new ClusterHealth(new ClusterHealth.Parts(
                 metadata,
+                store.protections,
                 store::disksOf,
                 new HardwareInventory(metadata, parts.stores()),
                 store.protections.configured(),

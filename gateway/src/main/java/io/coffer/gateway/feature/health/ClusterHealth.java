@@ -20,7 +20,6 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobStore;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.HeldOrphans;
@@ -37,6 +36,7 @@ import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.store.metadata.GroupRotation;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.OutgrownBucket;
+import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.placement.UsableSpace;
 import io.coffer.gateway.store.residency.Residency;
@@ -90,6 +90,7 @@ public final class ClusterHealth implements Measured {
      */
     public record Parts(
             MetadataService metadata,
+            Protections protections,
             Function<NodeId, Optional<List<DiskStatus>>> disks,
             HardwareInventory hardware,
             String policy,
@@ -235,7 +236,7 @@ public final class ClusterHealth implements Measured {
         long now = parts.clock().millis();
         String clusterDefault = map.diskClasses().stream().allMatch(DiskClass::isDefault)
                 ? ""
-                : metadata.query(new BucketQuery.GetDefaultPolicies()).cluster();
+                : parts.protections().defaults().cluster();
         List<ProtectionPolicy> policies = ClassUse.policiesInUse(map, parts.policy(), clusterDefault);
         Findings findings = new Findings(
                 now,
