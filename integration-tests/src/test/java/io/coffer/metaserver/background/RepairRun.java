@@ -63,6 +63,7 @@ final class RepairRun implements AutoCloseable {
                 new SimulatedGateway(cluster, 8 << 20));
         invariants = new Invariants(cluster);
         interventions = new Interventions(cluster);
+        cluster.beforeVerdict = interventions::check;
         losses = new Losses(cluster, gateways);
         rewriting = new Rewriting(cluster, gateways);
         sites = new SiteFaults(cluster, gateways, losses);

@@ -49,7 +49,8 @@ final class RepairSim {
         1798330240274000332L,
         1798330659847000025L,
         1798495070053000016L,
-        1798581764884000012L
+        1798581764884000012L,
+        1798763695882000071L
     };
 
     /** Seeds from 0 on, one of which shows what is missing. */

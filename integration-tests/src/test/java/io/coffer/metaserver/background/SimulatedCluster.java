@@ -98,6 +98,9 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     private final OrphanNotes orphanNotes;
     private long diskNumber;
 
+    /** Runs before the state of a node changes. The danger that ends a maintenance may be over once a later node counts as up again. */
+    Runnable beforeVerdict = () -> {};
+
     SimulatedCluster(
             Random random,
             SimulatedNetwork network,
@@ -342,6 +345,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
                         || known != null && maintenance.postponesLoss(metadata.map(), known);
                 Node.State state = node.answers() ? Node.State.UP : isAwaited ? Node.State.DOWN : Node.State.LOST;
                 if (known != null && state != known.state()) {
+                    beforeVerdict.run();
                     calls.tell(GroupId.SYSTEM, new NodeCommand.SetNodeState(node.self.id(), state));
                 }
             }
