@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import { AsCommand } from "./Command";
 import { Failure } from "./Failure";
 import { common } from "./texts";
+import { useParameter } from "./useParameter";
 
 interface DialogProps {
   title: string;
@@ -105,4 +106,14 @@ export function FormDialog(props: FormProps) {
 export function useDialog(): [dialog: ReactNode, open: (render: (close: () => void) => ReactNode) => void] {
   const [dialog, setDialog] = useState<ReactNode>(null);
   return [dialog, (render) => setDialog(render(() => setDialog(null)))];
+}
+
+/** Runs an action of the palette, which leads to the page with `?do=NAME`. */
+export function useRequestedAction(name: string, run: () => void) {
+  const [requested, setRequested] = useParameter("do");
+  useEffect(() => {
+    if (requested !== name) return;
+    setRequested("");
+    run();
+  });
 }

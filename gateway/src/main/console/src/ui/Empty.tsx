@@ -13,7 +13,7 @@ interface Props {
 
 export function Empty({ icon: Icon, title, text, children }: Props) {
   return (
-    <Stack align="center" ta="center" gap="xs" py={40} px="md" className="wraps">
+    <Stack align="center" ta="center" gap="xs" className="wraps empty">
       <ThemeIcon size={44} radius="xl" variant="light" color="gray">
         <Icon className="large" />
       </ThemeIcon>

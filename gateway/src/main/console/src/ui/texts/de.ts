@@ -17,6 +17,8 @@ export const de: typeof en = {
   actionsFor: (name) => `Aktionen für ${name}`,
   loading: "Wird geladen",
   asCommand: "Als Befehl",
+  sortBy: (column: string) => `Nach ${column} sortieren`,
+  sortedInPart: (rows: number) => `Nur die ersten ${count(rows)} Zeilen sind sortiert.`,
   typeToConfirm: (name) => `Geben Sie zur Bestätigung „${name}“ ein`,
   moreOnScrolling: (shown) => `${count(shown)} angezeigt. Weitere werden beim Scrollen geladen.`,
   chartSummary: (name, latest, peak) => `${name}: zuletzt ${latest}, Höchstwert ${peak}.`,

@@ -16,6 +16,8 @@ export const en = {
   actionsFor: (name: string) => `Actions for ${name}`,
   loading: "Loading",
   asCommand: "As a command",
+  sortBy: (column: string) => `Sort by ${column}`,
+  sortedInPart: (rows: number) => `Only the first ${count(rows)} rows are sorted.`,
   typeToConfirm: (name: string) => `Type “${name}” to confirm`,
   moreOnScrolling: (shown: number) => `${count(shown)} shown. More load as you scroll.`,
   chartSummary: (name: string, latest: string, peak: string) => `${name}: latest ${latest}, peak ${peak}.`,
