@@ -1,7 +1,7 @@
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { Link } from "react-router";
+import { pageOf } from "../alarms/Alarms";
 import { type Schema, useAdmin } from "../api/admin";
-import { pageOf } from "../overview/Alarms";
 import { Section } from "../ui/Page";
 import { CONDITIONS } from "./conditions";
 import { diskName, type Inventory, LIVE } from "./inventory";

@@ -1,14 +1,14 @@
 import { Alert, Group, List, Paper, Progress, Stack, Text } from "@mantine/core";
 import { TriangleAlert } from "lucide-react";
 import { useEffect, useState } from "react";
+import { TONES } from "../alarms/Alarms";
+import { StateUnknown } from "../alarms/StateUnknown";
+import { t as alarmTexts } from "../alarms/texts";
 import { type Schema, useAdmin } from "../api/admin";
 import { queries } from "../api/queries";
 import { bytes, count, duration, exactTime, sentence } from "../language/format";
-import { TONES } from "../overview/Alarms";
 import { useOutdated } from "../overview/polling";
-import { StateUnknown } from "../overview/StateUnknown";
 import { survival } from "../overview/Tolerance";
-import { t as overview } from "../overview/texts";
 import { Loaded } from "../ui/Loaded";
 import { Facts, State } from "../ui/values";
 import { LIVE } from "./inventory";
@@ -64,7 +64,7 @@ function Headline({ state, wasReduced }: { state: Schema["Status"]; wasReduced: 
   const word = state.redundancy;
   // A store without volumes, or with a dead gateway, lacks no copy and still has a fault.
   const fault = state.causes.find((cause) => cause.impact);
-  if (word === "WHOLE" && fault) return <State tone={TONES[fault.severity]}>{overview.kinds[fault.kind]}</State>;
+  if (word === "WHOLE" && fault) return <State tone={TONES[fault.severity]}>{alarmTexts.kinds[fault.kind]}</State>;
   if (word === "WHOLE" && state.notices.some((notice) => notice.kind === "NO_REDUNDANCY")) {
     return <State tone="warning">{t.noRedundancy}</State>;
   }

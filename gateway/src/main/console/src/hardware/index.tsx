@@ -1,8 +1,8 @@
 import { Button } from "@mantine/core";
 import { Plus } from "lucide-react";
 import { Route, Routes } from "react-router";
+import { StateUnknown } from "../alarms/StateUnknown";
 import { bytes } from "../language/format";
-import { StateUnknown } from "../overview/StateUnknown";
 import { useSession } from "../session/useSession";
 import { useDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";

@@ -1,14 +1,14 @@
 import "./overview.css";
 import { SimpleGrid } from "@mantine/core";
+import { Alarms } from "../alarms/Alarms";
+import { StateUnknown } from "../alarms/StateUnknown";
 import { useAdmin } from "../api/admin";
 import { Loaded } from "../ui/Loaded";
 import { Page } from "../ui/Page";
-import { Alarms } from "./Alarms";
 import { Capacity } from "./Capacity";
 import { History } from "./History";
 import { POLLING, useOutdated } from "./polling";
 import { RunningJobs } from "./RunningJobs";
-import { StateUnknown } from "./StateUnknown";
 import { Tolerance } from "./Tolerance";
 import { t } from "./texts";
 

@@ -8,6 +8,7 @@ import { AcknowledgeWeakenings } from "../security/AcknowledgeWeakenings";
 import { address } from "../ui/useParameter";
 import { State, Time, type Tone } from "../ui/values";
 import { t } from "./texts";
+import "./alarms.css";
 
 type Cause = Schema["ListedCause"];
 
