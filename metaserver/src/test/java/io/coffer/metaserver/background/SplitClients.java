@@ -572,7 +572,8 @@ final class SplitClients {
                                 .mapToLong(name ->
                                         kept.getOrDefault(name, List.of()).size())
                                 .sum(),
-                        usage.keptBytes()));
+                        usage.keptBytes(),
+                        open.stream().mapToLong(upload -> upload.part().size()).sum()));
         checkListing(partition, ref(bucket, partition), all);
         if (!moments.isEmpty()) {
             long moment = any(List.copyOf(moments.keySet()));

@@ -114,7 +114,7 @@ class ReplyMemoryTest {
                 Reply reply = memory.get(QUERY, revision);
                 fromMemory += reply == null ? 0 : 1;
                 if (reply == null) {
-                    reply = new UsageReply(row.get(), 0, 0, 0, 0, 0, 0);
+                    reply = new UsageReply(row.get(), 0, 0, 0, 0, 0, 0, 0L);
                     memory.put(QUERY, reply, revision);
                 }
                 long value = ((UsageReply) reply).objects();

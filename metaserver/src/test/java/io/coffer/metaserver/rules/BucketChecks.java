@@ -71,7 +71,12 @@ final class BucketChecks {
                         model.uploads.size(),
                         model.bytes(),
                         0,
-                        0));
+                        0,
+                        model.bytes()
+                                - model.keys.values().stream()
+                                        .flatMap(List::stream)
+                                        .mapToLong(Version::size)
+                                        .sum()));
         checkListings();
         for (Map.Entry<String, List<Version>> entry : model.keys.entrySet()) {
             for (Version version : entry.getValue()) {

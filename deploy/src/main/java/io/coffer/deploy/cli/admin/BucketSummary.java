@@ -18,10 +18,19 @@ record BucketSummary(JsonNode document) {
                 if (!e.code().equals("AccessDenied")) {
                     throw e;
                 }
-                found = named(client.list(Map.of("contains", name, "usage", "true"), "own-buckets"), "name", name);
+                found = named(client.list(Map.of("contains", name, "usage", "true"), "own-buckets"), "name", name)
+                        .map(BucketSummary::flatten);
             }
             return new BucketSummary(found.orElseThrow(() -> missing(client, name)));
         }
+    }
+
+    /** Moves the members of a listed bucket's status up, where tables can show them. */
+    static JsonNode flatten(JsonNode listed) {
+        if (listed instanceof ObjectNode bucket && bucket.remove("status") instanceof ObjectNode status) {
+            bucket.setAll(status);
+        }
+        return listed;
     }
 
     private static AdminFailure missing(AdminClient client, String name) {
@@ -61,7 +70,8 @@ record BucketSummary(JsonNode document) {
             Map<String, ?> first = new TreeMap<>(
                     Map.of("prefix", listed, "account", bucket.path("ownerId").asString(""), "limit", "1"));
             named(client.getWith(first, "usage").path("items"), "bucket", listed)
-                    .ifPresent(usage -> bucket.setAll(((ObjectNode) usage).without(List.of("bucket", "deleted"))));
+                    .ifPresent(usage -> bucket.setAll(
+                            ((ObjectNode) usage).without(List.of("bucket", "deleted", "status", "roomBytes"))));
         }
         return found;
     }

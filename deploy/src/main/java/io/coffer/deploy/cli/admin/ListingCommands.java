@@ -12,6 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The nouns that can only be listed: {@code coffer admin bucket|region list}, and the other commands about buckets. */
@@ -246,11 +247,37 @@ final class ListingCommands {
                 description = "List the buckets that the caller may use, with its prefixes and their usage.")
         int own() throws AdminFailure {
             try (AdminClient client = admin.client()) {
+                ArrayNode buckets = client.list(Map.of("usage", "true"), "own-buckets");
+                buckets.forEach(BucketSummary::flatten);
                 admin.print(
-                        client.list(Map.of("usage", "true"), "own-buckets"),
-                        List.of("name", "region", "protection", "created", "objects", "bytes", "prefixes?"));
+                        buckets,
+                        List.of(
+                                "name",
+                                "region",
+                                "protection",
+                                "created",
+                                "objects",
+                                "bytes",
+                                "prefixes?",
+                                "isPublic?",
+                                "versioned?",
+                                "objectLock?",
+                                "quotaBytes?"));
             }
             return 0;
+        }
+
+        @Command(
+                name = "size",
+                description = "Divide a bucket's size into current objects, older versions, kept data and uploads.")
+        int size(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
+            return get("buckets", bucket, "size");
+        }
+
+        @Command(name = "uploads", description = "List a bucket's unfinished uploads with their sizes.")
+        int uploads(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
+            return listPages(
+                    Map.of(), List.of("key", "bytes", "begun", "lastActive", "uploadId"), "buckets", bucket, "uploads");
         }
 
         @Command(

@@ -1,6 +1,7 @@
 package io.coffer.gateway.access.auth;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.upload.Upload;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Authentication;
@@ -14,6 +15,7 @@ import io.coffer.gateway.core.policy.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out where a sender can work in the buckets of its account, by asking what its S3 requests would ask. Thread-safe. */
@@ -54,11 +56,7 @@ public final class BucketAccess {
         }
         Request plain = asking(sender, "", bucket);
         Target target = new Target.BucketTarget(bucket.name());
-        Set<String> named = NamedPrefixes.in(
-                Resource.InS3.of(bucket, null, sender.identity().tenant()),
-                sender.identity().rights(),
-                resources.policy(bucket),
-                new RequestFacts(new AccessQuestion(plain, Set.of(LIST), target, bucket, null), resources, null, null));
+        Set<String> named = named(plain, bucket);
         List<String> usable = new ArrayList<>();
         for (String prefix : named) {
             String query = "delimiter=%2F&prefix=" + UriEncoding.component(prefix);
@@ -76,6 +74,37 @@ public final class BucketAccess {
             }
         }
         return List.copyOf(usable);
+    }
+
+    /** Whether the sender may upload to the top of the bucket, or under a prefix that its policies name. */
+    public boolean writes(Request sender, Bucket bucket) throws RequestException {
+        Request plain = asking(sender, "", bucket);
+        for (String prefix :
+                Stream.concat(Stream.of(""), named(plain, bucket).stream()).toList()) {
+            if (allows(plain, "s3:PutObject", new Target.ObjectTarget(bucket.name(), prefix + ANY_NAME), bucket)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean listsUploads(Request sender, Bucket bucket) throws RequestException {
+        Target target = new Target.BucketTarget(bucket.name());
+        return allows(asking(sender, "prefix=", bucket), "s3:ListBucketMultipartUploads", target, bucket);
+    }
+
+    public boolean listsParts(Request sender, Bucket bucket, Upload upload) throws RequestException {
+        Target target = new Target.ObjectTarget(bucket.name(), upload.key());
+        return allows(asking(sender, "uploadId=" + upload.id(), bucket), "s3:ListMultipartUploadParts", target, bucket);
+    }
+
+    private Set<String> named(Request plain, Bucket bucket) throws RequestException {
+        Target target = new Target.BucketTarget(bucket.name());
+        return NamedPrefixes.in(
+                Resource.InS3.of(bucket, null, plain.identity().tenant()),
+                plain.identity().rights(),
+                resources.policy(bucket),
+                new RequestFacts(new AccessQuestion(plain, Set.of(LIST), target, bucket, null), resources, null, null));
     }
 
     private boolean allows(Request request, String action, Target target, @Nullable Bucket bucket)

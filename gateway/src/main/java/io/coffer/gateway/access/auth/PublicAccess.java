@@ -1,10 +1,14 @@
 package io.coffer.gateway.access.auth;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
+import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.PublicBlocks;
+import io.coffer.gateway.core.acl.AclRules;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.BucketPolicy;
 import io.coffer.gateway.core.switches.Switches;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +32,16 @@ public final class PublicAccess implements PublicBlocks {
     @Override
     public PublicAccessBlock ofNewBucket(AccountId owner, Switches switches) throws RequestException {
         return stricter(PublicBlocks.atFirst(switches), resources.accountBlock(owner));
+    }
+
+    /** Whether the bucket's policy or ACL has a public grant that no block cancels. */
+    public boolean isPublic(Bucket bucket) throws RequestException {
+        PublicAccessBlock block = of(bucket);
+        BucketPolicy policy = resources.policy(bucket);
+        AccessControlList acl =
+                AccessLists.aclsApply(bucket, resources.switches(bucket)) ? resources.acl(bucket) : null;
+        return (policy != null && policy.isPublic() && !block.restrictPublicBuckets())
+                || (acl != null && AclRules.isPublic(acl) && !block.ignorePublicAcls());
     }
 
     private static PublicAccessBlock stricter(@Nullable PublicAccessBlock one, @Nullable PublicAccessBlock other) {

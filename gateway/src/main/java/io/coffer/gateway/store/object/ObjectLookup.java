@@ -2,6 +2,7 @@ package io.coffer.gateway.store.object;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.UploadId;
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -12,6 +13,7 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.upload.ObjectPart;
 import io.coffer.common.metadata.upload.PartsPage;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadQuery;
@@ -20,6 +22,7 @@ import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.tier.Restores;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -190,5 +193,21 @@ public final class ObjectLookup {
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, id.toString());
         }
+    }
+
+    /** All parts that have arrived in an upload. NoSuchUpload. */
+    public List<ObjectPart> uploadedParts(Bucket bucket, Upload upload) throws RequestException {
+        List<ObjectPart> parts = new ArrayList<>();
+        PartsPage page;
+        do {
+            page = uploadedParts(
+                    bucket,
+                    upload.key(),
+                    upload.id(),
+                    parts.isEmpty() ? 0 : parts.getLast().number(),
+                    Query.MAX_PAGE);
+            parts.addAll(page.parts());
+        } while (page.truncated());
+        return parts;
     }
 }

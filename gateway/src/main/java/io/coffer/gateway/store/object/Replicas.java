@@ -22,14 +22,12 @@ import io.coffer.common.metadata.replica.FindSeen;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.SourceEntry;
 import io.coffer.common.metadata.upload.ObjectPart;
-import io.coffer.common.metadata.upload.PartsPage;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -255,18 +253,7 @@ public final class Replicas {
 
     /** All parts that have arrived in an upload. */
     public List<ObjectPart> parts(Bucket bucket, Upload upload) throws RequestException {
-        List<ObjectPart> parts = new ArrayList<>();
-        PartsPage page;
-        do {
-            page = lookup.uploadedParts(
-                    bucket,
-                    upload.key(),
-                    upload.id(),
-                    parts.isEmpty() ? 0 : parts.getLast().number(),
-                    Query.MAX_PAGE);
-            parts.addAll(page.parts());
-        } while (page.truncated());
-        return parts;
+        return lookup.uploadedParts(bucket, upload);
     }
 
     /** @param given has an empty ETag if it is only a piece of an object without parts */

@@ -294,6 +294,8 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FORTAL    GET buckets/lab-data/inventories
             FOTAL     POST buckets/lab-data/inventories/i/run
             FORTAL    GET buckets/lab-data/access-log
+            FORTAL    GET buckets/lab-data/size
+            AL        GET buckets/lab-data/uploads
             FAL       GET buckets/lab-data/search?tag=a
             FORTAL    GET buckets/lab-data/search-index
             FOTAL     PUT buckets/lab-data/search-index

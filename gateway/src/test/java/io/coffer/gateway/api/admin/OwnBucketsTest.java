@@ -2,6 +2,10 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +72,31 @@ final class OwnBucketsTest extends TenantsFixture {
                         .filter(choice -> choice.get("isDefault").asBoolean()))
                 .singleElement()
                 .matches(choice -> choice.get("region").asString().equals("us-east-1"));
+    }
+
+    @Test
+    void theRoomIsTheLeastOfAllQuotasAndOnlyWritersLearnIt() {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
+        group.given().object(group.bucket("inbox"), "a", 30);
+        group.given().object(group.bucket("homes"), "a", 400);
+        call("PUT buckets/inbox/quota {'bytes':100}");
+        call("PUT accounts/lab/quota {'bytes':1000}");
+        call("PUT tenants/campus/quota {'bytes':500000}");
+        grant("lab", "ann", """
+        {'Effect':'Allow','Action':'s3:PutObject','Resource':['arn:aws:s3:::inbox/scans/*','arn:aws:s3:::homes/*']},
+        {'Effect':'Allow','Action':['s3:ListBucket','s3:GetBucketVersioning'],'Resource':'arn:aws:s3:::reports'}""");
+        assertThat(call("GET usage?prefix=inbox&status=true")
+                        .at("/items/0/status")
+                        .toString())
+                .contains("\"quotaBytes\":100,\"quotaObjects\":null,\"usedBytes\":30");
+        use(ann);
+
+        JsonNode items = call("GET own-buckets?usage=true").get("items");
+
+        assertThat(items.findValues("roomBytes")).map(JsonNode::toString).containsExactly("570", "70", "null");
+        assertThat(items.findValues("versioned")).map(JsonNode::toString).containsExactly("null", "null", "false");
+        assertThat(items.at("/1/status").values()).isNotEmpty().allMatch(JsonNode::isNull);
     }
 
     private List<String> shown() {

@@ -153,6 +153,7 @@ public final class BucketQueries {
                 known.uploads(),
                 known.versionBytes() + known.uploadBytes(),
                 known.keptVersions(),
-                known.keptBytes());
+                known.keptBytes(),
+                known.uploadBytes());
     }
 }

@@ -198,7 +198,7 @@ class PartitionRulesTest {
         group.tell(CLOSE);
         group.tell(REOPEN);
         UploadId later = upload("k", second);
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 1, 20, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 1, 20, 0, 0, 20L));
         assertThat(TestGroup.refusal(() -> group.ask(new UploadQuery.GetUpload(PARTITION, "k", gone))))
                 .isEqualTo(Refusal.NO_SUCH_UPLOAD);
         assertThat(TestGroup.refusal(() -> group.tell(new UploadCommand.AbortUpload(PARTITION, "k", gone))))
@@ -211,7 +211,7 @@ class PartitionRulesTest {
                         .upload()
                         .id())
                 .isEqualTo(later);
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 1, 20, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 1, 20, 0, 0, 20L));
     }
 
     @Test

@@ -149,7 +149,7 @@ class PurgeRulesTest {
         assertThat(group.body("b")).isEqualTo("retained");
         assertThat(group.body("d")).isEqualTo("governed");
         assertThat(group.get("a").version().attributes().lock()).isEqualTo(VersionLock.NONE.withHold(true));
-        assertThat(group.usage()).isEqualTo(new UsageReply(3, 3, 0, 0, 20, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(3, 3, 0, 0, 20, 0, 0, 0L));
         try (Snapshot snapshot = group.snapshot()) {
             RowInvariants.check(snapshot);
         }

@@ -75,7 +75,7 @@ class DeleteRulesTest {
         assertThat(delete("k", Versioning.UNVERSIONED)).isEqualTo(NOTHING);
         assertThat(read("k", VersionSelector.LATEST)).isEqualTo(Refusal.NO_SUCH_KEY);
         assertThat(read("k", VersionSelector.NULL)).isEqualTo(Refusal.NO_SUCH_VERSION);
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0, 0L));
     }
 
     @Test
@@ -93,7 +93,7 @@ class DeleteRulesTest {
         assertThat(first.deleteMarker()).isTrue();
         assertThat(first.nullVersion()).isFalse();
         assertThat(second.version()).isNotEqualTo(first.version());
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 2, 0, 0, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 2, 0, 0, 0, 0, 0L));
         ObjectReply read = group.get("k");
         assertThat(read.version().deleteMarker()).isTrue();
         assertThat(read.version().version()).isEqualTo(second.version());
@@ -106,7 +106,7 @@ class DeleteRulesTest {
         DeleteReply first = delete("k", Versioning.SUSPENDED);
         assertThat(first.nullVersion()).isTrue();
         delete("k", Versioning.SUSPENDED);
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 1, 1, 0, 2, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 1, 1, 0, 2, 0, 0, 0L));
     }
 
     @Test
@@ -141,7 +141,7 @@ class DeleteRulesTest {
         delete("k", second);
         assertThat(group.body("k")).isEqualTo("null");
         assertThat(group.get("k").version().nullVersion()).isTrue();
-        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 4, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 4, 0, 0, 0L));
         put("k", "null again", versioning);
         assertThat(group.usage().versions()).isEqualTo(versioning == Versioning.ENABLED ? 2 : 1);
     }
@@ -154,7 +154,7 @@ class DeleteRulesTest {
         assertThat(group.get("k").version().deleteMarker()).isTrue();
         assertThat(group.ask(TestValues.listObjects(PARTITION, "", "", "", 10)).entries())
                 .isEmpty();
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 1, 0, 0, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 1, 0, 0, 0, 0, 0L));
     }
 
     @Test
@@ -163,7 +163,7 @@ class DeleteRulesTest {
         put("k", "new", Versioning.ENABLED);
         delete("k", old);
         assertThat(group.body("k")).isEqualTo("new");
-        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 3, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 3, 0, 0, 0L));
     }
 
     // Conditions: https://docs.aws.amazon.com/AmazonS3/latest/userguide/conditional-deletes.html
@@ -224,7 +224,7 @@ class DeleteRulesTest {
         assertThat(refused(DeleteTarget.newest("k", old))).isEqualTo(Refusal.PRECONDITION_FAILED);
         assertThat(refused(DeleteTarget.newest("other", old))).isEqualTo(Refusal.PRECONDITION_FAILED);
         assertThat(refused(DeleteTarget.newest("k", newest))).isNull();
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 2, 1, 0, 6, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 2, 1, 0, 6, 0, 0, 0L));
         assertThat(refused(DeleteTarget.newest("k", newest)))
                 .as("a marker is the newest")
                 .isEqualTo(Refusal.PRECONDITION_FAILED);
@@ -240,7 +240,7 @@ class DeleteRulesTest {
         assertThat(group.body("k")).isEqualTo("new");
         group.tell(new ObjectCommand.DeleteObject(
                 PARTITION, DeleteTarget.newest("k", newest), Versioning.UNVERSIONED, TestGroup.OWNER));
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0, 0L));
     }
 
     @Test
@@ -252,7 +252,7 @@ class DeleteRulesTest {
         assertThat(group.body("k")).isEqualTo("old");
         put("k", "newer", Versioning.ENABLED);
         assertThat(refused(DeleteTarget.notNewest("k", old))).isNull();
-        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 5, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 5, 0, 0, 0L));
         assertThat(refused(DeleteTarget.notNewest("k", old))).as("gone").isNull();
     }
 
@@ -289,7 +289,7 @@ class DeleteRulesTest {
         assertThat(replies.get(2).deleteMarker()).isTrue();
         assertThat(replies.get(3).deleteMarker()).isTrue();
         assertThat(replies.get(3).version()).isNotEqualTo(replies.get(2).version());
-        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 2, 0, 1, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 2, 0, 1, 0, 0, 0L));
     }
 
     @Test
@@ -302,7 +302,7 @@ class DeleteRulesTest {
         assertThat(group.tell(many(targets)).replies())
                 .hasSize(StateLimits.MAX_DELETES)
                 .allMatch(r -> r.version() != null);
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0, 0L));
         targets.add(TestGroup.target("one more", null));
         assertThat(TestGroup.refusal(() -> group.tell(many(targets)))).isEqualTo(Refusal.INVALID_ARGUMENT);
     }

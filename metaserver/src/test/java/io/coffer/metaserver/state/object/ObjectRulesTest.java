@@ -144,7 +144,7 @@ class ObjectRulesTest {
         }
         assertThat(lines("k")).isEqualTo(expected);
         assertThat(group.body("k")).isEqualTo("body2");
-        assertThat(group.usage()).isEqualTo(new UsageReply(1, expected.size(), 0, 0, 5L * expected.size(), 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, expected.size(), 0, 0, 5L * expected.size(), 0, 0, 0L));
     }
 
     /** Versions of a key, newest first: null or id, and the body. */
@@ -180,7 +180,7 @@ class ObjectRulesTest {
         assertThat(lines("k")).containsExactly("null marker", "id id");
         group.tell(put("k", "again", WriteCondition.NONE, SUSPENDED));
         assertThat(lines("k")).containsExactly("null again", "id id");
-        assertThat(group.usage()).isEqualTo(new UsageReply(1, 2, 0, 0, 7, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 2, 0, 0, 7, 0, 0, 0L));
     }
 
     // Refusals

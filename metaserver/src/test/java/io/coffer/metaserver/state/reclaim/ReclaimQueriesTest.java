@@ -121,7 +121,7 @@ class ReclaimQueriesTest {
 
     @Test
     void usageCountsEverything() throws RefusedException {
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0, 0L));
         group.tell(TestGroup.put("a", "12345", WriteCondition.NONE, Versioning.ENABLED));
         group.tell(TestGroup.put("a", "123", WriteCondition.NONE, Versioning.ENABLED));
         group.tell(TestGroup.put("b", "1", WriteCondition.NONE, Versioning.ENABLED));
@@ -145,7 +145,7 @@ class ReclaimQueriesTest {
                 10,
                 null,
                 new Payload.Inline(ByteBuffer.allocate(10))));
-        assertThat(group.usage()).isEqualTo(new UsageReply(1, 3, 1, 1, 19, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 3, 1, 1, 19, 0, 0, 10L));
     }
 
     @Test

@@ -179,15 +179,15 @@ final class HistoryRulesTest {
                 Versioning.UNVERSIONED,
                 OWNER,
                 null));
-        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 10, 2, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 10, 2, 0, 0L));
 
         long renamed = windowed.now();
         group.tell(TestGroup.delete("other", null, Versioning.UNVERSIONED));
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 3, 10));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 3, 10, 0L));
 
         windowed.beginRollback();
         windowed.rollBack(renamed, windowed.differences(renamed, ""));
-        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 10, 3, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 10, 3, 0, 0L));
     }
 
     @Test
@@ -277,7 +277,7 @@ final class HistoryRulesTest {
 
         copyOntoItself(WindowedGroup.at(moment), first, ObjectAttributes.EMPTY);
 
-        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 4, 2, 8));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 4, 2, 8, 0L));
     }
 
     private VersionId copyOntoItself(PartitionRef from, VersionId version, ObjectAttributes attributes)

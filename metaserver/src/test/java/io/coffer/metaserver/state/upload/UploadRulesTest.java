@@ -134,7 +134,7 @@ class UploadRulesTest {
         ExtentSlice one = part(1, PART);
         ExtentSlice unnamed = part(2, PART);
         ExtentSlice three = part(3, 10);
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 1, 2 * PART + 10, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 1, 2 * PART + 10, 0, 0, 2L * PART + 10));
         CompleteReply reply = group.tell(complete(names(1, 3)));
         Checksummer md5 = Md5.newChecksummer();
         md5.update(ByteBuffer.wrap(HexFormat.of().parseHex(etag(1) + etag(3))));
@@ -145,7 +145,7 @@ class UploadRulesTest {
         assertThat(read.version().etag()).isEqualTo(reply.etag());
         assertThat(read.version().parts()).isEqualTo(2);
         assertThat(read.version().attributes().headers()).containsEntry("content-type", "a/b");
-        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, PART + 10, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, PART + 10, 0, 0, 0L));
         group.releaseAll();
         assertThat(group.due()).containsExactly(unnamed);
         assertThat(group.get("k", VersionSelector.LATEST, new Window.Part(2)).runs())
@@ -179,7 +179,7 @@ class UploadRulesTest {
         refused(part(1, etag(1), null, group.extent(1)), Refusal.NO_SUCH_UPLOAD, "");
         assertThat(TestGroup.refusal(() -> group.ask(new UploadQuery.GetUpload(PARTITION, "k", upload))))
                 .isEqualTo(Refusal.NO_SUCH_UPLOAD);
-        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0));
+        assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0, 0L));
     }
 
     @Test

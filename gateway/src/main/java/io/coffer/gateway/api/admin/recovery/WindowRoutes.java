@@ -1,17 +1,13 @@
 package io.coffer.gateway.api.admin.recovery;
 
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
-import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.auth.PublicAccess;
-import io.coffer.gateway.access.auth.ResourceFacts;
-import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -24,10 +20,8 @@ import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Times;
-import io.coffer.gateway.core.acl.AclRules;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.policy.BucketPolicy;
 import io.coffer.gateway.store.object.RecoveryWindows;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -338,7 +332,8 @@ public final class WindowRoutes {
 
     private List<ListedView> views(WindowsReply clocks, Bucket bucket, WindowState state, String warning)
             throws RequestException {
-        boolean isPublic = !state.views().isEmpty() && bucket.isLive() && isPublic(bucket);
+        boolean isPublic =
+                !state.views().isEmpty() && bucket.isLive() && new PublicAccess(parts.resources()).isPublic(bucket);
         return state.views().stream()
                 .map(view -> new ListedView(
                         new BucketName(bucket.tenant(), view.name()).toString(),
@@ -348,15 +343,6 @@ public final class WindowRoutes {
                         isPublic,
                         warning))
                 .toList();
-    }
-
-    private boolean isPublic(Bucket bucket) throws RequestException {
-        ResourceFacts facts = parts.resources();
-        PublicAccessBlock block = new PublicAccess(facts).of(bucket);
-        BucketPolicy policy = facts.policy(bucket);
-        AccessControlList acl = AccessLists.aclsApply(bucket, facts.switches(bucket)) ? facts.acl(bucket) : null;
-        return (policy != null && policy.isPublic() && !block.restrictPublicBuckets())
-                || (acl != null && AclRules.isPublic(acl) && !block.ignorePublicAcls());
     }
 
     private static List<DeletedBucket> ifDeleted(WindowsReply clocks, Bucket bucket, WindowState state) {

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.bucket.Purge;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -115,9 +116,20 @@ final class BucketJson {
             long keptBytes,
 
             @Meaning("Whether only its window keeps the bucket, which is then named NAME~ID.")
-            boolean deleted) {
+            boolean deleted,
+
+            @Meaning("Null unless it was requested.") BucketSurvey.@Nullable BucketStatus status,
+
+            @Meaning("The least room under its quotas; null if it is unlimited or unknown, or if status is null.")
+            @Nullable
+            Long roomBytes) {
         static BucketUsage of(
-                Bucket bucket, Map<AccountId, String> names, String protection, List<UsageReply> partitions) {
+                Bucket bucket,
+                Map<AccountId, String> names,
+                String protection,
+                List<UsageReply> partitions,
+                @Nullable BucketSurvey survey)
+                throws RequestException {
             return new BucketUsage(
                     bucket.qualifiedName(),
                     bucket.owner().value(),
@@ -130,7 +142,9 @@ final class BucketJson {
                     partitions.stream().mapToLong(UsageReply::bytes).sum(),
                     partitions.stream().mapToLong(UsageReply::keptVersions).sum(),
                     partitions.stream().mapToLong(UsageReply::keptBytes).sum(),
-                    !bucket.isLive());
+                    !bucket.isLive(),
+                    survey == null ? null : survey.status(bucket, _ -> true),
+                    survey == null ? null : survey.roomBytes(bucket));
         }
     }
 }

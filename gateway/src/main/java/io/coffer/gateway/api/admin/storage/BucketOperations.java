@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Buckets and their usage in the admin interface. Thread-safe. */
@@ -41,8 +42,10 @@ final class BucketOperations {
     private final RecoveryWindows windows;
     private final Protections protections;
     private final ProfileChanges profiles;
+    private final Supplier<BucketSurvey> surveys;
 
-    BucketOperations(AdminParts parts, AdminScopeCheck reach) {
+    BucketOperations(AdminParts parts, AdminScopeCheck reach, Supplier<BucketSurvey> surveys) {
+        this.surveys = surveys;
 
         this.reach = reach;
         this.named = new NamedBuckets(parts, reach);
@@ -118,20 +121,23 @@ final class BucketOperations {
     }
 
     Page<BucketJson.BucketUsage> usage(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        BucketSurvey survey = request.switchedOn("status") ? surveys.get() : null;
         Page<Bucket> page = buckets(request, true);
         Map<AccountId, String> names =
                 reach.names(request, page.items().stream().map(Bucket::owner));
         List<BucketJson.BucketUsage> items = new ArrayList<>();
         for (Bucket bucket : page.items()) {
             if (bucket.state() == Bucket.State.ACTIVE) {
-                items.add(BucketJson.BucketUsage.of(bucket, names, protections.nameOf(bucket), buckets.usage(bucket)));
+                items.add(BucketJson.BucketUsage.of(
+                        bucket, names, protections.nameOf(bucket), buckets.usage(bucket), survey));
             } else if (bucket.state() == Bucket.State.DELETED) {
                 HistoryReply kept = windows.history(bucket);
                 items.add(BucketJson.BucketUsage.of(
                         bucket,
                         names,
                         protections.nameOf(bucket),
-                        List.of(new UsageReply(0, 0, 0, 0, 0, kept.keptVersions(), kept.keptBytes()))));
+                        List.of(new UsageReply(0, 0, 0, 0, 0, kept.keptVersions(), kept.keptBytes(), 0L)),
+                        null));
             }
         }
         return new Page<>(items, page.next());

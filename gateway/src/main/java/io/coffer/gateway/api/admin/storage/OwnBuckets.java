@@ -4,6 +4,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.gateway.access.auth.BucketAccess;
+import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -18,6 +19,7 @@ import io.coffer.gateway.store.object.BucketService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the buckets that a caller can use. An operator's role does not count, because it does not count in S3. Thread-safe. */
@@ -25,8 +27,12 @@ final class OwnBuckets {
     private final BucketService buckets;
     private final Protections protections;
     private final BucketAccess access;
+    private final ResourceFacts resources;
+    private final Supplier<BucketSurvey> surveys;
 
-    OwnBuckets(AdminParts parts, DeliveryParts delivery) {
+    OwnBuckets(AdminParts parts, DeliveryParts delivery, Supplier<BucketSurvey> surveys) {
+        this.surveys = surveys;
+        this.resources = parts.resources();
         this.buckets = parts.buckets();
         this.protections = parts.protections();
         this.access = new BucketAccess(delivery.access(), parts.resources());
@@ -52,13 +58,21 @@ final class OwnBuckets {
             Long bytes,
 
             @Meaning("The further bytes that its recovery window keeps; null if bytes is.") @Nullable
-            Long keptBytes) {}
+            Long keptBytes,
+
+            @Meaning("Null unless usage was requested. Each member is null unless the caller may read that setting.")
+            BucketSurvey.@Nullable BucketStatus status,
+
+            @Meaning(
+                    "The least room under the quotas of the bucket, its account and its tenant. Null if it is unlimited or unknown, and unless usage was requested and the caller may upload.")
+            @Nullable
+            Long roomBytes) {}
 
     /** Reads on until the page is full, because the cursor must not name a hidden bucket. */
     Page<OwnBucket> list(AdminRequest request) throws AdminException, RequestException {
         Request sender = request.signed();
         boolean seesAll = access.seesAllBuckets(sender);
-        boolean withUsage = request.switchedOn("usage");
+        BucketSurvey survey = request.switchedOn("usage") ? surveys.get() : null;
         String part = request.parameter("contains").toLowerCase(Locale.ROOT);
         int limit = request.limit();
         List<OwnBucket> items = new ArrayList<>();
@@ -79,7 +93,7 @@ final class OwnBuckets {
                     if (items.size() == limit) {
                         return Page.of(items, lastShown);
                     }
-                    items.add(describe(sender, bucket, prefixes, withUsage));
+                    items.add(describe(request, bucket, prefixes, survey));
                     lastShown = lastRead;
                 }
             }
@@ -87,13 +101,15 @@ final class OwnBuckets {
         return Page.all(items);
     }
 
-    private OwnBucket describe(Request sender, Bucket bucket, List<String> prefixes, boolean withUsage)
+    private OwnBucket describe(
+            AdminRequest request, Bucket bucket, List<String> prefixes, @Nullable BucketSurvey survey)
             throws RequestException {
+        Request sender = request.signed();
         boolean deleting = bucket.state() == Bucket.State.DELETING;
         Long objects = null;
         Long bytes = null;
         Long keptBytes = null;
-        if (withUsage && !deleting && access.listsAllKeys(sender, bucket)) {
+        if (survey != null && !deleting && access.listsAllKeys(sender, bucket)) {
             List<UsageReply> usage = buckets.usage(bucket);
             objects = usage.stream().mapToLong(UsageReply::objects).sum();
             boolean onlyCurrent = usage.stream().allMatch(part -> part.versions() == part.objects());
@@ -111,6 +127,16 @@ final class OwnBuckets {
                 prefixes,
                 objects,
                 bytes,
-                keptBytes);
+                keptBytes,
+                survey == null || deleting
+                        ? null
+                        : survey.status(
+                                bucket,
+                                action -> request.caller()
+                                        .verdictOn(bucket, null, action, resources)
+                                        .isAllowed()),
+                survey == null || bucket.quotas().isEmpty() || !access.writes(sender, bucket)
+                        ? null
+                        : survey.roomBytes(bucket));
     }
 }

@@ -16,6 +16,7 @@ import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.tier.Tiers;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The routes for what is stored, and how. Only FULL operators change the key store, which decides who can read encrypted objects. */
@@ -30,9 +31,11 @@ public final class StorageRoutes {
             KeyRewraps rewraps,
             DeliveryParts delivery,
             Tiers tiers) {
+        Supplier<BucketSurvey> surveys = () -> new BucketSurvey(parts, delivery.openness(), keys);
         return Stream.of(
-                        buckets(new BucketOperations(parts, reach)),
-                        own(new OwnBuckets(parts, delivery), new BucketChoices(parts)),
+                        buckets(new BucketOperations(parts, reach, surveys)),
+                        own(new OwnBuckets(parts, delivery, surveys), new BucketChoices(parts)),
+                        new SizeRoutes(parts, reach, objects, delivery).all(),
                         new WebsiteRoutes(parts, reach, objects, delivery).all(),
                         new ConversionRoutes(parts, reach, tiers).all(),
                         protection(
@@ -65,6 +68,7 @@ public final class StorageRoutes {
                 route("GetUsage", "GET usage", READ_ONLY.orTenantAdmin(), "Lists the usage of each bucket.")
                         .paged()
                         .query(narrowing)
+                        .query(Field.flag("status", "Adds the main settings and the quota of each bucket."))
                         .lists(BucketJson.BucketUsage.class, buckets::usage),
                 route(
                                 "DeleteBucket",
@@ -93,7 +97,9 @@ public final class StorageRoutes {
                         .query(
                                 Field.text("prefix", "Only buckets whose names begin with this prefix."),
                                 Field.text("contains", "Only buckets whose names contain this text, in any case."),
-                                Field.flag("usage", "Adds the usage where the caller may list the whole bucket."))
+                                Field.flag(
+                                        "usage",
+                                        "Adds the status, and the usage where the caller may list the whole bucket."))
                         .lists(OwnBuckets.OwnBucket.class, buckets::list),
                 route(
                                 "GetBucketOptions",
