@@ -21,6 +21,7 @@ import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.policy.Question;
 import io.coffer.gateway.core.policy.Resource;
 import io.coffer.gateway.core.policy.ResourceRules;
+import io.coffer.gateway.core.policy.S3Actions;
 import io.coffer.gateway.core.policy.Verdict;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Choices.BucketNaming;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Authorizer implements AccessCheck {
     /** The actions that a bucket policy cannot deny to its account's root user, because a wrong policy could then never be fixed. */
-    private static final Set<String> POLICY_RECOVERY =
+    static final Set<String> POLICY_RECOVERY =
             Set.of("s3:GetBucketPolicy", "s3:PutBucketPolicy", "s3:DeleteBucketPolicy");
 
     /** The actions that need no existing bucket: listing buckets, creating one, and setting its initial options. */
@@ -132,7 +133,7 @@ public final class Authorizer implements AccessCheck {
     private static boolean isChangeByOperator(AccessQuestion request) {
         if (request.identity() instanceof Identity.Signed who && who.standing().fromOperator()) {
             for (String action : request.actions()) {
-                if (!action.startsWith("s3:Get") && !action.startsWith("s3:List")) {
+                if (!S3Actions.onlyReads(action)) {
                     return true;
                 }
             }

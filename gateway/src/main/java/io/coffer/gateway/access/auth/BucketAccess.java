@@ -2,16 +2,19 @@ package io.coffer.gateway.access.auth;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.core.acl.AclRules;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.policy.NamedPrefixes;
 import io.coffer.gateway.core.policy.Resource;
+import io.coffer.gateway.core.policy.S3Actions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -36,6 +39,20 @@ public final class BucketAccess {
     /** Whether ListBuckets shows the sender all buckets of its account. */
     public boolean seesAllBuckets(Request sender) throws RequestException {
         return allows(asking(sender, ""), "s3:ListAllMyBuckets", Target.of("/", null), null);
+    }
+
+    /** Whether an ACL, or the owner's right to repair a bucket policy, may allow an action that no policy allows. It never looks at a real object. */
+    public boolean allowsWithoutPolicy(Request sender, String action, Bucket bucket) throws RequestException {
+        boolean withAcls = bucket.settings().ownership() != ObjectOwnership.BUCKET_OWNER_ENFORCED;
+        // The permission to write includes the deletion of one's own objects.
+        String asked = action.equals("s3:DeleteObject") && resources.acl(bucket) != null ? "s3:PutObject" : action;
+        boolean granted = withAcls && (AclRules.onBucket(asked) != null || AclRules.onObject(asked) != null);
+        Target target = S3Actions.scope(asked) == S3Actions.Scope.OBJECT
+                ? new Target.ObjectTarget(bucket.name(), ANY_NAME)
+                : new Target.BucketTarget(bucket.name());
+        return (granted || Authorizer.POLICY_RECOVERY.contains(asked))
+                && access.ask(new AccessQuestion(asking(sender, "", bucket), Set.of(asked), target, bucket, null))
+                        != null;
     }
 
     /** Whether a listing would tell the sender every key. */

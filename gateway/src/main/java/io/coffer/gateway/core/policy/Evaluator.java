@@ -249,8 +249,7 @@ public final class Evaluator {
     }
 
     /** A resource about which nothing but a bucket's policy says anything, if there is one. */
-    private record PolicyRules(
-            @Nullable AccountId owner, @Nullable BucketPolicy policy) implements ResourceRules {
+    record PolicyRules(@Nullable AccountId owner, @Nullable BucketPolicy policy) implements ResourceRules {
         @Override
         public @Nullable Match denial(Question question) throws RequestException {
             return policy == null ? null : policy.denial(question, isOwn(question));

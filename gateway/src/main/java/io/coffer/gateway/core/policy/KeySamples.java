@@ -37,18 +37,12 @@ public final class KeySamples {
             Resource.InS3 everything, Rights rights, @Nullable BucketPolicy policy, PolicyFacts facts)
             throws RequestException {
         String prefix = Objects.requireNonNull(everything.key());
-        List<Statements> all = new ArrayList<>();
-        for (Match.Source source : Match.Source.values()) {
-            rights.policies(source).forEach(held -> all.add(held.statements()));
-        }
-        if (policy != null) {
-            all.add(policy.statements());
-        }
+
         Set<String> keys = new LinkedHashSet<>();
         FILLINGS.forEach(filling -> keys.add(prefix + filling));
-        for (Statements statements : all) {
+        for (Statements statements : statements(rights, policy)) {
             for (ResourcePattern pattern : narrowing(statements)) {
-                for (String rest : rests(pattern, everything, facts)) {
+                for (String rest : rests(pattern, everything, facts, FILLINGS)) {
                     keys.add(prefix + rest);
                 }
                 if (keys.size() > MAX_SAMPLES) {
@@ -62,6 +56,17 @@ public final class KeySamples {
         return keys;
     }
 
+    static List<Statements> statements(Rights rights, @Nullable BucketPolicy policy) {
+        List<Statements> all = new ArrayList<>();
+        for (Match.Source source : Match.Source.values()) {
+            rights.policies(source).forEach(held -> all.add(held.statements()));
+        }
+        if (policy != null) {
+            all.add(policy.statements());
+        }
+        return all;
+    }
+
     /** The patterns on whose matches less is allowed than elsewhere. */
     private static List<ResourcePattern> narrowing(Statements statements) {
         return Stream.concat(
@@ -72,7 +77,8 @@ public final class KeySamples {
     }
 
     /** Texts with which the prefix becomes a key that the pattern matches. */
-    private static List<String> rests(ResourcePattern pattern, Resource.InS3 everything, PolicyFacts facts)
+    static List<String> rests(
+            ResourcePattern pattern, Resource.InS3 everything, PolicyFacts facts, List<String> fillings)
             throws RequestException {
         if (pattern.templates().isEmpty()) {
             return List.of();
@@ -84,7 +90,7 @@ public final class KeySamples {
         Effort.spend(glob == null ? 0 : (long) glob.length() * start.length(), facts);
         return glob == null
                 ? List.of()
-                : FILLINGS.stream()
+                : fillings.stream()
                         .flatMap(filling -> glob.rests(start, anyCase, filling).stream())
                         .toList();
     }

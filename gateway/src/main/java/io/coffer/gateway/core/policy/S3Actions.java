@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,14 @@ public final class S3Actions {
             SCOPES.put(action, scope);
             BY_LOWER_CASE.put(action.toLowerCase(Locale.ROOT), action);
         }
+    }
+
+    public static SortedSet<String> all() {
+        return new TreeSet<>(SCOPES.keySet());
+    }
+
+    public static boolean onlyReads(String action) {
+        return action.startsWith("s3:Get") || action.startsWith("s3:List");
     }
 
     /** The scope of an action; null for an unknown action. */

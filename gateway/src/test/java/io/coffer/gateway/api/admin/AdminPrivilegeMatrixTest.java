@@ -152,6 +152,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FORT      GET buckets?account=lab
             FORTt     GET usage
             *         GET own-buckets?usage=true
+            *         GET own-permissions
             *         GET bucket-options
             FORT      GET usage?tenant=campus
             FORTALP   GET usage/report?tenant=campus&account=lab

@@ -51,7 +51,9 @@ public final class Offers {
         String action = route.access().action();
         try {
             Scope scope = Scope.of(route, caller);
-            if (action.startsWith("iam:") && scope == Scope.ACCOUNT) {
+            boolean ofAccount = action.startsWith("iam:")
+                    || (action.startsWith("admin:") && route.pattern().contains("{account}"));
+            if (ofAccount && scope == Scope.ACCOUNT) {
                 String self = FOR_ONESELF.contains(route.name()) ? caller.user() : null;
                 access.requireSelfOrAllowed(caller, caller.account(), self, action, arn);
             } else if (action.startsWith("iam:")) {

@@ -7,6 +7,7 @@ import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.admin.identity.SecondFactorRoutes;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -108,6 +109,10 @@ final class SessionOperations {
 
     private BrowserSession describe(AdminRequest request, Caller caller) throws RequestException {
         Optional<SignedIn> session = request.browser().session();
+        boolean onlyReads = parts.identities().safeguards().lacksSecondFactor(caller.identity());
+        List<Route> open = routes.stream()
+                .filter(route -> !onlyReads || !SecondFactorRoutes.isNeededFor(route))
+                .toList();
         Regions regions = Regions.of(parts.switches().ofCluster());
         return new BrowserSession(
                 Sender.of(caller.identity()),
@@ -115,7 +120,7 @@ final class SessionOperations {
                         .orElse(""),
                 session.map(SignedIn::id).orElse(""),
                 session.map(SignedIn::holder).orElse(""),
-                Offers.of(routes, caller, parts.identities().access()),
+                Offers.of(open, caller, parts.identities().access()),
                 addresses.s3(request.signed().headers()),
                 addresses.swift(request.signed().headers()),
                 addresses.sftp(request.signed().headers()),

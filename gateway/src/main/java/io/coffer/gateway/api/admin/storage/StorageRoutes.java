@@ -38,6 +38,7 @@ public final class StorageRoutes {
                         new SizeRoutes(parts, reach, objects, delivery).all(),
                         new WebsiteRoutes(parts, reach, objects, delivery).all(),
                         new ConversionRoutes(parts, reach, tiers).all(),
+                        List.of(new OwnPermissions(parts, delivery).route()),
                         protection(
                                 new ProtectionOperations(parts, reach, tiers),
                                 new PlanOperations(parts.metadata(), parts.protections(), parts.disks())),

@@ -1,0 +1,17 @@
+import { useAdmin } from "../api/admin";
+
+/**
+ * Tells whether an action of S3 is worth offering: on a file, in a folder (`""` is the top), anywhere in a bucket, or
+ * on a new bucket. Nothing is offered before the answer. If the question fails, everything is, and each request decides.
+ */
+export function usePermissions(bucket?: string, key?: string) {
+  const query = { bucket, key, subfolders: key === undefined };
+  const { data, error } = useAdmin(
+    "get",
+    "/v1/own-permissions",
+    { params: { query } },
+    { staleTime: 10_000, retryOnMount: false },
+  );
+  const can = (action: string) => data?.actions.includes(action) ?? !!error;
+  return Object.assign(can, { known: !!(data || error) });
+}
