@@ -240,6 +240,7 @@
                 <uptodate property="built" targetfile="${console.build}/built">
                   <srcresources>
                     <fileset dir="${console.sources}" includes="* src/**"/>
+                    <fileset dir="${project.basedir}/../docs" excludes="internals/**"/>
                     <!-- A directory changes when one of its files is deleted. -->
                     <dirset dir="${console.sources}/src"/>
                   </srcresources>

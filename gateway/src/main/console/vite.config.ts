@@ -1,10 +1,11 @@
 import { defineConfig } from "vite";
+import { withManual } from "./manual.ts";
 import { withoutUnusedStyles } from "./unusedStyles.ts";
 
 export default defineConfig({
   // Relative addresses let a proxy serve the console under any path.
   base: "./",
-  plugins: [withoutUnusedStyles],
+  plugins: [withoutUnusedStyles, withManual],
   build: {
     outDir: "../../../target/console-build/console",
     emptyOutDir: true,

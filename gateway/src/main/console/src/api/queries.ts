@@ -38,15 +38,18 @@ export interface Page<T> {
   next: string | null;
 }
 
-/** Fetches every page of a list. */
-export async function allItems<T>(fetchPage: (after: string | undefined) => Promise<Page<T>>): Promise<T[]> {
+/** Fetches every page of a list, or as many as give `enough` items. */
+export async function allItems<T>(
+  fetchPage: (after: string | undefined) => Promise<Page<T>>,
+  enough = Number.POSITIVE_INFINITY,
+): Promise<T[]> {
   const items: T[] = [];
   let after: string | undefined;
   do {
     const page = await fetchPage(after);
     items.push(...page.items);
     after = page.next ?? undefined;
-  } while (after);
+  } while (after && items.length < enough);
   return items;
 }
 

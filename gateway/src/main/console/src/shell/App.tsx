@@ -27,7 +27,7 @@ function Themed() {
   if (!known) return null;
   return (
     <MantineProvider theme={theme} cssVariablesResolver={variables} defaultColorScheme="auto">
-      <Notifications position="bottom-left" notificationMaxHeight={560} />
+      <Notifications position="bottom-center" notificationMaxHeight={560} />
       <HashRouter useTransitions={false}>
         <SignedIn>
           <Shell />

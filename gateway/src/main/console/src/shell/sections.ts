@@ -1,169 +1,119 @@
 import {
   Activity,
-  Archive,
-  ArrowLeftRight,
   Building2,
   ChartLine,
-  ChartPie,
-  ClipboardList,
-  CopyCheck,
   Database,
   Gauge,
   HardDrive,
   KeyRound,
-  Layers,
   LockKeyhole,
   type LucideIcon,
-  ScrollText,
   Settings,
   ShieldCheck,
-  SlidersHorizontal,
-  Timer,
   Users,
-  Webhook,
 } from "lucide-react";
-import { type ComponentType, lazy } from "react";
+import { type ComponentType, createElement, lazy } from "react";
 import type { RouteName } from "../api/admin";
 import Buckets from "../buckets";
 import { useSession } from "../session/useSession";
+import { Page } from "../ui/Page";
 import { t } from "./texts";
 
+/** A page. It receives every address below its path, and is offered only to those who may call the route `needs`. */
+function place(path: string, title: string, manual: string, page: ComponentType, needs?: RouteName) {
+  return { path, title, manual, page, needs };
+}
+
+export type Place = ReturnType<typeof place>;
+
+/** An entry of the menu. Its places are its tabs. */
 export interface Section {
-  /** The section receives every address below this path. */
-  path: string;
   title: string;
   icon: LucideIcon;
-  /** The section is offered only to those who may call this route. */
-  needs?: RouteName;
-  page: ComponentType;
+  places: Place[];
 }
 
-interface SectionGroup {
-  title: string;
-  sections: Section[];
+type Module<Name extends string> = () => Promise<Record<NoInfer<Name>, ComponentType>>;
+
+const named = <Name extends string>(load: Module<Name>, name: Name) =>
+  lazy(async () => ({ default: (await load())[name] as ComponentType }));
+
+/** Puts content that has no frame of its own on a page. */
+function framed<Name extends string>(load: Module<Name>, name: Name) {
+  const content = named(load, name);
+  return () => createElement(Page, null, createElement(content));
 }
 
-const groups: SectionGroup[] = [
-  {
-    title: t.storage,
-    sections: [
-      { path: "/buckets", title: t.buckets, icon: Database, page: Buckets },
-      { path: "/keys", title: t.myKeys, icon: KeyRound, page: lazy(() => import("../keys")) },
-      { path: "/security", title: t.security, icon: LockKeyhole, page: lazy(() => import("../security")) },
-      {
-        path: "/usage",
-        title: t.usage,
-        icon: ChartLine,
-        needs: "GetUsageReport",
-        page: lazy(() => import("../usage")),
-      },
-      {
-        path: "/inventories",
-        title: t.inventories,
-        icon: ClipboardList,
-        needs: "ListInventories",
-        page: lazy(() => import("../inventories")),
-      },
-      {
-        path: "/events",
-        title: t.events,
-        icon: Webhook,
-        needs: "ListAccountEventTargets",
-        page: lazy(() => import("../events")),
-      },
-    ],
-  },
-  {
-    title: t.administration,
-    sections: [
-      { path: "/people", title: t.people, icon: Users, needs: "ListUsers", page: lazy(() => import("../people")) },
-      {
-        path: "/tenants",
-        title: t.tenants,
-        icon: Building2,
-        needs: "ListTenants",
-        page: lazy(() => import("../tenants")),
-      },
-      {
-        path: "/quotas",
-        title: t.quotas,
-        icon: ChartPie,
-        needs: "ListQuotas",
-        page: lazy(() => import("../limits").then(({ Quotas }) => ({ default: Quotas }))),
-      },
-      {
-        path: "/rate-limits",
-        title: t.rateLimits,
-        icon: Timer,
-        needs: "ListRateLimits",
-        page: lazy(() => import("../limits").then(({ RateLimits }) => ({ default: RateLimits }))),
-      },
-      {
-        path: "/profiles",
-        title: t.profiles,
-        icon: SlidersHorizontal,
-        needs: "GetClusterProfile",
-        page: lazy(() => import("../profiles")),
-      },
-      {
-        path: "/audit",
-        title: t.auditLog,
-        icon: ScrollText,
-        needs: "SearchAuditLog",
-        page: lazy(() => import("../audit")),
-      },
-    ],
-  },
-  {
-    title: t.cluster,
-    sections: [
-      {
-        path: "/overview",
-        title: t.overview,
-        icon: Gauge,
-        needs: "GetStatus",
-        page: lazy(() => import("../overview")),
-      },
-      {
-        path: "/hardware",
-        title: t.hardware,
-        icon: HardDrive,
-        needs: "ListDisks",
-        page: lazy(() => import("../hardware")),
-      },
-      {
-        path: "/protection",
-        title: t.protection,
-        icon: ShieldCheck,
-        needs: "ListProtectionPolicies",
-        page: lazy(() => import("../protection")),
-      },
-      { path: "/tiers", title: t.tiers, icon: Layers, needs: "ListTiers", page: lazy(() => import("../tiers")) },
-      {
-        path: "/replication",
-        title: t.replication,
-        icon: CopyCheck,
-        needs: "ListReplications",
-        page: lazy(() => import("../replication")),
-      },
-      {
-        path: "/requests",
-        title: t.requests,
-        icon: Activity,
-        needs: "ListRequests",
-        page: lazy(() => import("../requests")),
-      },
-      { path: "/pair", title: t.pair, icon: ArrowLeftRight, needs: "GetPair", page: lazy(() => import("../pair")) },
-      { path: "/backups", title: t.backups, icon: Archive, needs: "GetBackup", page: lazy(() => import("../backups")) },
-      { path: "/system", title: t.system, icon: Settings, needs: "GetUpgrade", page: lazy(() => import("../system")) },
-    ],
-  },
+// biome-ignore format: one line for each page
+const groups: Section[][] = [
+  [
+    { title: t.overview, icon: Gauge, places: [
+      place("/overview", t.overview, "console/cluster", lazy(() => import("../overview")), "GetStatus"),
+    ] },
+    { title: t.buckets, icon: Database, places: [
+      place("/buckets", t.buckets, "console/buckets-and-keys", Buckets),
+      place("/events", t.events, "use/events", lazy(() => import("../events")), "ListAccountEventTargets"),
+      place("/inventories", t.inventories, "use/inventory", lazy(() => import("../inventories")), "ListInventories"),
+    ] },
+    { title: t.keys, icon: KeyRound, places: [
+      place("/keys", t.myKeys, "console/buckets-and-keys", lazy(() => import("../keys"))),
+    ] },
+    { title: t.usage, icon: ChartLine, places: [
+      place("/usage", t.report, "console/usage", lazy(() => import("../usage")), "GetUsageReport"),
+      place("/usage/statements", t.statements, "console/usage", framed(() => import("../usage/Statements"), "Statements"), "ListStatements"),
+      place("/usage/prices", t.prices, "console/usage", framed(() => import("../usage/Prices"), "Prices"), "ListPrices"),
+      place("/quotas", t.quotas, "use/quotas", named(() => import("../limits"), "Quotas"), "ListQuotas"),
+      place("/rate-limits", t.rateLimits, "use/rate-limits", named(() => import("../limits"), "RateLimits"), "ListRateLimits"),
+    ] },
+  ],
+  [
+    { title: t.tenants, icon: Building2, places: [
+      place("/tenants", t.tenants, "console/people", lazy(() => import("../tenants")), "ListTenants"),
+    ] },
+    { title: t.people, icon: Users, places: [
+      place("/people", t.people, "console/people", lazy(() => import("../people")), "ListUsers"),
+    ] },
+    { title: t.security, icon: LockKeyhole, places: [
+      place("/security", t.security, "console/security", lazy(() => import("../security"))),
+    ] },
+    { title: t.activity, icon: Activity, places: [
+      place("/audit", t.auditLog, "console/audit-and-requests", lazy(() => import("../audit")), "SearchAuditLog"),
+      place("/requests", t.requests, "console/audit-and-requests", lazy(() => import("../requests")), "ListRequests"),
+      place("/system/jobs", t.jobs, "operate/jobs", framed(() => import("../system/Jobs"), "Jobs"), "ListJobs"),
+    ] },
+  ],
+  [
+    { title: t.hardware, icon: HardDrive, places: [
+      place("/hardware", t.hardware, "console/cluster", lazy(() => import("../hardware")), "ListDisks"),
+    ] },
+    { title: t.dataProtection, icon: ShieldCheck, places: [
+      place("/protection", t.protection, "concepts/protection", lazy(() => import("../protection")), "ListProtectionPolicies"),
+      place("/tiers", t.tiers, "use/tiering", lazy(() => import("../tiers")), "ListTiers"),
+      place("/replication", t.replication, "use/replication", lazy(() => import("../replication")), "ListReplications"),
+      place("/pair", t.pair, "operate/pair", lazy(() => import("../pair")), "GetPair"),
+      place("/backups", t.backups, "operate/backup", lazy(() => import("../backups")), "GetBackup"),
+    ] },
+    { title: t.settings, icon: Settings, places: [
+      place("/system/settings", t.configuration, "deploy/cluster-settings", framed(() => import("../system/Settings"), "Settings"), "GetUpgrade"),
+      place("/profiles", t.profiles, "use/profiles", lazy(() => import("../profiles")), "GetClusterProfile"),
+      place("/system/certificates", t.certificates, "deploy/hosts#certificates", framed(() => import("../system/Certificates"), "Certificates"), "ListCertificates"),
+      place("/system/monitoring", t.monitoring, "operate/monitoring", framed(() => import("../support/Monitoring"), "Monitoring"), "GetUpgrade"),
+      place("/system/branding", t.branding, "console/branding", framed(() => import("../branding/BrandingPage"), "default"), "GetUpgrade"),
+      place("/system/upgrade", t.upgrade, "operate/upgrade", framed(() => import("../system/Upgrade"), "Upgrade"), "GetUpgrade"),
+    ] },
+  ],
 ];
 
-/** The sections that the server offers to the signed-in person. */
-export function useSections(): SectionGroup[] {
-  const { may } = useSession();
+/** The sections that the server offers to the signed-in person, in the groups of the menu. */
+export function useSections(): Section[][] {
+  const { may, sender } = useSession();
+  const billedToTenant = sender.operator === "NONE" && !!sender.tenant;
+  const isOffered = ({ needs }: Place) => !needs || (may(needs) && !(needs === "ListStatements" && billedToTenant));
   return groups
-    .map((group) => ({ ...group, sections: group.sections.filter(({ needs }) => !needs || may(needs)) }))
-    .filter((group) => group.sections.length > 0);
+    .map((group) =>
+      group
+        .map((section) => ({ ...section, places: section.places.filter(isOffered) }))
+        .filter(({ places }) => places.length > 0),
+    )
+    .filter((group) => group.length > 0);
 }

@@ -17,6 +17,7 @@ export const de: typeof en = {
   actionsFor: (name) => `Aktionen für ${name}`,
   loading: "Wird geladen",
   asCommand: "Als Befehl",
+  manual: "Handbuch zu dieser Seite (Englisch)",
   sortBy: (column: string) => `Nach ${column} sortieren`,
   sortedInPart: (rows: number) => `Nur die ersten ${count(rows)} Zeilen sind sortiert.`,
   typeToConfirm: (name) => `Geben Sie zur Bestätigung „${name}“ ein`,

@@ -16,6 +16,7 @@ export const en = {
   actionsFor: (name: string) => `Actions for ${name}`,
   loading: "Loading",
   asCommand: "As a command",
+  manual: "Manual for this page",
   sortBy: (column: string) => `Sort by ${column}`,
   sortedInPart: (rows: number) => `Only the first ${count(rows)} rows are sorted.`,
   typeToConfirm: (name: string) => `Type “${name}” to confirm`,

@@ -17,6 +17,7 @@ export const ko: typeof en = {
   actionsFor: (name) => `${name} 작업`,
   loading: "불러오는 중",
   asCommand: "명령으로 보기",
+  manual: "이 페이지의 설명서(영어)",
   sortBy: (column: string) => `${column} 기준 정렬`,
   sortedInPart: (rows: number) => `처음 ${count(rows)}개 행만 정렬되었습니다.`,
   typeToConfirm: (name) => `확인하려면 “${name}”을(를) 입력하세요`,

@@ -22,13 +22,22 @@ public final class ConsoleFiles implements FrontEnd {
     /** Assets have a hash of their content in their names. */
     private static final Pattern ASSET = Pattern.compile("/assets/[\\w-]+(\\.[\\w-]+){1,8}");
 
+    private static final Pattern MANUAL = Pattern.compile("/manual(/[\\w-]+){1,4}(\\.\\w+){1,2}");
+
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final Map<String, String> TYPES = Map.of(
-            "html", "text/html; charset=utf-8",
-            "js", "text/javascript; charset=utf-8",
-            "css", "text/css; charset=utf-8",
-            "svg", "image/svg+xml",
-            "woff2", "font/woff2");
+            "html",
+            "text/html; charset=utf-8",
+            "js",
+            "text/javascript; charset=utf-8",
+            "css",
+            "text/css; charset=utf-8",
+            "png",
+            "image/png",
+            "svg",
+            "image/svg+xml",
+            "woff2",
+            "font/woff2");
 
     private static final Headers GUARDS = Headers.of(
             "Content-Security-Policy",
@@ -65,7 +74,7 @@ public final class ConsoleFiles implements FrontEnd {
         }
         // Clients of Keystone ask for its versions at the same path.
         String file = path.equals("/") && mentions(head, "Accept", "text/html") ? "/index.html" : path;
-        if (path.equals("/licenses.md") || !file.equals(path)) {
+        if (path.equals("/licenses.md") || MANUAL.matcher(path).matches() || !file.equals(path)) {
             send(exchange, file, assets.computeIfAbsent(file, this::read), "no-cache");
             return true;
         }
