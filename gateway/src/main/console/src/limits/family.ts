@@ -31,10 +31,6 @@ export interface Field {
 export interface Meter extends Field {
   used: Extract<keyof Limits, `used${string}`>;
   format: (value: number) => string;
-  /** The width of its column in the list, in pixels. */
-  width: number;
-  /** Whether the list shows the use even without a limit. */
-  showsUseAlone?: boolean;
 }
 
 export const QUOTA_ROUTES = {
@@ -61,7 +57,7 @@ export interface Family {
   meters: Meter[];
   /** The fields that are not limits themselves. */
   options: Field[];
-  state?: (limits: Limits) => ReactNode;
+  state?: (limits: { state?: string }) => ReactNode;
   /** The interval at which a card reads the use again. */
   refreshMillis?: number;
 }
@@ -86,6 +82,7 @@ export function useLimits(subject: Subject) {
   const { family, holder } = subject;
   return useQuery({
     queryKey: [family.command, holder],
+    enabled: useSession().may(`Get${routeOf(subject).name}`),
     queryFn: async (): Promise<Limits | null> => (await admin.GET(routeOf(subject).path, about(holder))).data ?? null,
     refetchInterval: ({ state }) => (state.data ? family.refreshMillis : false),
   });

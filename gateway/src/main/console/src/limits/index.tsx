@@ -1,102 +1,70 @@
-import { Menu, Text } from "@mantine/core";
 import { ChartPie, type LucideIcon, Timer } from "lucide-react";
 import { usePages } from "../api/queries";
-import { accountPage, pageOf, tenantPage } from "../people/entity";
-import { NameLink } from "../people/parts";
+import { accountPage, bucketLimitsPage, pageOf, tenantPage } from "../people/entity";
+import { textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
-import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
+import { Fill } from "../ui/Fill";
 import { Page } from "../ui/Page";
-import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
-import { Name } from "../ui/values";
-import { EditLimits, RemoveLimits } from "./dialogs";
-import { type Family, type Holder, type Limits, type Meter, useMayChange } from "./family";
+import { useParameter } from "../ui/useParameter";
+import type { Family, Holder, Limits } from "./family";
+import { LimitCards } from "./LimitCards";
 import { QUOTA } from "./quota";
 import { RATE_LIMIT } from "./rate";
 import { t } from "./texts";
 
-export const Quotas = () => <List family={QUOTA} icon={ChartPie} />;
 export const RateLimits = () => <List family={RATE_LIMIT} icon={Timer} />;
 
-/** The list names a user as `account/user`. */
-function holderOf({ kind, name }: Limits): Holder {
-  const [account, user = ""] = name.split("/");
-  return kind === "user" ? { kind, account, name: user } : ({ kind, name } as Holder);
-}
-
-/** A bucket has no link, because an operator's role does not open the buckets of other accounts. */
-function holderName(limits: Limits) {
-  const { kind, name, account = name } = holderOf(limits);
-  if (kind === "bucket") return <Name>{name}</Name>;
-  const pages = { tenant: tenantPage(name), account: accountPage(name), user: pageOf({ kind: "user", account, name }) };
-  return <NameLink to={pages[kind]}>{limits.name}</NameLink>;
-}
-
-function limitWithUse({ name, used, format, showsUseAlone }: Meter, limits: Limits) {
-  const { [name]: limit = null, [used]: use = null } = limits;
-  if (limit === null && !showsUseAlone) return "–";
+/** A bucket's limits also have a page here, because an operator's role does not open the buckets of other accounts. */
+export function Quotas() {
+  const [bucket] = useParameter("bucket");
+  if (!bucket) return <List family={QUOTA} icon={ChartPie} />;
   return (
-    <>
-      {limit === null ? "–" : format(limit)}
-      {use !== null && (
-        <Text size="xs" c="dimmed" lh={1.1}>
-          {t.used(format(use))}
-        </Text>
-      )}
-    </>
+    <Page title={bucket} parent={{ title: t.quota.many, to: "/quotas" }}>
+      <LimitCards kind="bucket" name={bucket} />
+    </Page>
   );
 }
 
-const columnsOf = ({ meters, state }: Family): Column<Limits>[] => [
-  { title: common.name, cell: holderName },
-  { title: t.kind, width: 90, wideOnly: true, cell: (limits) => t.kinds[holderOf(limits).kind] },
-  ...meters.map(
-    (meter): Column<Limits> => ({
-      title: t.fields[meter.name],
-      width: meter.width,
-      alignRight: true,
-      wideOnly: true,
-      cell: (limits) => limitWithUse(meter, limits),
-    }),
-  ),
-  ...(state ? [{ title: t.state, width: 150, cell: state }] : []),
-];
+/** The list names a user as `account/user`. */
+function holderPage({ kind, name }: Limits) {
+  const [account = "", user = ""] = name.split("/");
+  if (kind === "user") return pageOf({ kind, account, name: user });
+  return (kind === "bucket" ? bucketLimitsPage : kind === "tenant" ? tenantPage : accountPage)(name);
+}
+
+/** The limit of which the largest share is used. The automatic one on entries counts only when it is half used. */
+function nearest({ meters }: Family, limits: Limits) {
+  const set = meters.flatMap(({ name, used, format }) => {
+    const { [name]: limit = null, [used]: use = null } = limits;
+    const share = limit ? (use ?? 0) / limit : 1;
+    if (limit === null || (name === "entries" && limits.automaticEntries && share < 0.5)) return [];
+    const text = `${t.fields[name]}: ${use === null ? format(limit) : t.usedOf(format(use), format(limit))}`;
+    return { share, text, bar: use !== null && <Fill label={text} used={use} limit={limit} /> };
+  });
+  return set.sort((a, b) => b.share - a.share)[0];
+}
 
 function List({ family, icon }: { family: Family; icon: LucideIcon }) {
-  const { texts } = family;
-  const mayChange = useMayChange();
-  const [dialog, open] = useDialog();
-  const rows = usePages([family.command], family.list);
-  const subjectOf = (limits: Limits) => ({ family, holder: holderOf(limits) });
-  const menu = menuColumn<Limits>(
-    (limits) => limits.name,
-    (limits) => (
-      <>
-        <Menu.Item
-          onClick={() => open((close) => <EditLimits {...subjectOf(limits)} limits={limits} onClose={close} />)}
-        >
-          {common.edit}
-        </Menu.Item>
-        <Menu.Item color="red" onClick={() => open((close) => <RemoveLimits {...subjectOf(limits)} onClose={close} />)}>
-          {common.remove}
-        </Menu.Item>
-      </>
-    ),
-  );
+  const { texts, state } = family;
+  const sortBy = (row: Limits) => nearest(family, row)?.share;
+  const columns: Column<Limits>[] = [
+    textColumn(common.name, (row) => row.name, { to: holderPage }),
+    textColumn(t.kind, (row) => t.kinds[row.kind as Holder["kind"]], { width: 110, wideOnly: true }),
+    textColumn(t.nearest, (row) => nearest(family, row)?.text, { wideOnly: true }),
+    { title: t.used, width: 170, sortBy, cell: (row) => nearest(family, row)?.bar },
+    ...(state ? [{ title: t.state, width: 170, wideOnly: true, sortBy, cell: state }] : []),
+  ];
   return (
-    <Page title={texts.many} description={texts.purpose}>
+    <Page title={texts.many} description={texts.whereToSet}>
       <DataTable
         label={texts.many}
-        rows={rows}
+        rows={usePages([family.command], family.list)}
         rowKey={({ kind, name }) => `${kind} ${name}`}
-        columns={[
-          ...columnsOf(family),
-          { ...menu, cell: (limits) => mayChange(subjectOf(limits), limits) && menu.cell(limits) },
-        ]}
-        empty={<Empty icon={icon} title={texts.empty} text={texts.emptyText} />}
+        columns={columns}
+        empty={<Empty icon={icon} title={texts.empty} text={texts.purpose} />}
       />
-      {dialog}
     </Page>
   );
 }

@@ -1,12 +1,15 @@
-import { admin, answer } from "../api/admin";
+import { admin, answer, type Schema } from "../api/admin";
 import { bytes, count } from "../language/format";
+import { bytesColumn } from "../ui/columns";
+import type { Column } from "../ui/DataTable";
+import { Fill } from "../ui/Fill";
 import { State } from "../ui/values";
 import { exactSize, parseCount, parsePercent, parseSize } from "./amounts";
 import { type Family, QUOTA_ROUTES } from "./family";
 import { t } from "./texts";
 
-const size = { parse: parseSize, write: exactSize, format: bytes, error: t.errors.size, width: 130 };
-const number = { parse: parseCount, write: String, format: count, error: t.errors.count, width: 150 };
+const size = { parse: parseSize, write: exactSize, format: bytes, error: t.errors.size };
+const number = { parse: parseCount, write: String, format: count, error: t.errors.count };
 
 export const QUOTA: Family = {
   command: "quota",
@@ -25,7 +28,6 @@ export const QUOTA: Family = {
       parse: (text) => (text === "auto" ? 0 : parseCount(text) || Number.NaN),
       write: (value) => (value ? `${value}` : "auto"),
       error: t.errors.entries,
-      showsUseAlone: true,
     },
     { name: "buckets", used: "usedBuckets", option: "--buckets", ...number },
   ],
@@ -47,3 +49,21 @@ export const QUOTA: Family = {
     );
   },
 };
+
+type Holding = Pick<Schema["ListedAccount"], "storedBytes" | "quotaBytes" | "quotaState">;
+
+/** The bar is that of the size, so the state replaces it if another limit is reached, or if the size has none. */
+function fill({ storedBytes: used = 0, quotaBytes: limit, quotaState: state }: Holding) {
+  if (limit === undefined || (state === "FULL" && used < limit)) return state && QUOTA.state?.({ state });
+  return <Fill label={t.usedOf(bytes(used), bytes(limit))} used={used} limit={limit} />;
+}
+
+const share = (row: Holding) =>
+  row.quotaState === "FULL" ? 1 : row.quotaBytes && (row.storedBytes ?? 0) / row.quotaBytes;
+
+/** The size and the quota in a list of tenants or accounts. */
+export const holdingColumns: Column<Holding>[] = [
+  bytesColumn(t.fields.bytes, (row) => row.storedBytes, { width: 90 }),
+  bytesColumn(t.quota.one, (row) => row.quotaBytes, { wideOnly: true }),
+  { title: t.used, width: 160, wideOnly: true, cell: fill, sortBy: share },
+];

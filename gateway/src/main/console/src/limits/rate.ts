@@ -9,7 +9,6 @@ const requests = {
   write: (value: number) => `${value}/s`,
   format: (value: number) => `${count(value)}/s`,
   error: t.errors.requestRate,
-  width: 112,
 };
 
 const bandwidth = {
@@ -17,7 +16,6 @@ const bandwidth = {
   write: (value: number) => `${exactSize(value)}/s`,
   format: (value: number) => `${bytes(value)}/s`,
   error: t.errors.bandwidth,
-  width: 126,
 };
 
 export const RATE_LIMIT: Family = {

@@ -2,15 +2,16 @@ import type { LucideIcon } from "lucide-react";
 import type { ReactNode } from "react";
 import { type Page, usePages } from "../api/queries";
 import { useSession } from "../session/useSession";
+import { textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
-import { useDialog } from "../ui/Dialog";
+import { useDialog, useRequestedAction } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
 import { DeleteItem } from "./dialogs";
 import { KINDS, type Kind, pageOf, useAccount } from "./entity";
 import { PeopleTab } from "./PeopleTab";
-import { CreateButton, descriptionColumn, NameLink, nothingFound, type Open, Toolbar, useFilter } from "./parts";
+import { CreateButton, descriptionColumn, nothingFound, type Open, Toolbar, useFilter } from "./parts";
 import { t } from "./texts";
 
 interface Row {
@@ -44,6 +45,7 @@ export function EntityList<T extends Row>(props: Props<T>) {
   const prefix = useFilter();
   const [dialog, open] = useDialog();
   const rows = usePages([kind, account, variant, prefix], (after) => fetchPage({ prefix, after, limit: 200 }));
+  useRequestedAction("create", () => create && open(creation));
   const entityOf = (row: T) => ({ kind, account: row.account ?? account, name: row.name });
   const create = may(`Create${KINDS[kind].noun}`) && (
     <CreateButton onClick={() => open(creation)}>{t[kind].create}</CreateButton>
@@ -62,7 +64,7 @@ export function EntityList<T extends Row>(props: Props<T>) {
       <Toolbar label={t.beginsWith} action={create}>
         {children}
       </Toolbar>
-      <DataTable
+      <DataTable<T>
         label={t[kind].many}
         rows={rows}
         rowKey={(row) => pageOf(entityOf(row))}
@@ -76,8 +78,8 @@ export function EntityList<T extends Row>(props: Props<T>) {
           )
         }
         columns={[
-          { title: common.name, cell: (row) => <NameLink to={pageOf(entityOf(row))}>{row.name}</NameLink> },
-          descriptionColumn,
+          textColumn(common.name, (row) => row.name, { to: (row) => pageOf(entityOf(row)) }),
+          ...(rows.items?.some((row) => row.description) ? [descriptionColumn] : []),
           ...columns,
           ...(!readOnly && may(`Delete${KINDS[kind].noun}`) ? [menu] : []),
         ]}

@@ -1,11 +1,11 @@
 import { Menu } from "@mantine/core";
 import { UsersRound } from "lucide-react";
-import { useState } from "react";
 import { useNavigate } from "react-router";
 import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { usePages } from "../api/queries";
 import { count } from "../language/format";
 import { useSession } from "../session/useSession";
+import { textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
@@ -13,6 +13,7 @@ import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
+import { useForm } from "../ui/useForm";
 import { Facts, Time } from "../ui/values";
 import { attach, create, join, leave } from "./changes";
 import { AddDialog, DeleteItem } from "./dialogs";
@@ -20,7 +21,7 @@ import { EntityList } from "./EntityList";
 import { EntityPage } from "./EntityPage";
 import { about, type Entity, KINDS, listOf, pageOf, ROUTES, useAccount, useEntity } from "./entity";
 import { DescriptionField, NameField, NamesPicker } from "./fields";
-import { Copyable, createdColumn, Enabled, NameLink, type Open, SectionButton, stateColumn } from "./parts";
+import { Copyable, createdColumn, Enabled, type Open, SectionButton, stateColumn } from "./parts";
 import { Permissions } from "./policies/Permissions";
 import { t } from "./texts";
 import { apply, useChanges } from "./useChanges";
@@ -41,10 +42,8 @@ export function Groups() {
 function CreateGroup({ account, onClose }: { account: string; onClose: () => void }) {
   const { may } = useSession();
   const navigate = useNavigate();
-  const [name, setName] = useState("");
-  const [description, setDescription] = useState("");
-  const [users, setUsers] = useState<string[]>([]);
-  const [policies, setPolicies] = useState<string[]>([]);
+  const { values, value } = useForm({ name: "", description: "", users: [] as string[], policies: [] as string[] });
+  const { name, description, users, policies } = values;
   const group = { kind: "group", account, name: name.trim() } as const;
   const creation = create(group, description);
   const { form, isDone } = useChanges([
@@ -60,12 +59,10 @@ function CreateGroup({ account, onClose }: { account: string; onClose: () => voi
       onDone={() => navigate(pageOf(group))}
       {...form}
     >
-      <NameField value={name} onChange={setName} disabled={isDone(creation)} />
-      <DescriptionField value={description} onChange={setDescription} disabled={isDone(creation)} />
-      {may("AttachGroupPolicy") && (
-        <NamesPicker kind="policy" account={account} value={policies} onChange={setPolicies} />
-      )}
-      {may("AddUserToGroup") && <NamesPicker kind="user" account={account} value={users} onChange={setUsers} />}
+      <NameField {...value("name")} disabled={isDone(creation)} />
+      <DescriptionField {...value("description")} disabled={isDone(creation)} />
+      {may("AttachGroupPolicy") && <NamesPicker kind="policy" account={account} {...value("policies")} />}
+      {may("AddUserToGroup") && <NamesPicker kind="user" account={account} {...value("users")} />}
     </FormDialog>
   );
 }
@@ -78,7 +75,11 @@ export function GroupPage() {
   return (
     <EntityPage
       entity={group}
-      menu={may("DeleteGroup") && <DeleteItem entity={group} open={open} next={listOf(group)} />}
+      menu={
+        may("DeleteGroup") && (
+          <DeleteItem entity={group} open={open} next={listOf(group)} inUse={!!query.data?.members} />
+        )
+      }
     >
       <Loaded query={query} height={320}>
         {(shown) => (
@@ -134,16 +135,15 @@ function Members({ group, open }: { group: Entity<"group">; open: Open }) {
       title={t.members}
       actions={may("AddUserToGroup") && <SectionButton onClick={() => open(add)}>{t.addMembers}</SectionButton>}
     >
-      <DataTable
+      <DataTable<Schema["ListedUser"]>
         label={t.members}
         rows={rows}
         rowKey={(user) => user.name}
         empty={<Empty icon={UsersRound} title={t.noMembers} />}
         columns={[
-          {
-            title: common.name,
-            cell: (user) => <NameLink to={pageOf({ kind: "user", account, name: user.name })}>{user.name}</NameLink>,
-          },
+          textColumn(common.name, (user) => user.name, {
+            to: (user) => pageOf({ kind: "user", account, name: user.name }),
+          }),
           stateColumn,
           ...(may("RemoveUserFromGroup") ? [menu] : []),
         ]}

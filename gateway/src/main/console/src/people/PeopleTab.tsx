@@ -10,23 +10,23 @@ import { KINDS, useAccount } from "./entity";
 import { t } from "./texts";
 
 /** The frame of the tabs, with the choice of the account that they show. */
-export function PeopleTab({ children }: { children: ReactNode }) {
+export function PeopleTab({ ofAccounts, children }: { ofAccounts?: boolean; children: ReactNode }) {
   const { may } = useSession();
   const account = useAccount();
   const several = may("ListAccounts");
   const tabs = [
+    { title: several ? t.accounts : t.account, to: "/people/accounts", offered: several || may("GetAccountProfile") },
     { title: t.user.many, to: KINDS.user.tab, offered: true },
     { title: t.group.many, to: KINDS.group.tab, offered: may("ListGroups") },
     { title: t.role.many, to: KINDS.role.tab, offered: may("ListRoles") },
     { title: t.policy.many, to: KINDS.policy.tab, offered: may("ListPolicies") },
     { title: t.checkAccess, to: "/people/check", offered: may("Explain") },
-    { title: several ? t.accounts : t.account, to: "/people/accounts", offered: several || may("GetAccountProfile") },
   ];
   return (
     <Page
-      title={t.people}
-      description={t.peopleOf(account)}
-      actions={several && <AccountChooser />}
+      title={t.access}
+      description={ofAccounts ? t.accountPurpose : t.peopleOf(account)}
+      actions={several && !ofAccounts && <AccountChooser />}
       tabs={tabs.filter((tab) => tab.offered).map(({ title, to }) => ({ title, to: address(to, { account }) }))}
     >
       <Fragment key={account}>{children}</Fragment>

@@ -9,6 +9,7 @@ import { JsonEditor } from "../ui/JsonEditor";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
+import { useForm } from "../ui/useForm";
 import { Facts, Time } from "../ui/values";
 import { attach, createRole, setTrustPolicy } from "./changes";
 import { DeleteItem, RevokeItem } from "./dialogs";
@@ -47,9 +48,8 @@ function CreateRole({ account, onClose }: { account: string; onClose: () => void
   const { may } = useSession();
   const navigate = useNavigate();
   const accountId = useAccountId(account);
-  const [name, setName] = useState("");
-  const [description, setDescription] = useState("");
-  const [policies, setPolicies] = useState<string[]>([]);
+  const { values, value } = useForm({ name: "", description: "", policies: [] as string[] });
+  const { name, description, policies } = values;
   const [edited, setEdited] = useState<string>();
   const trust = edited ?? (accountId ? trustInAccount(accountId) : "");
   const role = { kind: "role", account, name: name.trim() } as const;
@@ -65,11 +65,9 @@ function CreateRole({ account, onClose }: { account: string; onClose: () => void
       onDone={() => navigate(pageOf(role))}
       {...form}
     >
-      <NameField value={name} onChange={setName} disabled={created} />
-      <DescriptionField value={description} onChange={setDescription} disabled={created} />
-      {may("AttachRolePolicy") && (
-        <NamesPicker kind="policy" account={account} value={policies} onChange={setPolicies} />
-      )}
+      <NameField {...value("name")} disabled={created} />
+      <DescriptionField {...value("description")} disabled={created} />
+      {may("AttachRolePolicy") && <NamesPicker kind="policy" account={account} {...value("policies")} />}
       <PolicyEditor trust value={trust} onChange={created ? undefined : setEdited} />
       {edited === undefined && <Hint>{t.trustAtFirst}</Hint>}
     </FormDialog>

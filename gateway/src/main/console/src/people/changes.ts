@@ -50,9 +50,9 @@ export const switchUser = (user: User, verb: "enable" | "disable"): Change => ({
   run: () => admin.POST(`${ROUTES.user}/${verb}`, about(user)),
 });
 
-export const setPassword = (user: User, password: string): Change => ({
-  command: command(user, "password"),
-  run: () => admin.PUT(`${ROUTES.user}/password`, { ...about(user), body: { password } }),
+export const setPassword = (user: User, password: string, temporary = false): Change => ({
+  command: command(user, "password", temporary ? "--temporary" : ""),
+  run: () => admin.PUT(`${ROUTES.user}/password`, { ...about(user), body: { password, temporary } }),
 });
 
 export const removePassword = (user: User): Change => ({

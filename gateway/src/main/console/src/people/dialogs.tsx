@@ -6,7 +6,7 @@ import { FormDialog } from "../ui/Dialog";
 import { showDone } from "../ui/notices";
 import { common } from "../ui/texts";
 import { remove, revokeSessions } from "./changes";
-import { type Entity, KINDS, type Kind } from "./entity";
+import { type Entity, isSelf, KINDS, type Kind } from "./entity";
 import { NamesPicker, PasswordField } from "./fields";
 import type { Open } from "./parts";
 import { t } from "./texts";
@@ -22,18 +22,21 @@ interface ConfirmProps {
   change: Change;
   done: string;
   confirmWith?: string;
+  /** The server would refuse, for the reason that the text gives. */
+  inUse?: boolean;
   /** The address that is opened afterwards. */
   next?: string;
 }
 
 /** A menu's item for a change that cannot be undone. */
-export function ConfirmItem({ open, label, title, text, change, done, confirmWith, next }: ConfirmProps) {
+export function ConfirmItem({ open, label, title, text, change, done, confirmWith, inUse, next }: ConfirmProps) {
   const navigate = useNavigate();
   const dialog = (close: () => void) => (
     <FormDialog
       title={title}
       submit={label}
       destructive
+      disabled={inUse}
       confirmWith={confirmWith}
       {...submitting(change)}
       onClose={close}
@@ -53,19 +56,19 @@ export function ConfirmItem({ open, label, title, text, change, done, confirmWit
   );
 }
 
-export function DeleteItem({ entity, open, next }: { entity: Entity; open: Open; next?: string }) {
+export function DeleteItem({ entity, ...props }: { entity: Entity } & Pick<ConfirmProps, "open" | "next" | "inUse">) {
   const { kind, name } = entity;
-  if (!useSession().may(`Delete${KINDS[kind].noun}`)) return null;
+  const { may, sender } = useSession();
+  if (!may(`Delete${KINDS[kind].noun}`) || isSelf(entity, sender)) return null;
   return (
     <ConfirmItem
-      open={open}
+      {...props}
       label={common.delete}
       title={t.deleteTitle(name)}
       text={t[kind].deletion}
       change={remove(entity)}
       done={t.deleted(name)}
       confirmWith={kind === "user" ? name : undefined}
-      next={next}
     />
   );
 }

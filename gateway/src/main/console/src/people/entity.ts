@@ -37,7 +37,11 @@ export function about({ account, name }: Entity, policy = name) {
 export const pageOf = ({ kind, account, name }: Entity) => address(`/people/${kind}`, { account, name });
 export const listOf = ({ kind, account }: Entity) => address(KINDS[kind].tab, { account });
 export const accountPage = (account: string) => address("/people/account", { account });
+export const bucketLimitsPage = (bucket: string) => address("/quotas", { bucket });
 export const tenantPage = (name: string) => address("/tenants/tenant", { name });
+
+export const isSelf = ({ kind, account, name }: Entity, sender: { account: string; user: string }) =>
+  kind === "user" && account === sender.account && name === sender.user;
 
 /** The account that the address names, or else the person's own. */
 export function useAccount(): string {

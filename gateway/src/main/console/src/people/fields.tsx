@@ -27,7 +27,7 @@ export function DescriptionField({ onChange, ...props }: FieldProps) {
 /** 32 characters that are hard to confuse, so that each has five random bits. */
 const ALPHABET = "abcdefghijkmnpqrstuvwxyz23456789";
 
-function randomPassword(): string {
+export function randomPassword(): string {
   const group = () => [...crypto.getRandomValues(new Uint8Array(5))].map((byte) => ALPHABET[byte % 32]).join("");
   return [group(), group(), group(), group()].join("-");
 }

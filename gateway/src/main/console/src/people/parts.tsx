@@ -5,12 +5,13 @@ import type { ReactNode } from "react";
 import { Link } from "react-router";
 import type { Rows } from "../api/queries";
 import { CopyIcon } from "../ui/Command";
+import { timeColumn } from "../ui/columns";
 import type { Column } from "../ui/DataTable";
 import type { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { common } from "../ui/texts";
 import { useParameter } from "../ui/useParameter";
-import { Name, State, Time } from "../ui/values";
+import { Name, State } from "../ui/values";
 import { t } from "./texts";
 
 export type Open = ReturnType<typeof useDialog>[1];
@@ -105,19 +106,16 @@ export const nothingFound = <Empty icon={SearchX} title={t.nothingFound} />;
 
 export const descriptionColumn: Column<{ description: string }> = {
   title: t.description,
+  sortBy: (row) => row.description,
   wideOnly: true,
   cell: (row) => <span title={row.description}>{row.description}</span>,
 };
 
 export const stateColumn: Column<{ enabled: boolean }> = {
   title: t.state,
-  width: 130,
+  width: 120,
+  sortBy: (row) => !row.enabled,
   cell: (row) => <Enabled enabled={row.enabled} />,
 };
 
-export const createdColumn: Column<{ created: string }> = {
-  title: t.created,
-  width: 140,
-  wideOnly: true,
-  cell: (row) => <Time at={row.created} />,
-};
+export const createdColumn = timeColumn<{ created: string }>(t.created, (row) => row.created);

@@ -4,19 +4,19 @@ import { useState } from "react";
 import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { usePages } from "../api/queries";
 import { setOperator } from "../people/changes";
-import { pageOf } from "../people/entity";
-import { Hint, NameLink, type Open, SectionButton, stateColumn } from "../people/parts";
+import { isSelf, pageOf } from "../people/entity";
+import { HandOver } from "../people/HandOver";
+import { Hint, type Open, SectionButton, stateColumn } from "../people/parts";
 import { t as people } from "../people/texts";
 import { apply, useChanges } from "../people/useChanges";
+import { signInColumn } from "../people/users/UserItems";
 import { useSession } from "../session/useSession";
+import { textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
-import { FormDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
-import { showDone } from "../ui/notices";
 import { Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
-import { Name } from "../ui/values";
 import { t } from "./texts";
 import { useAdministrator } from "./useAdministrator";
 
@@ -27,14 +27,14 @@ const userOf = ({ account, name }: Found) => ({ kind: "user", account, name }) a
 export function Administrators({ tenant, open }: { tenant: string; open: Open }) {
   const { may, sender } = useSession();
   const rows = usePages(["administrators", tenant], (after) =>
-    answer(admin.GET("/v1/users", { params: { query: { tenant, operators: true, after } } })),
+    answer(admin.GET("/v1/users", { params: { query: { tenant, operators: true, details: true, after } } })),
   );
   const add = (close: () => void) => <CreateAdministrator tenant={tenant} onClose={close} />;
   const menu = menuColumn<Found>(
     (found) => found.name,
     (found) => (
       <Menu.Item
-        disabled={found.account === sender.account && found.name === sender.user}
+        disabled={isSelf(userOf(found), sender)}
         onClick={() =>
           apply(
             setOperator(userOf(found), "NONE"),
@@ -54,14 +54,15 @@ export function Administrators({ tenant, open }: { tenant: string; open: Open })
         may("PutOperatorRole") && <SectionButton onClick={() => open(add)}>{t.createAdministrator}</SectionButton>
       }
     >
-      <DataTable
+      <DataTable<Found>
         label={t.administrators}
         rows={rows}
         rowKey={(found) => pageOf(userOf(found))}
         empty={<Empty icon={UserRoundCog} title={t.noAdministrators} text={people.operatorRights.TENANT_ADMIN} />}
         columns={[
-          { title: common.name, cell: (found) => <NameLink to={pageOf(userOf(found))}>{found.name}</NameLink> },
-          { title: people.account, cell: (found) => <Name>{found.account}</Name> },
+          textColumn(common.name, (found) => found.name, { to: (found) => pageOf(userOf(found)) }),
+          textColumn(people.account, (found) => found.account),
+          signInColumn,
           { ...stateColumn, wideOnly: true },
           ...(may("PutOperatorRole") ? [menu] : []),
         ]}
@@ -74,22 +75,10 @@ function CreateAdministrator({ tenant, onClose }: { tenant: string; onClose: () 
   const accounts = useAdmin("get", "/v1/accounts", { params: { query: { tenant } } }).data?.items;
   const [chosen, setChosen] = useState<string | null>(null);
   const account = chosen ?? accounts?.[0]?.name;
-  const administrator = useAdministrator(account ?? "");
+  const administrator = useAdministrator(tenant, account ?? "", "");
   const { form, isDone } = useChanges(administrator.changes);
-  const onDone = () => {
-    onClose();
-    showDone(administrator.done);
-  };
   return (
-    <FormDialog
-      title={t.createAdministrator}
-      size="lg"
-      submit={common.create}
-      disabled={!account}
-      onClose={onClose}
-      onDone={onDone}
-      {...form}
-    >
+    <HandOver title={t.createAdministrator} login={administrator.login} disabled={!account} onClose={onClose} {...form}>
       <Hint>{accounts?.length === 0 ? t.needsAccount : people.operatorRights.TENANT_ADMIN}</Hint>
       <Select
         label={people.account}
@@ -103,6 +92,6 @@ function CreateAdministrator({ tenant, onClose }: { tenant: string; onClose: () 
         disabled={isDone(administrator.creation)}
       />
       {administrator.fields(isDone)}
-    </FormDialog>
+    </HandOver>
   );
 }

@@ -1,46 +1,54 @@
 import { Checkbox, Divider, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { useNavigate } from "react-router";
 import { admin } from "../api/admin";
+import { exactSize, parseSize } from "../limits/amounts";
+import { t as limits } from "../limits/texts";
 import { createAccount } from "../people/accounts/changes";
 import { tenantPage } from "../people/entity";
 import { DescriptionField, NameField } from "../people/fields";
+import { HandOver } from "../people/HandOver";
 import { Hint } from "../people/parts";
 import { t as people } from "../people/texts";
 import { useChanges } from "../people/useChanges";
 import { shell } from "../ui/Command";
-import { FormDialog } from "../ui/Dialog";
-import { showDone } from "../ui/notices";
-import { common } from "../ui/texts";
+import { useForm } from "../ui/useForm";
 import { t } from "./texts";
 import { useAdministrator } from "./useAdministrator";
 
 /** Creates a tenant that is ready to be handed over. */
 export function CreateTenant({ onClose }: { onClose: () => void }) {
-  const navigate = useNavigate();
-  const [typed, setName] = useState("");
-  const [description, setDescription] = useState("");
-  const [handOver, setHandOver] = useState(true);
+  const { values, value, text, flag } = useForm({ typed: "", description: "", size: "", handOver: true });
+  const { typed, description, size, handOver } = values;
   const [ownAccountName, setAccountName] = useState<string>();
   const name = typed.trim();
   const account = (ownAccountName ?? name).trim();
-  const administrator = useAdministrator(account);
+  const administrator = useAdministrator(name, account, "admin");
   const creation = {
     command: shell("coffer admin tenant create", name, description && ["--description", description]),
     run: () => admin.POST("/v1/tenants", { body: { name, description } }),
   };
   const firstAccount = createAccount(account, "", name);
-  const { form, isDone } = useChanges(handOver ? [creation, firstAccount, ...administrator.changes] : [creation]);
-  const onDone = () => {
-    if (handOver) showDone(administrator.done);
-    void navigate(tenantPage(name));
+  const bytes = size.trim() ? parseSize(size.trim()) : undefined;
+  const quota = {
+    command: shell("coffer admin quota set --tenant", name, "--bytes", exactSize(bytes || 0).replace(" ", "")),
+    run: () => admin.PATCH("/v1/tenants/{tenant}/quota", { params: { path: { tenant: name } }, body: { bytes } }),
   };
+  const rest = handOver ? [firstAccount, ...administrator.changes] : [];
+  const { form, isDone } = useChanges([creation, bytes !== undefined && quota, ...rest]);
+  const login = handOver ? administrator.login : undefined;
   return (
-    <FormDialog title={t.create} size="lg" submit={common.create} onClose={onClose} onDone={onDone} {...form}>
-      <NameField value={typed} onChange={setName} disabled={isDone(creation)} />
-      <DescriptionField value={description} onChange={setDescription} disabled={isDone(creation)} />
+    <HandOver title={t.create} login={login} next={tenantPage(name)} onClose={onClose} {...form}>
+      <NameField {...value("typed")} disabled={isDone(creation)} />
+      <DescriptionField {...value("description")} disabled={isDone(creation)} />
+      <TextInput
+        label={limits.quota.one}
+        description={t.quotaHint}
+        {...text("size")}
+        disabled={isDone(quota)}
+        ref={(input) => input?.setCustomValidity(Number.isNaN(bytes) ? limits.errors.size : "")}
+      />
       <Divider />
-      <Checkbox label={t.handOver} checked={handOver} onChange={(event) => setHandOver(event.target.checked)} />
+      <Checkbox label={t.handOver} {...flag("handOver")} disabled={isDone(firstAccount)} />
       {handOver && (
         <>
           <TextInput
@@ -54,6 +62,6 @@ export function CreateTenant({ onClose }: { onClose: () => void }) {
         </>
       )}
       {isDone(creation) && <Hint>{people.partlyDone}</Hint>}
-    </FormDialog>
+    </HandOver>
   );
 }

@@ -6,14 +6,9 @@ import { t as people } from "../people/texts";
 import { apply, type Change } from "../people/useChanges";
 import { shell } from "../ui/Command";
 import { common } from "../ui/texts";
-import { State } from "../ui/values";
 import { t } from "./texts";
 
 export type Tenant = Schema["ListedTenant"];
-
-export function TenantState({ tenant }: { tenant: Tenant }) {
-  return <State tone={tenant.enabled ? "good" : "warning"}>{tenant.enabled ? t.active : t.suspended}</State>;
-}
 
 export function TenantItems({ tenant, open, next }: { tenant: Tenant; open: Open; next?: string }) {
   const { name } = tenant;
@@ -41,6 +36,7 @@ export function TenantItems({ tenant, open, next }: { tenant: Tenant; open: Open
         }}
         done={people.deleted(name)}
         next={next}
+        inUse={!!tenant.accounts}
       />
     </>
   );

@@ -1,4 +1,4 @@
-import { Alert } from "@mantine/core";
+import { Alert, SimpleGrid } from "@mantine/core";
 import { TriangleAlert } from "lucide-react";
 import { useAdmin } from "../api/admin";
 import { TenantBranding } from "../branding/TenantBranding";
@@ -22,9 +22,10 @@ export function TenantPage() {
   const [tenant] = useParameter("name");
   const [dialog, open] = useDialog();
   const query = useAdmin("get", "/v1/tenants/{tenant}", { params: { path: { tenant } } });
+  const accounts = useAdmin("get", "/v1/accounts", { params: { query: { tenant, details: true } } }).data?.items.length;
   const actions = query.data && may("DeleteTenant") && (
     <ActionsMenu>
-      <TenantItems tenant={query.data} open={open} next="/tenants" />
+      <TenantItems tenant={{ ...query.data, accounts }} open={open} next="/tenants" />
     </ActionsMenu>
   );
   const createAccount = may("CreateAccount") && (
@@ -47,11 +48,13 @@ export function TenantPage() {
                 {t.suspension}
               </Alert>
             )}
+            <SimpleGrid cols={{ base: 1, md: 2 }}>
+              <LimitCards kind="tenant" name={tenant} />
+            </SimpleGrid>
             <Administrators tenant={tenant} open={open} />
             <Section title={people.accounts} actions={createAccount}>
               <AccountTable tenant={tenant} open={open} />
             </Section>
-            <LimitCards kind="tenant" name={tenant} />
             <Usage of={{ tenant }} />
             <LevelProfile level={{ kind: "tenant", name: tenant }} />
             <TenantBranding tenant={tenant} />

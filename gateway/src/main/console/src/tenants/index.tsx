@@ -2,18 +2,20 @@ import { Building2 } from "lucide-react";
 import { Route, Routes } from "react-router";
 import { admin, answer } from "../api/admin";
 import { usePages } from "../api/queries";
+import { holdingColumns } from "../limits/quota";
 import { tenantPage } from "../people/entity";
-import { CreateButton, createdColumn, descriptionColumn, NameLink } from "../people/parts";
+import { CreateButton, descriptionColumn } from "../people/parts";
 import { t as people } from "../people/texts";
 import { useSession } from "../session/useSession";
+import { numberColumn, stateColumn, textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
-import { useDialog } from "../ui/Dialog";
+import { useDialog, useRequestedAction } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Page } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
 import { CreateTenant } from "./CreateTenant";
-import { type Tenant, TenantItems, TenantState } from "./TenantItems";
+import { type Tenant, TenantItems } from "./TenantItems";
 import { TenantPage } from "./TenantPage";
 import { t } from "./texts";
 
@@ -29,17 +31,19 @@ export default function Tenants() {
 function TenantList() {
   const { may } = useSession();
   const [dialog, open] = useDialog();
-  const rows = usePages(["tenants"], (after) => answer(admin.GET("/v1/tenants", { params: { query: { after } } })));
-  const create = may("CreateTenant") && (
-    <CreateButton onClick={() => open((close) => <CreateTenant onClose={close} />)}>{t.create}</CreateButton>
+  const rows = usePages(["tenants"], (after) =>
+    answer(admin.GET("/v1/tenants", { params: { query: { after, details: true } } })),
   );
+  const begin = () => open((close) => <CreateTenant onClose={close} />);
+  const create = may("CreateTenant") && <CreateButton onClick={begin}>{t.create}</CreateButton>;
+  useRequestedAction("create", () => create && begin());
   const menu = menuColumn<Tenant>(
     (tenant) => tenant.name,
     (tenant) => <TenantItems tenant={tenant} open={open} />,
   );
   return (
     <Page title={t.tenants} description={t.purpose} actions={create}>
-      <DataTable
+      <DataTable<Tenant>
         label={t.tenants}
         rows={rows}
         rowKey={(tenant) => tenant.name}
@@ -49,10 +53,13 @@ function TenantList() {
           </Empty>
         }
         columns={[
-          { title: common.name, cell: (tenant) => <NameLink to={tenantPage(tenant.name)}>{tenant.name}</NameLink> },
+          textColumn(common.name, (tenant) => tenant.name, { to: (tenant) => tenantPage(tenant.name) }),
           descriptionColumn,
-          { title: people.state, width: 130, cell: (tenant) => <TenantState tenant={tenant} /> },
-          createdColumn,
+          numberColumn(people.accounts, (tenant) => tenant.accounts, { wideOnly: true }),
+          ...holdingColumns,
+          stateColumn(people.state, ({ enabled }) => (enabled ? ["good", t.active] : ["warning", t.suspended]), {
+            width: 124,
+          }),
           ...(may("DeleteTenant") ? [menu] : []),
         ]}
       />

@@ -1,42 +1,24 @@
-import { Checkbox, TextInput } from "@mantine/core";
-import { useState } from "react";
-import { attach, create, setOperator, setPassword } from "../people/changes";
-import { PasswordField } from "../people/fields";
+import { Checkbox } from "@mantine/core";
+import { attach, create, setOperator } from "../people/changes";
+import { NameField } from "../people/fields";
+import { useFirstPassword } from "../people/HandOver";
 import type { Change } from "../people/useChanges";
+import { useForm } from "../ui/useForm";
 import { t } from "./texts";
 
 /** The fields and the changes that create a tenant's administrator in an account. */
-export function useAdministrator(account: string) {
-  const [name, setName] = useState("");
-  const [password, setNewPassword] = useState("");
-  const [withBuckets, setWithBuckets] = useState(true);
-  const user = { kind: "user", account, name: name.trim() } as const;
+export function useAdministrator(tenant: string, account: string, name: string) {
+  const { values, value, flag } = useForm({ name, withFiles: true });
+  const user = { kind: "user", account, name: values.name.trim() } as const;
   const creation = create(user, "");
-  const login = setPassword(user, password);
-  const changes = [
-    creation,
-    login,
-    setOperator(user, "TENANT_ADMIN"),
-    withBuckets && attach(user, "AmazonS3FullAccess"),
-  ];
+  const login = useFirstPassword(user, { kind: "tenant", name: tenant }, true);
+  const files = values.withFiles && attach(user, "AmazonS3FullAccess");
   const fields = (isDone: (change: Change) => boolean) => (
     <>
-      <TextInput
-        label={t.administratorName}
-        required
-        data-autofocus
-        value={name}
-        onChange={(event) => setName(event.target.value)}
-        disabled={isDone(creation)}
-      />
-      <PasswordField required value={password} onChange={setNewPassword} disabled={isDone(login)} />
-      <Checkbox
-        label={t.withBuckets}
-        description={t.withBucketsEffect}
-        checked={withBuckets}
-        onChange={(event) => setWithBuckets(event.target.checked)}
-      />
+      <NameField label={t.administratorName} {...value("name")} disabled={isDone(creation)} />
+      {login.fields(isDone(login.change))}
+      <Checkbox label={t.withBuckets} description={t.withBucketsEffect} {...flag("withFiles")} />
     </>
   );
-  return { creation, changes, fields, done: t.administratorReady(account, user.name) };
+  return { creation, login, fields, changes: [creation, login.change, setOperator(user, "TENANT_ADMIN"), files] };
 }

@@ -10,8 +10,8 @@ export const de: typeof en = {
     purpose:
       "Ein Schreibzugriff, der eine Grenze überschreiten würde, wird abgelehnt. Lesen und Löschen bleiben möglich.",
     empty: "Noch keine Kontingente",
-    emptyText:
-      "Legen Sie eines auf der Seite eines Mandanten oder Kontos oder in den Einstellungen eines Buckets fest.",
+    whereToSet:
+      "Legen Sie ein Kontingent auf der Seite eines Mandanten oder Kontos oder in den Einstellungen eines Buckets fest.",
     none: (kind) => `${HOLDERS[kind]} hat kein ${kind === "tenant" ? "" : "eigenes "}Kontingent.`,
     setBy: {
       OPERATOR: "Ein Betreiber hat dieses Kontingent festgelegt, und nur Betreiber können es ändern.",
@@ -29,8 +29,8 @@ export const de: typeof en = {
     purpose:
       "Grenzen pro Sekunde für alle Gateways zusammen. Anfragen über einer Grenze werden verzögert und bei zu langer Wartezeit abgelehnt.",
     empty: "Noch keine Ratenlimits",
-    emptyText:
-      "Legen Sie eines auf der Seite eines Mandanten, Kontos oder Benutzers oder in den Einstellungen eines Buckets fest.",
+    whereToSet:
+      "Legen Sie ein Ratenlimit auf der Seite eines Mandanten, Kontos oder Benutzers oder in den Einstellungen eines Buckets fest.",
     none: (kind) => `${HOLDERS[kind]} hat kein ${kind === "tenant" ? "" : "eigenes "}Ratenlimit.`,
     setBy: {
       OPERATOR: "Ein Betreiber hat dieses Ratenlimit festgelegt, und nur Betreiber können es ändern.",
@@ -47,7 +47,6 @@ export const de: typeof en = {
   withinLimits: "Im Rahmen",
   nearlyFull: "Fast voll",
   full: "Voll",
-  used: (use) => `Ist: ${use}`,
   usedOf: (used, limit) => `${used} von ${limit}`,
   warnsFrom: (share) => `Es warnt ab ${share}.`,
   formText: "Legen Sie mindestens eine Grenze fest. Ein leeres Feld bedeutet keine Grenze.",
@@ -84,4 +83,6 @@ export const de: typeof en = {
     bandwidth:
       "Geben Sie mindestens 1 KiB/s ein, mit höchstens zwei Nachkommastellen und einer Einheit wie MB/s für Bytes oder Mbit/s für Bits.",
   },
+  used: "Genutzt",
+  nearest: "Knappste Grenze",
 };

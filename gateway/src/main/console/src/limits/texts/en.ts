@@ -8,7 +8,7 @@ export const en = {
     of: (name: string) => `Quota of ${name}`,
     purpose: "A write that would exceed a limit is refused. Reading and deleting still work.",
     empty: "No quotas yet",
-    emptyText: "Set one on the page of a tenant or an account, or in the settings of a bucket.",
+    whereToSet: "Set a quota on the page of a tenant or an account, or in the settings of a bucket.",
     none: (kind: Kind) => `${HOLDERS[kind]} has no quota${kind === "tenant" ? "" : " of its own"}.`,
     setBy: {
       OPERATOR: "An operator set this quota, and only operators can change it.",
@@ -26,7 +26,7 @@ export const en = {
     purpose:
       "Limits per second for all gateways together. Requests above a limit are delayed, and refused if the wait is too long.",
     empty: "No rate limits yet",
-    emptyText: "Set one on the page of a tenant, an account or a user, or in the settings of a bucket.",
+    whereToSet: "Set a rate limit on the page of a tenant, an account or a user, or in the settings of a bucket.",
     none: (kind: Kind) => `${HOLDERS[kind]} has no rate limit${kind === "tenant" ? "" : " of its own"}.`,
     setBy: {
       OPERATOR: "An operator set this rate limit, and only operators can change it.",
@@ -43,7 +43,6 @@ export const en = {
   withinLimits: "Within limits",
   nearlyFull: "Nearly full",
   full: "Full",
-  used: (use: string) => `${use} used`,
   usedOf: (used: string, limit: string) => `${used} of ${limit}`,
   warnsFrom: (share: string) => `It warns from ${share}.`,
   formText: "Set at least one limit. An empty field means no limit.",
@@ -80,4 +79,6 @@ export const en = {
     bandwidth:
       "Enter at least 1 KiB/s, with at most two decimals and a unit such as MB/s for bytes or Mbit/s for bits.",
   },
+  used: "Used",
+  nearest: "Closest limit",
 };

@@ -14,7 +14,7 @@ export const ko: typeof en = {
     of: (name) => `${name}의 할당량`,
     purpose: "한도를 넘게 되는 쓰기는 거부됩니다. 읽기와 삭제는 계속할 수 있습니다.",
     empty: "아직 할당량이 없습니다",
-    emptyText: "테넌트나 계정의 페이지 또는 버킷 설정에서 지정하세요.",
+    whereToSet: "테넌트나 계정의 페이지 또는 버킷 설정에서 지정하세요.",
     none: (kind) => `${HOLDERS[kind]} 할당량이 없습니다.`,
     setBy: {
       OPERATOR: "운영자가 설정한 할당량이며 운영자만 변경할 수 있습니다.",
@@ -31,7 +31,7 @@ export const ko: typeof en = {
     of: (name) => `${name}의 속도 제한`,
     purpose: "모든 게이트웨이를 합한 초당 한도입니다. 한도를 넘는 요청은 지연되며, 대기 시간이 너무 길면 거부됩니다.",
     empty: "아직 속도 제한이 없습니다",
-    emptyText: "테넌트, 계정, 사용자의 페이지 또는 버킷 설정에서 지정하세요.",
+    whereToSet: "테넌트, 계정, 사용자의 페이지 또는 버킷 설정에서 지정하세요.",
     none: (kind) => `${HOLDERS[kind]} 속도 제한이 없습니다.`,
     setBy: {
       OPERATOR: "운영자가 설정한 속도 제한이며 운영자만 변경할 수 있습니다.",
@@ -48,7 +48,6 @@ export const ko: typeof en = {
   withinLimits: "한도 이내",
   nearlyFull: "거의 가득 참",
   full: "가득 참",
-  used: (use) => `${use} 사용`,
   usedOf: (used, limit) => `${limit} 중 ${used}`,
   warnsFrom: (share) => `${share}부터 경고합니다.`,
   formText: "한도를 하나 이상 설정하세요. 비워 둔 항목에는 한도가 없습니다.",
@@ -84,4 +83,6 @@ export const ko: typeof en = {
     requestRate: "구분 기호 없이 1 이상의 정수를 입력하세요.",
     bandwidth: "1 KiB/s 이상의 값을 소수점 이하 두 자리까지, MB/s(바이트)나 Mbit/s(비트) 같은 단위와 함께 입력하세요.",
   },
+  used: "사용률",
+  nearest: "가장 근접한 한도",
 };

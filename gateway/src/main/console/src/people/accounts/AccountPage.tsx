@@ -1,4 +1,4 @@
-import { Button, SimpleGrid } from "@mantine/core";
+import { Button, SimpleGrid, Stack } from "@mantine/core";
 import { UsersRound } from "lucide-react";
 import { Link } from "react-router";
 import { useAdmin } from "../../api/admin";
@@ -18,6 +18,7 @@ import { ActionsMenu, Copyable, Enabled, NameLink } from "../parts";
 import { t } from "../texts";
 import { AccountItems } from "./AccountItems";
 import { inAccount } from "./changes";
+import { Ownership } from "./Ownership";
 import { PublicAccess } from "./PublicAccess";
 import { Usage } from "./Usage";
 
@@ -63,9 +64,12 @@ export function AccountPage() {
                   ]}
                 />
               </Section>
-              <PublicAccess account={account} open={open} />
+              <Stack>
+                <PublicAccess account={account} open={open} />
+                <Ownership account={account} open={open} />
+              </Stack>
+              <LimitCards kind="account" name={account} />
             </SimpleGrid>
-            <LimitCards kind="account" name={account} />
             <Usage of={{ account }} />
             <KeyList account={account} />
             {may("ReportAccessKeys") && <KeyReport account={account} />}

@@ -1,31 +1,23 @@
 import { TextInput } from "@mantine/core";
 import { Briefcase } from "lucide-react";
-import { useState } from "react";
 import { useNavigate } from "react-router";
 import { type Schema, useAdmin } from "../../api/admin";
 import { rowsOf } from "../../api/queries";
 import { LimitCards } from "../../limits/LimitCards";
+import { holdingColumns } from "../../limits/quota";
 import { LevelProfile } from "../../profiles/LevelProfile";
 import { useSession } from "../../session/useSession";
-import { type Column, DataTable } from "../../ui/DataTable";
+import { textColumn } from "../../ui/columns";
+import { DataTable } from "../../ui/DataTable";
 import { FormDialog, useDialog } from "../../ui/Dialog";
 import { Empty } from "../../ui/Empty";
 import { menuColumn } from "../../ui/RowMenu";
 import { common } from "../../ui/texts";
+import { useForm } from "../../ui/useForm";
 import { accountPage, tenantPage } from "../entity";
 import { NameField, PasswordField } from "../fields";
 import { PeopleTab } from "../PeopleTab";
-import {
-  CreateButton,
-  createdColumn,
-  Hint,
-  NameLink,
-  nothingFound,
-  type Open,
-  stateColumn,
-  Toolbar,
-  useFilter,
-} from "../parts";
+import { CreateButton, Hint, nothingFound, type Open, stateColumn, Toolbar, useFilter } from "../parts";
 import { t } from "../texts";
 import { useChanges } from "../useChanges";
 import { AccountItems, TenantPicker } from "./AccountItems";
@@ -42,7 +34,7 @@ export function Accounts() {
     <CreateButton onClick={() => open((close) => <CreateAccount onClose={close} />)}>{t.createAccount}</CreateButton>
   );
   return (
-    <PeopleTab>
+    <PeopleTab ofAccounts>
       {may("ListAccounts") ? (
         <>
           <Toolbar label={t.filterAccounts} action={create} />
@@ -62,29 +54,25 @@ export function Accounts() {
 export function AccountTable({ tenant, filter = "", open }: { tenant?: string; filter?: string; open: Open }) {
   const { may } = useSession();
   const matches = ({ name, accountId, email, tenant: owner }: Account) =>
-    [name, accountId, email, owner].some((text) => text.toLowerCase().includes(filter.toLowerCase()));
-  const query = useAdmin("get", "/v1/accounts", tenant ? { params: { query: { tenant } } } : undefined);
-  const tenantColumn: Column<Account> = {
-    title: t.tenant,
-    wideOnly: true,
-    cell: (account) => account.tenant && <NameLink to={tenantPage(account.tenant)}>{account.tenant}</NameLink>,
-  };
+    [name, accountId, email, owner].some((each) => each.toLowerCase().includes(filter.toLowerCase()));
+  const query = useAdmin("get", "/v1/accounts", { params: { query: { tenant, details: true } } });
+  const to = (account: Account) => account.tenant && tenantPage(account.tenant);
   const menu = menuColumn<Account>(
     (account) => account.name,
     (account) => <AccountItems account={account} open={open} />,
   );
   return (
-    <DataTable
+    <DataTable<Account>
       label={t.accounts}
       rows={rowsOf(query, (page) => page.items.filter(matches))}
       rowKey={(account) => account.accountId}
       empty={filter ? nothingFound : <Empty icon={Briefcase} title={t.noAccounts} text={t.accountPurpose} />}
       columns={[
-        { title: common.name, cell: (account) => <NameLink to={accountPage(account.name)}>{account.name}</NameLink> },
-        ...(tenant ? [] : [tenantColumn]),
-        { title: t.accountId, width: 150, wideOnly: true, cell: (account) => account.accountId },
+        textColumn(common.name, (account) => account.name, { to: (account) => accountPage(account.name) }),
+        textColumn(t.tenant, (account) => account.tenant, { to, wideOnly: true, hideIfUniform: true }),
+        textColumn(t.accountId, (account) => account.accountId, { width: 150, wideOnly: true }),
+        ...holdingColumns,
         stateColumn,
-        createdColumn,
         ...(may("DeleteAccount") ? [menu] : []),
       ]}
     />
@@ -95,10 +83,8 @@ export function AccountTable({ tenant, filter = "", open }: { tenant?: string; f
 export function CreateAccount({ tenant, onClose }: { tenant?: string; onClose: () => void }) {
   const { may } = useSession();
   const navigate = useNavigate();
-  const [typed, setName] = useState("");
-  const [email, setEmail] = useState("");
-  const [chosen, setChosen] = useState("");
-  const [password, setPassword] = useState("");
+  const { values, value, text } = useForm({ typed: "", email: "", chosen: "", password: "" });
+  const { typed, email, chosen, password } = values;
   const name = typed.trim();
   const creation = createAccount(name, email.trim(), tenant ?? chosen);
   const { form, isDone } = useChanges([creation, password && setRootPassword(name, password)]);
@@ -113,10 +99,10 @@ export function CreateAccount({ tenant, onClose }: { tenant?: string; onClose: (
       {...form}
     >
       <Hint>{t.accountPurpose}</Hint>
-      <NameField value={typed} onChange={setName} disabled={disabled} />
-      <TextInput label={t.email} value={email} onChange={(event) => setEmail(event.target.value)} disabled={disabled} />
-      {!tenant && may("MoveAccount") && <TenantPicker value={chosen} onChange={setChosen} disabled={disabled} />}
-      <PasswordField label={t.rootPassword} value={password} onChange={setPassword} />
+      <NameField {...value("typed")} disabled={disabled} />
+      <TextInput label={t.email} {...text("email")} disabled={disabled} />
+      {!tenant && may("MoveAccount") && <TenantPicker {...value("chosen")} disabled={disabled} />}
+      <PasswordField label={t.rootPassword} {...value("password")} />
     </FormDialog>
   );
 }

@@ -1,5 +1,4 @@
 import { Checkbox } from "@mantine/core";
-import { useState } from "react";
 import { type Schema, useAdmin } from "../../api/admin";
 import { Lines } from "../../bucket-settings/fields";
 import { t as settings } from "../../bucket-settings/texts";
@@ -8,6 +7,7 @@ import { FormDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
 import { Section } from "../../ui/Page";
 import { common } from "../../ui/texts";
+import { useForm } from "../../ui/useForm";
 import { type Open, SectionButton } from "../parts";
 import { t } from "../texts";
 import { submitting } from "../useChanges";
@@ -35,16 +35,11 @@ export function PublicAccess({ account, open }: { account: string; open: Open })
 }
 
 function EditBlock({ account, stored, onClose }: { account: string; stored: Block; onClose: () => void }) {
-  const [block, change] = useState(stored);
+  const { values: block, flag: bind } = useForm(stored);
   return (
     <FormDialog title={t.publicAccess} submit={common.save} onClose={onClose} {...submitting(setBlock(account, block))}>
       {FLAGS.map((flag) => (
-        <Checkbox
-          key={flag}
-          label={settings[flag]}
-          checked={block[flag]}
-          onChange={(event) => change({ ...block, [flag]: event.target.checked })}
-        />
+        <Checkbox key={flag} label={settings[flag]} {...bind(flag)} />
       ))}
     </FormDialog>
   );

@@ -4,13 +4,14 @@ import { Link } from "react-router";
 import { admin, answer, type Schema } from "../../api/admin";
 import { allItems } from "../../api/queries";
 import { keptColumn } from "../../buckets/keptColumn";
-import { bytes, count } from "../../language/format";
-import { type Column, DataTable } from "../../ui/DataTable";
+import { bytes } from "../../language/format";
+import { bytesColumn, numberColumn, textColumn } from "../../ui/columns";
+import { DataTable } from "../../ui/DataTable";
 import { Loaded } from "../../ui/Loaded";
 import { Section } from "../../ui/Page";
 import { common } from "../../ui/texts";
 import { address } from "../../ui/useParameter";
-import { Name } from "../../ui/values";
+import { bucketLimitsPage } from "../entity";
 import { Hint, known } from "../parts";
 import { t } from "../texts";
 
@@ -31,7 +32,7 @@ export function Usage({ of }: { of: Owner }) {
   const query = useQuery({ queryKey: ["usage", of], queryFn: ({ signal }) => allBuckets(of, signal) });
   const total = (figure: "bytes" | "objects" | "keptBytes") =>
     query.data?.reduce((sum, bucket) => sum + bucket[figure], 0) ?? 0;
-  const ownerColumn: Column<Bucket> = { title: t.account, wideOnly: true, cell: (row) => <Name>{row.owner}</Name> };
+  const to = (row: Bucket) => (row.deleted ? null : bucketLimitsPage(row.bucket));
   return (
     <Section
       title={t.usage}
@@ -47,19 +48,16 @@ export function Usage({ of }: { of: Owner }) {
           buckets.length === 0 ? (
             <Hint>{t.noBuckets}</Hint>
           ) : (
-            <DataTable
+            <DataTable<Bucket>
               label={t.usage}
               rows={known(buckets.slice(0, LARGEST))}
               rowKey={(row) => row.bucket}
               empty={null}
               columns={[
-                {
-                  title: buckets.length > LARGEST ? t.largestBuckets : t.bucket,
-                  cell: (row) => <Name>{row.bucket}</Name>,
-                },
-                ...("tenant" in of ? [ownerColumn] : []),
-                { title: t.objects, width: 140, alignRight: true, wideOnly: true, cell: (row) => count(row.objects) },
-                { title: t.size, width: 110, alignRight: true, cell: (row) => bytes(row.bytes) },
+                textColumn(buckets.length > LARGEST ? t.largestBuckets : t.bucket, (row) => row.bucket, { to }),
+                textColumn(t.account, (row) => row.owner, { wideOnly: true, hideIfUniform: true }),
+                numberColumn(t.objects, (row) => row.objects, { wideOnly: true }),
+                bytesColumn(t.size, (row) => row.bytes),
                 ...(total("keptBytes") ? [keptColumn] : []),
               ]}
             />

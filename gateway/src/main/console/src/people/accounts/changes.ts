@@ -36,6 +36,11 @@ export const removeRootPassword = (account: string): Change => ({
   run: () => admin.DELETE(`${ACCOUNT}/password`, inAccount(account)),
 });
 
+export const setOwnership = (account: string, ownership: string): Change => ({
+  command: shell("coffer admin account set", account, "--ownership", ownership),
+  run: () => admin.PUT(`${ACCOUNT}/ownership`, { ...inAccount(account), body: { ownership } }),
+});
+
 export function setBlock(account: string, block: Schema["AccountBlock"]): Change {
   const flags = Object.entries(block).flatMap(([flag, set]) => (set ? [flag] : []));
   const route = `${ACCOUNT}/public-access-block` as const;

@@ -1,7 +1,8 @@
 import { Anchor, Menu } from "@mantine/core";
 import { useState } from "react";
-import { admin, answer } from "../../api/admin";
+import { admin, answer, type RouteName, type Schema } from "../../api/admin";
 import { useSession } from "../../session/useSession";
+import { textColumn } from "../../ui/columns";
 import { DataTable } from "../../ui/DataTable";
 import { Dialog, FormDialog } from "../../ui/Dialog";
 import { JsonEditor } from "../../ui/JsonEditor";
@@ -24,11 +25,13 @@ import { pretty } from "./templates";
 interface Row {
   name: string;
   use: keyof typeof t.uses;
+  /** The group through which a user has it. */
+  group?: string;
 }
 
 interface Props {
   holder: Holder;
-  shown: { policies: string[]; inlinePolicies: string[]; boundary?: string };
+  shown: { policies: string[]; inlinePolicies: string[]; boundary?: string; groupPolicies?: Schema["GroupPolicy"][] };
   open: Open;
 }
 
@@ -46,6 +49,7 @@ export function Permissions({ holder, shown, open }: Props) {
   const rows: Row[] = [
     ...shown.policies.map((name) => ({ name, use: "attached" as const })),
     ...shown.inlinePolicies.map((name) => ({ name, use: "inline" as const })),
+    ...(shown.groupPolicies ?? []).map((each): Row => ({ ...each, use: each.inline ? "inline" : "attached" })),
     ...(shown.boundary ? [{ name: shown.boundary, use: "boundary" as const }] : []),
   ];
   const attaching = (close: () => void) => (
@@ -70,8 +74,11 @@ export function Permissions({ holder, shown, open }: Props) {
         ),
       );
     }, showFailure);
-  const nameCell = ({ name, use }: Row) =>
-    use === "inline" ? (
+  const groupPage = ({ group }: Row) => group && pageOf({ kind: "group", account, name: group });
+  const nameCell = ({ name, use, group }: Row) =>
+    (use === "inline" ? group || !may(`Get${noun}Policy`) : !may("GetPolicy")) ? (
+      <Name>{name}</Name>
+    ) : use === "inline" ? (
       <Anchor component="button" type="button" maw="100%" onClick={() => openInline(name)}>
         <Name>{name}</Name>
       </Anchor>
@@ -82,6 +89,10 @@ export function Permissions({ holder, shown, open }: Props) {
     (row) => row.name,
     (row) => <Menu.Item onClick={() => takeAway(holder, row)}>{common.remove}</Menu.Item>,
   );
+  const removal = ({ use }: Row): RouteName =>
+    use === "boundary" && noun !== "Group"
+      ? `Delete${noun}PermissionsBoundary`
+      : `${use === "inline" ? "Delete" : "Detach"}${noun}Policy`;
   const actions = (
     <>
       {may(`Attach${noun}Policy`) && <SectionButton onClick={() => open(attaching)}>{t.attachPolicies}</SectionButton>}
@@ -98,15 +109,21 @@ export function Permissions({ holder, shown, open }: Props) {
       {rows.length === 0 ? (
         <Hint>{kind === "user" ? t.noPoliciesOfUser : t.noPolicies}</Hint>
       ) : (
-        <DataTable
+        <DataTable<Row>
           label={t.permissions}
           rows={known(rows)}
-          rowKey={(row) => `${row.use} ${row.name}`}
+          rowKey={(row) => `${row.use} ${row.name} ${row.group}`}
           empty={null}
           columns={[
-            { title: t.policy.one, cell: nameCell },
-            { title: t.type, width: 120, cell: (row) => t.uses[row.use] },
-            ...(may(`Detach${noun}Policy`) || may(`Delete${noun}Policy`) ? [menu] : []),
+            { title: t.policy.one, cell: nameCell, sortBy: (row) => row.name },
+            ...(shown.groupPolicies?.length
+              ? [textColumn<Row>(t.fromGroup, (row) => row.group, { to: groupPage })]
+              : []),
+            textColumn(t.type, (row) => t.uses[row.use], {
+              width: 120,
+              wideOnly: !!shown.groupPolicies?.length && !shown.boundary,
+            }),
+            { ...menu, cell: (row) => !row.group && may(removal(row)) && menu.cell(row) },
           ]}
         />
       )}

@@ -5,6 +5,8 @@ import { useNavigate } from "react-router";
 import { admin, answer, type Schema, useAdmin } from "../../api/admin";
 import { count } from "../../language/format";
 import { useSession } from "../../session/useSession";
+import { textColumn } from "../../ui/columns";
+import { type Column, DataTable } from "../../ui/DataTable";
 import { FormDialog, useDialog } from "../../ui/Dialog";
 import { JsonEditor } from "../../ui/JsonEditor";
 import { Loaded } from "../../ui/Loaded";
@@ -16,9 +18,9 @@ import { createPolicy, updatePolicy } from "../changes";
 import { DeleteItem } from "../dialogs";
 import { EntityList } from "../EntityList";
 import { EntityPage } from "../EntityPage";
-import { about, KINDS, listOf, pageOf, ROUTES, useAccount, useEntity } from "../entity";
+import { about, type HolderKind, KINDS, listOf, pageOf, ROUTES, useAccount, useEntity } from "../entity";
 import { DescriptionField, NameField } from "../fields";
-import { Copyable, SectionButton } from "../parts";
+import { Copyable, Hint, known, SectionButton } from "../parts";
 import { t } from "../texts";
 import { submitting } from "../useChanges";
 import { PolicyComposer } from "./PolicyComposer";
@@ -89,7 +91,12 @@ export function PolicyPage() {
   return (
     <EntityPage
       entity={policy}
-      menu={own && may("DeletePolicy") && <DeleteItem entity={policy} open={open} next={listOf(policy)} />}
+      menu={
+        own &&
+        may("DeletePolicy") && (
+          <DeleteItem entity={policy} open={open} next={listOf(policy)} inUse={!!query.data?.attachments} />
+        )
+      }
     >
       <Loaded query={query} height={320}>
         {(shown) => (
@@ -99,11 +106,11 @@ export function PolicyPage() {
                 facts={[
                   !!shown.description && [t.description, shown.description],
                   [t.type, shown.builtIn ? t.builtIn : t.managed],
-                  [t.attachments, count(shown.attachments)],
                   ["ARN", <Copyable key="arn">{shown.arn}</Copyable>],
                 ]}
               />
             </Section>
+            <AttachedTo account={policy.account} {...shown} />
             <Section
               title={t.document}
               actions={
@@ -118,5 +125,19 @@ export function PolicyPage() {
       </Loaded>
       {dialog}
     </EntityPage>
+  );
+}
+
+function AttachedTo({ account, attachments, attachedTo }: Schema["ShownPolicy"] & { account: string }) {
+  const rows = attachedTo.map((use) => ({ ...use, account, kind: use.kind as HolderKind }));
+  const columns: Column<(typeof rows)[number]>[] = [
+    textColumn(common.name, (row) => row.name, { to: pageOf }),
+    textColumn(t.type, (row) => t[row.kind].one + (row.boundary ? ` · ${t.uses.boundary}` : "")),
+  ];
+  return (
+    <Section title={t.attachedTo} description={attachments === 0 && t.unattached}>
+      {rows[0] && <DataTable label={t.attachedTo} rows={known(rows)} rowKey={pageOf} columns={columns} empty={null} />}
+      {attachments > rows.length && <Hint>{t.notShown(count(attachments - rows.length))}</Hint>}
+    </Section>
   );
 }

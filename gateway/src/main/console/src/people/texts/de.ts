@@ -2,7 +2,6 @@ import { plural } from "../../language/format";
 import type { en } from "./en";
 
 export const de: typeof en = {
-  people: "Personen",
   peopleOf: (account) => `Benutzer, Gruppen, Rollen und Richtlinien des Kontos ${account}.`,
   user: {
     one: "Benutzer",
@@ -140,7 +139,6 @@ export const de: typeof en = {
   ownPolicies: "Dieses Konto",
   builtIn: "Vordefiniert",
   managed: "Vom Konto verwaltet",
-  attachments: "Zuweisungen",
   document: "Dokument",
   valid: "Gültig",
   invalid: "Ungültig",
@@ -211,4 +209,36 @@ export const de: typeof en = {
   largestBuckets: "Größte Buckets",
   objects: "Objekte",
   size: "Größe",
+  access: "Zugriff",
+  keys: "Schlüssel",
+  lastSignIn: "Letzte Anmeldung",
+  passwordUnused: "Passwort ungenutzt",
+  noPassword: "Kein Passwort",
+  notRecorded: "Nicht erfasst",
+  fromGroup: "Aus Gruppe",
+  attachedTo: "Zugewiesen an",
+  unattached: "Kein Benutzer, keine Gruppe und keine Rolle dieses Kontos hat diese Richtlinie.",
+  notShown: (number: string) => `Hier nicht angezeigt: ${number}.`,
+  temporary: "Bei der ersten Anmeldung ein neues Passwort verlangen",
+  handOverTo: (user: string) => `Übergabe an ${user}`,
+  accessTo: (store: string) => `Ihr Zugang zu ${store}`,
+  shownOnce: "Kopieren oder drucken Sie dieses Blatt jetzt, denn das Passwort wird nicht wieder angezeigt.",
+  consoleAddress: "Konsole",
+  s3Address: "S3-Adresse",
+  firstPassword: "Erstes Passwort",
+  howToSignIn: "Öffnen Sie die Konsole, wählen Sie „Passwort“ und melden Sie sich an.",
+  thenReplace: "Danach wählen Sie Ihr eigenes Passwort.",
+  howToConnect: "Programme brauchen die S3-Adresse und einen Schlüssel, den Sie unter „Schlüssel“ erstellen.",
+  localAddress:
+    "Eine Adresse auf diesem Blatt funktioniert nur auf diesem Computer. Ersetzen Sie sie durch eine, die der Empfänger erreicht.",
+  print: "Drucken",
+  done: "Fertig",
+  ownership: "Objekteigentum",
+  ownershipPurpose: "Die Vorgabe für neue Buckets. Bestehende bleiben unverändert.",
+  ownerships: {
+    default: "Vorgabe des Clusters",
+    BucketOwnerEnforced: "ACLs sind aus, und jede Datei gehört dem Eigentümer des Buckets",
+    BucketOwnerPreferred: "ACLs sind an, und wer hochlädt, kann Dateien dem Eigentümer des Buckets überlassen",
+    ObjectWriter: "ACLs sind an, und eine Datei gehört dem Konto, das sie hochlädt",
+  },
 };

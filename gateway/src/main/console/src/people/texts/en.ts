@@ -1,7 +1,6 @@
 import { plural } from "../../language/format";
 
 export const en = {
-  people: "People",
   peopleOf: (account: string) => `Users, groups, roles and policies of the account ${account}.`,
   user: {
     one: "User",
@@ -133,7 +132,6 @@ export const en = {
   ownPolicies: "This account",
   builtIn: "Built-in",
   managed: "Managed by the account",
-  attachments: "Attachments",
   document: "Document",
   valid: "Valid",
   invalid: "Invalid",
@@ -204,4 +202,36 @@ export const en = {
   largestBuckets: "Largest buckets",
   objects: "Objects",
   size: "Size",
+  access: "Access",
+  keys: "Keys",
+  lastSignIn: "Last sign-in",
+  passwordUnused: "Password unused",
+  noPassword: "No password",
+  notRecorded: "Not recorded",
+  fromGroup: "From group",
+  attachedTo: "Attached to",
+  unattached: "No user, group or role of this account has this policy.",
+  notShown: (number: string) => `Not shown here: ${number}.`,
+  temporary: "Ask for a new password at the first sign-in",
+  handOverTo: (user: string) => `Hand over to ${user}`,
+  accessTo: (store: string) => `Your access to ${store}`,
+  shownOnce: "Copy or print this sheet now, because the password is not shown again.",
+  consoleAddress: "Console",
+  s3Address: "S3 address",
+  firstPassword: "First password",
+  howToSignIn: "Open the console, choose “Password” and sign in.",
+  thenReplace: "You then choose your own password.",
+  howToConnect: "Programs need the S3 address and a key, which you create under “Keys”.",
+  localAddress:
+    "An address on this sheet works only on this computer. Replace it with one that the recipient can reach.",
+  print: "Print",
+  done: "Done",
+  ownership: "Object ownership",
+  ownershipPurpose: "The default for new buckets. Existing ones keep theirs.",
+  ownerships: {
+    default: "The cluster's default",
+    BucketOwnerEnforced: "ACLs are off, and the bucket's owner owns every file",
+    BucketOwnerPreferred: "ACLs are on, and uploaders can give files to the bucket's owner",
+    ObjectWriter: "ACLs are on, and a file belongs to the account that uploads it",
+  },
 };

@@ -2,17 +2,17 @@ import { Textarea } from "@mantine/core";
 import { useState } from "react";
 import { type Schema, useAdmin } from "../../api/admin";
 import { useSession } from "../../session/useSession";
+import { textColumn } from "../../ui/columns";
 import { DataTable } from "../../ui/DataTable";
 import { FormDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
 import { Section } from "../../ui/Page";
 import { menuColumn } from "../../ui/RowMenu";
 import { common } from "../../ui/texts";
-import { Time } from "../../ui/values";
 import { addSshKey, removeSshKey } from "../changes";
 import { ConfirmItem } from "../dialogs";
 import { about, type Entity, ROUTES } from "../entity";
-import { Copyable, Enabled, Hint, known, type Open, SectionButton } from "../parts";
+import { Copyable, createdColumn, Hint, known, type Open, SectionButton, stateColumn } from "../parts";
 import { t } from "../texts";
 import { submitting } from "../useChanges";
 
@@ -48,16 +48,16 @@ export function SshKeys({ user, arn, open }: { user: Entity<"user">; arn: string
           items.length === 0 ? (
             <Hint>{t.sftpName(login)}</Hint>
           ) : (
-            <DataTable
+            <DataTable<Key>
               label={t.sshKeys}
               rows={known(items)}
               rowKey={(key) => key.id}
               empty={null}
               columns={[
                 { title: t.fingerprint, cell: (key) => <Copyable>{key.fingerprint}</Copyable> },
-                { title: t.description, cell: (key) => key.comment },
-                { title: t.state, cell: (key) => <Enabled enabled={key.enabled} /> },
-                { title: t.created, cell: (key) => <Time at={key.created} /> },
+                textColumn(t.description, (key) => key.comment, { wideOnly: true }),
+                stateColumn,
+                createdColumn,
                 ...(may("DeleteSshKey") ? [menu] : []),
               ]}
             />

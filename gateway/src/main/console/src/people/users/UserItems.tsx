@@ -2,25 +2,43 @@ import { Menu, Radio, Stack } from "@mantine/core";
 import { useState } from "react";
 import { type Schema, useAdmin } from "../../api/admin";
 import { useSession } from "../../session/useSession";
+import { timeColumn } from "../../ui/columns";
 import { FormDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
 import { common } from "../../ui/texts";
+import { Time } from "../../ui/values";
 import { type OperatorRole, removePassword, setOperator, setPassword, switchUser } from "../changes";
 import { ConfirmItem, PasswordDialog, RevokeItem } from "../dialogs";
 import type { Entity } from "../entity";
+import { isSelf } from "../entity";
 import { Hint, type Open } from "../parts";
 import { t } from "../texts";
 import { apply, submitting } from "../useChanges";
 
+type State = Pick<Schema["ListedUser"], "enabled" | "hasPassword" | "operator" | "lastSignIn" | "details"> & {
+  origin?: string;
+};
+
+const isExternal = (user: State) => !!(user.origin ?? user.details?.origin);
+
+/** Only sign-ins with a password of this store are recorded, so a missing time does not mean "never". */
+export const signInColumn = timeColumn<State>(t.lastSignIn, (user) => user.lastSignIn, {
+  width: 160,
+  cell: (user) => {
+    if (user.lastSignIn) return <Time at={user.lastSignIn} />;
+    return <Hint>{user.hasPassword ? t.passwordUnused : isExternal(user) ? t.notRecorded : t.noPassword}</Hint>;
+  },
+});
+
 interface Props {
   user: Entity<"user">;
-  state: Pick<Schema["ListedUser"], "enabled" | "hasPassword" | "operator">;
+  state: State;
   open: Open;
 }
 
 /** The menu of a user. Everybody may set a password and revoke sessions for themselves, so other routes decide the offer. */
 export function UserItems({ user, state, open }: Props) {
-  const { may } = useSession();
+  const { may, sender } = useSession();
   const [enable, disable] = [switchUser(user, "enable"), switchUser(user, "disable")];
   const password = (close: () => void) => (
     <PasswordDialog name={user.name} change={(typed) => setPassword(user, typed)} onClose={close}>
@@ -29,7 +47,7 @@ export function UserItems({ user, state, open }: Props) {
   );
   return (
     <>
-      {(may("CreateUser") || may("DeletePassword")) && (
+      {(may("CreateUser") || may("DeletePassword")) && !isExternal(state) && (
         <Menu.Item onClick={() => open(password)}>{t.setPassword}</Menu.Item>
       )}
       {may("DeletePassword") && state.hasPassword && (
@@ -47,16 +65,14 @@ export function UserItems({ user, state, open }: Props) {
           {t.changeOperatorRole}
         </Menu.Item>
       )}
-      {may("DisableUser") && (
-        <>
-          <RevokeItem holder={user} open={open} />
-          {state.enabled ? (
-            <Menu.Item onClick={() => apply(disable, t.nowDisabled(user.name), enable)}>{t.disable}</Menu.Item>
-          ) : (
-            <Menu.Item onClick={() => apply(enable, t.nowEnabled(user.name), disable)}>{t.enable}</Menu.Item>
-          )}
-        </>
-      )}
+      {may("DisableUser") && <RevokeItem holder={user} open={open} />}
+      {may("DisableUser") &&
+        !isSelf(user, sender) &&
+        (state.enabled ? (
+          <Menu.Item onClick={() => apply(disable, t.nowDisabled(user.name), enable)}>{t.disable}</Menu.Item>
+        ) : (
+          <Menu.Item onClick={() => apply(enable, t.nowEnabled(user.name), disable)}>{t.enable}</Menu.Item>
+        ))}
     </>
   );
 }

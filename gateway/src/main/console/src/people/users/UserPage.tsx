@@ -4,6 +4,7 @@ import { KeyList } from "../../keys/KeyList";
 import { LimitCards } from "../../limits/LimitCards";
 import { SecondFactor } from "../../security/SecondFactor";
 import { useSession } from "../../session/useSession";
+import { textColumn } from "../../ui/columns";
 import { DataTable } from "../../ui/DataTable";
 import { useDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
@@ -15,12 +16,12 @@ import { join, leave } from "../changes";
 import { AddDialog, DeleteItem } from "../dialogs";
 import { EntityPage } from "../EntityPage";
 import { about, type Entity, listOf, pageOf, ROUTES, useEntity } from "../entity";
-import { Copyable, Enabled, Hint, known, NameLink, type Open, SectionButton } from "../parts";
+import { Copyable, Enabled, Hint, known, type Open, SectionButton } from "../parts";
 import { Permissions } from "../policies/Permissions";
 import { t } from "../texts";
 import { apply } from "../useChanges";
 import { SshKeys } from "./SshKeys";
-import { UserItems } from "./UserItems";
+import { signInColumn, UserItems } from "./UserItems";
 
 export function UserPage() {
   const user = useEntity("user");
@@ -45,6 +46,7 @@ export function UserPage() {
                     !!shown.description && [t.description, shown.description],
                     [t.state, <Enabled key="state" enabled={shown.enabled} />],
                     [t.password, shown.hasPassword ? t.hasPassword : t.none],
+                    [t.lastSignIn, signInColumn.cell(shown)],
                     shown.operator !== "NONE" && [t.operatorRole, t.operators[shown.operator]],
                     !!shown.origin && [t.origin, shown.origin],
                     [t.created, <Time key="created" at={shown.created} />],
@@ -57,7 +59,7 @@ export function UserPage() {
             <Permissions holder={user} shown={shown} open={open} />
             <KeyList account={user.account} user={user.name} />
             <SecondFactor account={user.account} user={user.name} />
-            <SshKeys user={user} arn={shown.arn} open={open} />
+            {may("ListSshKeys") && <SshKeys user={user} arn={shown.arn} open={open} />}
             <LimitCards {...user} />
           </>
         )}
@@ -92,16 +94,15 @@ function GroupsOfUser({ user, groups, open }: { user: Entity<"user">; groups: st
       {groups.length === 0 ? (
         <Hint>{t.inNoGroup}</Hint>
       ) : (
-        <DataTable
+        <DataTable<string>
           label={t.group.many}
           rows={known(groups)}
           rowKey={String}
           empty={null}
           columns={[
-            {
-              title: common.name,
-              cell: (group) => <NameLink to={pageOf({ kind: "group", account, name: group })}>{group}</NameLink>,
-            },
+            textColumn(common.name, (group) => group, {
+              to: (group) => pageOf({ kind: "group", account, name: group }),
+            }),
             ...(may("RemoveUserFromGroup") ? [menu] : []),
           ]}
         />

@@ -2,16 +2,28 @@ import { Checkbox } from "@mantine/core";
 import { UserRound } from "lucide-react";
 import { admin, answer, type Schema } from "../../api/admin";
 import { useSession } from "../../session/useSession";
+import { numberColumn, textColumn } from "../../ui/columns";
 import type { Column } from "../../ui/DataTable";
 import { useParameter } from "../../ui/useParameter";
 import { EntityList } from "../EntityList";
 import { accountPage, KINDS, useAccount } from "../entity";
-import { createdColumn, NameLink, stateColumn } from "../parts";
+import { stateColumn } from "../parts";
 import { t } from "../texts";
 import { CreateUser } from "./CreateUser";
-import { UserItems } from "./UserItems";
+import { signInColumn, UserItems } from "./UserItems";
 
 type Row = Schema["ListedUser"] | Schema["FoundUser"];
+
+function namesColumn(title: string, names: (user: Row) => string[] | undefined, width?: number): Column<Row> {
+  const sortBy = (user: Row) => names(user)?.join(", ");
+  return {
+    title,
+    width,
+    wideOnly: true,
+    sortBy,
+    cell: (user) => <span title={sortBy(user)}>{sortBy(user) || "–"}</span>,
+  };
+}
 
 export function Users() {
   const { may } = useSession();
@@ -19,10 +31,7 @@ export function Users() {
   const [scope, setScope] = useParameter("in");
   const everywhere = scope === "all" && may("SearchUsers");
   const ownerOf = (user: Row) => ("account" in user ? user.account : account);
-  const accountColumn: Column<Row> = {
-    title: t.account,
-    cell: (user) => <NameLink to={accountPage(ownerOf(user))}>{ownerOf(user)}</NameLink>,
-  };
+  const accountColumn = textColumn(t.account, ownerOf, { to: (user) => accountPage(ownerOf(user)) });
   return (
     <EntityList<Row>
       kind="user"
@@ -30,19 +39,23 @@ export function Users() {
       variant={scope}
       fetchPage={(query) =>
         everywhere
-          ? answer(admin.GET("/v1/users", { params: { query } }))
-          : answer(admin.GET(KINDS.user.list, { params: { path: { account }, query } }))
+          ? answer(admin.GET("/v1/users", { params: { query: { ...query, details: true } } }))
+          : answer(admin.GET(KINDS.user.list, { params: { path: { account }, query: { ...query, details: true } } }))
       }
       columns={[
         ...(everywhere ? [accountColumn] : []),
-        {
-          title: t.operatorRole,
-          width: 200,
-          wideOnly: true,
-          cell: (user) => user.operator !== "NONE" && t.operators[user.operator],
-        },
+        namesColumn(t.group.many, (user) => user.details?.groups),
+        namesColumn(
+          t.permissions,
+          ({ operator, details }) => [
+            ...(operator === "NONE" ? [] : [t.operators[operator]]),
+            ...(details?.policies ?? []),
+          ],
+          250,
+        ),
+        numberColumn(t.keys, (user) => user.details?.keys, { width: 90, wideOnly: true }),
+        signInColumn,
         { ...stateColumn, wideOnly: everywhere },
-        createdColumn,
       ]}
       creation={(close) => <CreateUser account={account} onClose={close} />}
       items={(user, open) => (

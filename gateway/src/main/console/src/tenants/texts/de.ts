@@ -25,7 +25,7 @@ export const de: typeof en = {
   needsAccount: "Ein Administrator ist Benutzer eines Kontos des Mandanten. Erstellen Sie zuerst ein Konto.",
   withBuckets: "Zugriff auf die Dateien des Kontos erlauben",
   withBucketsEffect: "Weist AmazonS3FullAccess zu. Die Rolle allein gibt keinen Zugriff auf Dateien.",
-  administratorReady: (account, user) => `${user} kann sich jetzt mit dem Konto ${account} anmelden.`,
   revokeRole: "Rolle entziehen",
   roleRevoked: (user) => `${user} ist kein Administrator mehr.`,
+  quotaHint: "Für alle seine Konten zusammen, etwa 500 GiB oder 2 TB. Leer bedeutet kein Kontingent.",
 };

@@ -22,7 +22,7 @@ export const en = {
   needsAccount: "An administrator is a user of one of the tenant's accounts. Create an account first.",
   withBuckets: "Allow access to the account's files",
   withBucketsEffect: "Attaches AmazonS3FullAccess. The role alone gives no access to files.",
-  administratorReady: (account: string, user: string) => `${user} can now sign in with the account ${account}.`,
   revokeRole: "Revoke role",
   roleRevoked: (user: string) => `${user} is no longer an administrator.`,
+  quotaHint: "For all its accounts together, as in 500 GiB or 2 TB. Leave it empty for none.",
 };

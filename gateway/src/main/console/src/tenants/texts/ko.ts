@@ -22,7 +22,7 @@ export const ko: typeof en = {
   needsAccount: "관리자는 테넌트 계정의 사용자입니다. 먼저 계정을 만드세요.",
   withBuckets: "계정의 파일 접근 허용",
   withBucketsEffect: "AmazonS3FullAccess를 연결합니다. 역할만으로는 파일에 접근할 수 없습니다.",
-  administratorReady: (account, user) => `이제 ${user}이(가) ${account} 계정으로 로그인할 수 있습니다.`,
   revokeRole: "역할 해제",
   roleRevoked: (user) => `${user}은(는) 더 이상 관리자가 아닙니다.`,
+  quotaHint: "모든 계정의 합계입니다. 예: 500 GiB, 2 TB. 제한하지 않으려면 비워 두세요.",
 };

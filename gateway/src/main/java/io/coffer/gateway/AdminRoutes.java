@@ -86,7 +86,13 @@ final class AdminRoutes {
 
         List<Route> routes = new ArrayList<>();
         routes.addAll(IdentityRoutes.of(
-                admin, reach, access.federation, access.browsers, access.newBuckets, features.quotas));
+                admin,
+                reach,
+                access.federation,
+                access.browsers,
+                access.newBuckets,
+                features.quotas,
+                features.usageReports));
         routes.addAll(SessionRoutes.of(
                 admin, routes, access.federation, access.browsers, access.addresses, features.branding));
         routes.addAll(

@@ -56,12 +56,13 @@ final class LimitsConsoleIT {
             assertThat(card(owner)).containsText("only operators can change it");
             assertThat(owner.button("Edit the quota")).hasCount(0);
 
-            operator.link("Quotas").click();
+            operator.go("/quotas");
             assertThat(operator.row(bucket)).containsText("Full");
             operator.assertAccessible();
-            operator.choose(bucket, "Remove");
+            operator.link(bucket).click();
+            operator.button("Remove the quota").click();
             submit(operator, "Remove");
-            assertThat(operator.row(bucket)).hasCount(0);
+            assertThat(card(operator)).containsText("This bucket has no quota");
 
             String account = JsonMapper.shared()
                     .readTree(store.admin("GET", "/v1/accounts/" + customer.accountId())
@@ -107,16 +108,20 @@ final class LimitsConsoleIT {
             limitsRate(tom.go("/people/account?account=" + account), "Listings", "20", "20/s");
             limitsUser(tom, account);
 
-            tom.link("Rate limits").click();
+            tom.go("/rate-limits");
             assertThat(tom.row(tenant)).containsText("50 MiB/s");
-            assertThat(tom.button("Actions for " + tenant)).hasCount(0);
-            tom.assertAccessible();
-            tom.choose(account + "/tom", "Remove");
-            submit(tom, "Remove");
-            assertThat(tom.row(account + "/tom")).hasCount(0);
 
-            tom.link("Quotas").click();
-            assertThat(tom.row(tenant)).containsText("0 used");
+            tom.assertAccessible();
+            tom.link(account + "/tom").click();
+            tom.button("Remove the rate limit").click();
+            submit(tom, "Remove");
+            assertThat(rateCard(tom)).containsText("This user has no rate limit");
+
+            tom.go("/quotas");
+            assertThat(tom.row(tenant)).containsText("Buckets: 0 of 5");
+            tom.link(tenant).click();
+            assertThat(rateCard(tom)).containsText("50 MiB/s");
+            assertThat(tom.button("Edit the rate limit")).hasCount(0);
         }
     }
 

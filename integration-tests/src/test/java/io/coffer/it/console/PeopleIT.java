@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.suite.Suite;
@@ -52,6 +53,9 @@ final class PeopleIT {
             dean.field("User").fill("dean");
             dean.page().locator("input[type=password]").fill(PASSWORD);
             dean.button("Sign in").click();
+            dean.field("New password").fill("known only to the dean");
+            dean.page().locator("input[type=password]").last().fill("known only to the dean");
+            dean.button("Sign in").click();
 
             seesOnlyItsTenant(dean, campus, other);
             createsPolicyGroupAndUser(dean, bucket);
@@ -88,6 +92,7 @@ final class PeopleIT {
             operator.button("Create tenant").click();
             operator.field("Name").fill(tenant);
             operator.field("Description").fill(MARKUP);
+            operator.field("Quota").fill("2 TB");
             operator.field("Administrator's user name").fill("dean?");
             operator.field("Password").fill(PASSWORD);
             operator.button("Create").click();
@@ -96,14 +101,18 @@ final class PeopleIT {
             // The tenant and its account exist now, and the form continues with the user.
             operator.field("Administrator's user name").fill("dean");
             operator.button("Create").click();
-            assertThat(operator.link("dean")).isVisible();
+            assertThat(operator.page().getByRole(AriaRole.DEFINITION))
+                    .containsText(new String[] {"http", "http", tenant, "dean", PASSWORD, "2 TB"});
+            operator.assertAccessible();
+            operator.button("Done").click();
+            assertThat(operator.row("dean")).containsText("Password unused");
             assertThat(operator.text(MARKUP)).isVisible();
             operator.assertAccessible();
         }
     }
 
     private static void seesOnlyItsTenant(Console dean, String own, String other) {
-        assertThat(dean.link(own)).isVisible();
+        assertThat(dean.row(own)).containsText("1.8 TiB");
         assertThat(dean.text(other)).hasCount(0);
         assertThat(dean.link("Hardware")).hasCount(0);
         assertThat(dean.button("Create tenant")).hasCount(0);
@@ -133,14 +142,15 @@ final class PeopleIT {
         dean.field("Name").fill("staff");
         pick(dean, "Policies", "read-public");
         dean.button("Create").click();
-        assertThat(dean.link("read-public")).isVisible();
+        dean.link("read-public").click();
+        assertThat(dean.find(AriaRole.REGION, "Attached to")).containsText("staff");
 
         dean.go("/people").button("Create user").click();
         dean.field("Name").fill("ann");
         dean.field("Description").fill(MARKUP);
         pick(dean, "Groups", "staff");
         dean.button("Create").click();
-        assertThat(dean.link("staff")).isVisible();
+        assertThat(dean.row("read-public")).containsText("staff");
         assertThat(dean.text(MARKUP)).isVisible();
         dean.assertAccessible();
     }
@@ -177,6 +187,18 @@ final class PeopleIT {
             assertThat(console.row("s3.access-mode")).containsText("the default");
             await().until(() ->
                     customer.request("GET", "/" + bucket + "/k").send().status() == 200);
+        }
+    }
+
+    @Test
+    void anAccountGetsADefaultOwnership() {
+        try (Store customer = store.newAccount();
+                Console console = CHROMIUM.signedIn(store).go("/people/account?account=" + customer.accountId())) {
+            Locator card = console.find(AriaRole.REGION, "Object ownership");
+            card.getByRole(AriaRole.BUTTON).click();
+            console.text("the account that uploads it").click();
+            console.button("Save").click();
+            assertThat(card).containsText("the account that uploads it");
         }
     }
 

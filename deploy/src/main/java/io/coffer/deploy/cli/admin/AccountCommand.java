@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -40,11 +41,23 @@ final class AccountCommand extends Noun {
                             paramLabel = "NAME",
                             defaultValue = "",
                             description = "Only accounts of this tenant.")
-                    String tenant)
+                    String tenant,
+            @Option(names = "--details", description = "Add their sizes and quotas.") boolean details)
             throws AdminFailure {
+        Map<String, Object> parameters = new HashMap<>(given("tenant", tenant));
+        parameters.putAll(flag("details", details));
         return listPages(
-                given("tenant", tenant),
-                List.of("accountId", "name", "email?", "root", "enabled", "created", "tenant?"),
+                parameters,
+                List.of(
+                        "accountId",
+                        "name",
+                        "email?",
+                        "root",
+                        "enabled",
+                        "created",
+                        "tenant?",
+                        "storedBytes?",
+                        "quotaBytes?"),
                 "accounts");
     }
 

@@ -84,7 +84,7 @@ public final class Table {
     private static String heading(String member) {
         // "SIZE BYTES" would name a unit, but each cell has its own.
         String name = member.replaceFirst(
-                "^(size|total|free|left|kept|lost|written|stored|scanned|rewritten|locked|copied|incoming|outgoing)Bytes$",
+                "^(size|total|free|left|kept|lost|written|stored|scanned|rewritten|locked|copied|incoming|outgoing|quota)Bytes$",
                 "$1");
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < name.length(); i++) {

@@ -1,7 +1,6 @@
 package io.coffer.deploy.cli.admin;
 
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,8 +22,12 @@ final class TenantCommand extends Noun {
     }
 
     @Command(name = "list", description = "List tenants.")
-    int list() throws AdminFailure {
-        return listPages(Map.of(), List.of("name", "description", "enabled", "created"), "tenants");
+    int list(@Option(names = "--details", description = "Add their accounts, sizes and quotas.") boolean details)
+            throws AdminFailure {
+        return listPages(
+                flag("details", details),
+                List.of("name", "description", "enabled", "created", "accounts?", "storedBytes?", "quotaBytes?"),
+                "tenants");
     }
 
     @Command(name = "show", description = "Show a tenant.")

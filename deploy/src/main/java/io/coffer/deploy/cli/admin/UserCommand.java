@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -28,7 +29,7 @@ final class UserCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 prefix.and(flag("operators", operators)),
-                List.of("name", "enabled", "operator", "hasPassword", "created"),
+                List.of("name", "enabled", "operator", "hasPassword", "created", "lastSignIn?"),
                 account.path("users"));
     }
 
@@ -84,8 +85,13 @@ final class UserCommand extends Noun {
                             names = "--change",
                             description = "Read the current password first, as users must to change their own.")
                     boolean change,
+            @Option(names = "--temporary", description = "The user must replace it at the next sign-in.")
+                    boolean temporary,
             @Option(names = "--remove", description = "Remove the password.") boolean remove)
             throws AdminFailure {
+        if (temporary && (change || remove)) {
+            throw new AdminFailure("--temporary cannot be combined with --change or --remove");
+        }
         if (remove) {
             return tell("DELETE", account.path("users", name, "password"));
         }
@@ -94,10 +100,11 @@ final class UserCommand extends Noun {
         }
         PasswordPrompt prompt = new PasswordPrompt();
         String old = change ? prompt.read("Present password") : "";
-        return send(
-                "PUT",
-                given("password", prompt.readNew(), "oldPassword", old),
-                account.path("users", name, "password"));
+        Map<String, Object> body = new HashMap<>(given("password", prompt.readNew(), "oldPassword", old));
+        if (temporary) {
+            body.put("temporary", true);
+        }
+        return send("PUT", body, account.path("users", name, "password"));
     }
 
     @Command(name = "operator", description = "Set or remove a user's operator role.")

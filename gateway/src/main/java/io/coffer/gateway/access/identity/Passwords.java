@@ -67,7 +67,7 @@ public final class Passwords {
         }
     }
 
-    /** Gives a user a new password, which ends its sessions and lifts the limit on its tries. */
+    /** Gives a user a new password, which ends its sessions and lifts the limit on its tries. The time of its last login stays. */
     public User set(Caller caller, User user, String password, boolean resetRequired) throws RequestException {
         EntityLimits.valid(
                 user.origin().isEmpty(), "The user logs in at a directory or provider, and has no password here.");
@@ -77,7 +77,8 @@ public final class Passwords {
                 user,
                 stored -> stored.password() == null
                         ? stored.withPassword(hashed)
-                        : stored.withPassword(hashed).withoutSessions());
+                        : stored.withPassword(hashed.used(stored.password().lastUsedMillis()))
+                                .withoutSessions());
     }
 
     /** Takes a user's password away, which ends its sessions. */

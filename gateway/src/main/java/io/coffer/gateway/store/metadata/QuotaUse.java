@@ -88,4 +88,9 @@ public record QuotaUse(Quota quota, Quantity used, long buckets) {
                 : " Recovery windows keep %s of deleted and overwritten data. Under a window, a deletion frees no room until the window has passed."
                         .formatted(DataSize.ofBytes(used.keptBytes()).rounded());
     }
+
+    /** OK, WARNING or FULL. */
+    public String state() {
+        return isFull() ? "FULL" : isAtSoftLevel() ? "WARNING" : "OK";
+    }
 }

@@ -1,9 +1,11 @@
 package io.coffer.gateway.api.admin.identity;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
+import org.jspecify.annotations.Nullable;
 
 /** The answers of the admin interface about accounts. */
 final class AccountJson {
@@ -29,6 +31,7 @@ final class AccountJson {
         }
     }
 
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record ListedAccount(
             String accountId,
             String canonicalId,
@@ -37,8 +40,11 @@ final class AccountJson {
             boolean root,
             boolean enabled,
             String created,
-            @Meaning("Empty for none.") String tenant) {
-        static ListedAccount of(Account account) {
+            @Meaning("Empty for none.") String tenant,
+            @Meaning(Holdings.STORED) @Nullable Long storedBytes,
+            @Meaning(Holdings.QUOTA) @Nullable Long quotaBytes,
+            @Meaning(Holdings.STATE) @Nullable String quotaState) {
+        static ListedAccount of(Account account, Holdings.Holding held) {
             return new ListedAccount(
                     account.id().value(),
                     account.canonicalId(),
@@ -47,7 +53,10 @@ final class AccountJson {
                     account.root(),
                     account.enabled(),
                     Times.text(account.createdMillis()),
-                    account.tenant());
+                    account.tenant(),
+                    held.storedBytes(),
+                    held.quotaBytes(),
+                    held.quotaState());
         }
     }
 }

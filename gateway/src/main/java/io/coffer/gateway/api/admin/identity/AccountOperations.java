@@ -29,6 +29,7 @@ import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Suspensions;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.quota.Quotas;
+import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.object.BucketService;
 import java.util.ArrayList;
@@ -58,15 +59,17 @@ final class AccountOperations {
     private final Identities identities;
     private final Federation federation;
     private final Quotas quotas;
+    private final Holdings holdings;
     private final Suspensions suspensions;
     private final AdminScopeCheck reach;
 
-    AccountOperations(AdminParts parts, AdminScopeCheck reach, Federation federation, Quotas quotas) {
+    AccountOperations(AdminParts parts, AdminScopeCheck reach, Federation federation, Holdings holdings) {
         this.buckets = parts.buckets();
         this.accounts = parts.accounts();
         this.identities = parts.identities();
         this.federation = federation;
-        this.quotas = quotas;
+        this.quotas = holdings.quotas();
+        this.holdings = holdings;
         this.suspensions = new Suspensions(parts);
         this.reach = reach;
     }
@@ -104,20 +107,24 @@ final class AccountOperations {
                 : request.caller().account().tenant();
     }
 
-    Page<AccountJson.ListedAccount> list(AdminRequest request) throws AdminException, RequestException {
+    Page<AccountJson.ListedAccount> list(AdminRequest request)
+            throws AdminException, RefusedException, RequestException {
         String tenant = tenant(request, request.parameter("tenant"));
+        var held = holdings.read(request, tenant, UsageReports.By.ACCOUNT);
         List<AccountJson.ListedAccount> items = new ArrayList<>();
         String after = request.parameter("after");
         do {
             var page = identities.tenants().accounts(tenant, after, request.limit());
-            page.items().forEach(account -> items.add(AccountJson.ListedAccount.of(account)));
+            page.items()
+                    .forEach(account -> items.add(AccountJson.ListedAccount.of(
+                            account, held.apply(new QuotaHolder.OfAccount(account.id())))));
             after = page.next();
         } while (!after.isEmpty() && !request.asksForPage());
         return Page.of(items, after);
     }
 
     AccountJson.ListedAccount show(AdminRequest request) throws AdminException, RequestException {
-        return AccountJson.ListedAccount.of(reach.account(request));
+        return AccountJson.ListedAccount.of(reach.account(request), Holdings.Holding.UNKNOWN);
     }
 
     void enable(AdminRequest request) throws AdminException, RefusedException, RequestException {

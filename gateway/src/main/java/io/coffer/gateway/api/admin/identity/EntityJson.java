@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.identity;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.ManagedPolicy;
@@ -11,15 +12,18 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.json.JsonReader;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** The answers of the admin interface about users, groups, roles and policies. */
 final class EntityJson {
     static final String INLINE = "The names of its inline policies.";
+    static final String SIGN_IN = "The last sign-in with a password at this site; empty if none is recorded.";
     static final String BOUNDARY = "The name of the policy that limits all others; empty for none.";
 
     private EntityJson() {}
 
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record ListedUser(
             String name,
             String arn,
@@ -27,8 +31,14 @@ final class EntityJson {
             boolean enabled,
             OperatorRole operator,
             boolean hasPassword,
-            String created) {
+            String created,
+            @Meaning(SIGN_IN) String lastSignIn,
+            @Nullable UserDetails details) {
         static ListedUser of(User user) {
+            return of(user, null);
+        }
+
+        static ListedUser of(User user, @Nullable UserDetails details) {
             return new ListedUser(
                     user.name(),
                     user.arn(),
@@ -36,10 +46,13 @@ final class EntityJson {
                     user.enabled(),
                     user.operator(),
                     user.password() != null,
-                    Times.text(user.info().createdMillis()));
+                    Times.text(user.info().createdMillis()),
+                    EntityJson.lastSignIn(user),
+                    details);
         }
     }
 
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record FoundUser(
             String name,
             String account,
@@ -48,8 +61,10 @@ final class EntityJson {
             boolean enabled,
             OperatorRole operator,
             boolean hasPassword,
-            String created) {
-        static FoundUser of(Account account, User user) {
+            String created,
+            @Meaning(SIGN_IN) String lastSignIn,
+            @Nullable UserDetails details) {
+        static FoundUser of(Account account, User user, @Nullable UserDetails details) {
             return new FoundUser(
                     user.name(),
                     account.name(),
@@ -58,9 +73,25 @@ final class EntityJson {
                     user.enabled(),
                     user.operator(),
                     user.password() != null,
-                    Times.text(user.info().createdMillis()));
+                    Times.text(user.info().createdMillis()),
+                    EntityJson.lastSignIn(user),
+                    details);
         }
     }
+
+    record UserDetails(
+            List<String> groups,
+            @Meaning("Attached, inline and from groups.") List<String> policies,
+
+            @Meaning("Null if the caller may not list them.") @Nullable
+            Integer keys,
+
+            @Meaning("Empty for a local user.") String origin) {}
+
+    /** A policy that a user has through a group which the caller may see. */
+    record GroupPolicy(String name, String group, boolean inline) {}
+
+    record PolicyUse(@Meaning("user, group or role.") String kind, String name, boolean boundary) {}
 
     record ShownUser(
             String name,
@@ -75,7 +106,9 @@ final class EntityJson {
             String origin,
 
             String created,
+            @Meaning(SIGN_IN) String lastSignIn,
             List<String> groups,
+            List<GroupPolicy> groupPolicies,
             List<String> policies,
             @Meaning(INLINE) List<String> inlinePolicies,
             @Meaning(BOUNDARY) String boundary) {}
@@ -139,6 +172,9 @@ final class EntityJson {
             @Meaning("How many users, groups and roles of the account have it, attached or as their boundary.")
             long attachments,
 
+            @Meaning("The first 100 of each kind. Empty without iam:ListEntitiesForPolicy.")
+            List<PolicyUse> attachedTo,
+
             JsonNode document) {}
 
     record InlinePolicy(String name, JsonNode document) {}
@@ -148,6 +184,10 @@ final class EntityJson {
 
             @Meaning("The first fault; empty if the document is valid.")
             String fault) {}
+
+    static String lastSignIn(User user) {
+        return Times.textOrNever(user.password() == null ? 0 : user.password().lastUsedMillis());
+    }
 
     static List<String> inline(PolicyHolder holder) {
         return List.copyOf(holder.permissions().inline().keySet());

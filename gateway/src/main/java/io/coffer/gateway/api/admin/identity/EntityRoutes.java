@@ -29,6 +29,8 @@ final class EntityRoutes {
     private static final Field PREFIX =
             Field.text("prefix", "Only names that begin with this text, in any letter case.");
     private static final Field OPERATORS = Field.flag("operators", "Only those with an operator's role.");
+    private static final Field DETAILS =
+            Field.flag("details", "Adds the groups, policies and keys that the caller may see.");
     private static final Field DOCUMENT =
             Field.document("document", "In the language of IAM's policies.").needed();
     private static final Field TRUST_POLICY = Field.document(
@@ -64,7 +66,7 @@ final class EntityRoutes {
         return List.of(
                 route("ListUsers", "GET" + IN + "users", READ_ONLY.orOwn("iam:ListUsers"), "Lists the users by name.")
                         .paged()
-                        .query(PREFIX, OPERATORS)
+                        .query(PREFIX, OPERATORS, DETAILS)
                         .lists(EntityJson.ListedUser.class, users::list),
                 route(
                                 "SearchUsers",
@@ -72,7 +74,7 @@ final class EntityRoutes {
                                 READ_ONLY.orTenantAdmin(),
                                 "Lists the users of all accounts that the caller reaches, by account. A page may be empty although more follow.")
                         .paged()
-                        .query(PREFIX, OPERATORS, Field.name("tenant", "Only the users of this tenant."))
+                        .query(PREFIX, OPERATORS, DETAILS, Field.name("tenant", "Only the users of this tenant."))
                         .lists(EntityJson.FoundUser.class, users::search),
                 route(
                                 "CreateUser",
@@ -109,6 +111,7 @@ final class EntityRoutes {
                                 "Sets the password of a user.")
                         .body(
                                 Field.text("password", "The new password.").needed(),
+                                Field.flag("temporary", "The user must replace it at the next sign-in."),
                                 Field.text(
                                         "oldPassword",
                                         "With it, users change their own password and need no policy for that."))

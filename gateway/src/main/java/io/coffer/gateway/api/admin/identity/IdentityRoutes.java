@@ -15,6 +15,7 @@ import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Sender;
 import io.coffer.gateway.feature.quota.Quotas;
+import io.coffer.gateway.feature.usage.UsageReports;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 public final class IdentityRoutes {
     private static final Access SEE = READ_ONLY.orTenantAdmin();
     private static final Access MANAGE = FULL.orTenantAdmin();
+    private static final Field DETAILS = Field.flag("details", "Adds sizes and quotas, unless a policy denies them.");
 
     private IdentityRoutes() {}
 
@@ -31,11 +33,13 @@ public final class IdentityRoutes {
             Federation federation,
             BrowserSessions browsers,
             NewBuckets newBuckets,
-            Quotas quotas) {
+            Quotas quotas,
+            UsageReports usage) {
+        Holdings holdings = new Holdings(parts, quotas, usage);
         return Stream.of(
                         rights(new RightsOperations(parts, reach)),
-                        tenants(new TenantOperations(parts, reach)),
-                        accounts(new AccountOperations(parts, reach, federation, quotas)),
+                        tenants(new TenantOperations(parts, reach, holdings)),
+                        accounts(new AccountOperations(parts, reach, federation, holdings)),
                         accountSettings(
                                 new AccountBlockOperations(reach, parts),
                                 new AccountOwnershipOperations(reach, newBuckets)),
@@ -75,6 +79,7 @@ public final class IdentityRoutes {
         return List.of(
                 route("ListTenants", "GET tenants", SEE, "Lists the tenants by name.")
                         .paged()
+                        .query(DETAILS)
                         .lists(TenantOperations.ListedTenant.class, tenants::list),
                 route("CreateTenant", "POST tenants", FULL, "Creates a tenant.")
                         .body(
@@ -107,7 +112,7 @@ public final class IdentityRoutes {
                                 SEE,
                                 "Lists the accounts by name. Without limit and after, there is only one page.")
                         .paged()
-                        .query(Field.name("tenant", "Only the accounts of this tenant."))
+                        .query(Field.name("tenant", "Only the accounts of this tenant."), DETAILS)
                         .lists(AccountJson.ListedAccount.class, accounts::list),
                 route(
                                 "CreateAccount",

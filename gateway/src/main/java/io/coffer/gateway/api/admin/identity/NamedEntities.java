@@ -13,6 +13,8 @@ import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Scope;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.Principal;
 import java.util.List;
@@ -93,6 +95,20 @@ public final class NamedEntities {
             throws RequestException {
         reach.require(
                 request, entities.about(caller, entity), account, action, entity.arn(), orSelf ? entity.id() : null);
+    }
+
+    /** Whether an answer may include the facts that this action shows about an entity. */
+    boolean shows(AdminRequest request, Account account, Entity entity, String route, String action)
+            throws RequestException {
+        try {
+            require(request, request.caller(), account, entity, action, entity instanceof User);
+            return !Scope.isDenied(request.caller(), route);
+        } catch (RequestException e) {
+            if (e.error() != RequestError.ACCESS_DENIED) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     static String arn(Account account, EntityKind kind, String name) {

@@ -5,9 +5,12 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.EntityInfo;
 import io.coffer.common.metadata.identity.EntityKind;
+import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.Permissions;
 import io.coffer.common.metadata.identity.PolicyHolder;
+import io.coffer.common.metadata.identity.Role;
+import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.EntityLimits;
 import io.coffer.gateway.access.identity.ManagedPolicies;
@@ -18,6 +21,7 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -26,6 +30,7 @@ import java.util.function.BiFunction;
 final class PolicyOperations {
     private static final String POLICY_KEY = "iam:PolicyARN";
     private static final String BOUNDARY_KEY = "iam:PermissionsBoundary";
+    private static final int MAX_NAMED = 100;
 
     private final Entities entities;
     private final ManagedPolicies policies;
@@ -81,10 +86,19 @@ final class PolicyOperations {
 
     EntityJson.ShownPolicy show(AdminRequest request) throws AdminException, RequestException {
         ManagedPolicy policy = allowed(request);
-        AccountId account = named.account(request).id();
+        Account account = named.account(request);
+        boolean names = named.shows(request, account, policy, "GetPolicy", "iam:ListEntitiesForPolicy");
         long attachments = 0;
-        for (EntityKind kind : List.of(EntityKind.USER, EntityKind.GROUP, EntityKind.ROLE)) {
-            attachments += entities.count(kind, account, policy.id());
+        List<EntityJson.PolicyUse> uses = new ArrayList<>();
+        for (Class<? extends PolicyHolder> type : List.of(User.class, Group.class, Role.class)) {
+            attachments += entities.count(Entities.kindOf(type), account.id(), policy.id());
+            if (names) {
+                for (PolicyHolder holder : entities.linkedTo(type, account.id(), policy.id(), "", MAX_NAMED)
+                        .items()) {
+                    boolean boundary = !holder.permissions().attached().contains(policy.id());
+                    uses.add(new EntityJson.PolicyUse(holder.kind().word(), holder.name(), boundary));
+                }
+            }
         }
         return new EntityJson.ShownPolicy(
                 policy.name(),
@@ -92,6 +106,7 @@ final class PolicyOperations {
                 policy.info().description(),
                 ManagedPolicy.isBuiltIn(policy.id()),
                 attachments,
+                uses,
                 EntityJson.document(policy.document()));
     }
 

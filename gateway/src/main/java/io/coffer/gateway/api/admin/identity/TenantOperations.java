@@ -1,40 +1,88 @@
 package io.coffer.gateway.api.admin.identity;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.Tenant;
+import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.gateway.access.identity.Tenants;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.usage.UsageReports;
+import io.coffer.gateway.store.metadata.Pages;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Tenants in the admin interface. Thread-safe. */
 final class TenantOperations {
     private final Tenants tenants;
+    private final Holdings holdings;
     private final AdminScopeCheck reach;
 
-    TenantOperations(AdminParts parts, AdminScopeCheck reach) {
+    TenantOperations(AdminParts parts, AdminScopeCheck reach, Holdings holdings) {
+        this.holdings = holdings;
         this.tenants = parts.identities().tenants();
         this.reach = reach;
     }
 
-    record ListedTenant(String name, String description, boolean enabled, String created) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record ListedTenant(
+            String name,
+            String description,
+            boolean enabled,
+            String created,
+
+            @Meaning("With details: the number of its accounts.") @Nullable
+            Integer accounts,
+
+            @Meaning(Holdings.STORED) @Nullable Long storedBytes,
+            @Meaning(Holdings.QUOTA) @Nullable Long quotaBytes,
+            @Meaning(Holdings.STATE) @Nullable String quotaState) {
         static ListedTenant of(Tenant tenant) {
+            return of(tenant, null, Holdings.Holding.UNKNOWN);
+        }
+
+        static ListedTenant of(Tenant tenant, @Nullable Integer accounts, Holdings.Holding held) {
             return new ListedTenant(
-                    tenant.name(), tenant.description(), tenant.enabled(), Times.text(tenant.createdMillis()));
+                    tenant.name(),
+                    tenant.description(),
+                    tenant.enabled(),
+                    Times.text(tenant.createdMillis()),
+                    accounts,
+                    held.storedBytes(),
+                    held.quotaBytes(),
+                    held.quotaState());
         }
     }
 
-    Page<ListedTenant> list(AdminRequest request) throws AdminException, RequestException {
-        if (request.scope() == Scope.CLUSTER) {
-            return Page.of(tenants.list(request.parameter("after"), request.limit()), ListedTenant::of);
+    Page<ListedTenant> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        String own = request.scope() == Scope.CLUSTER
+                ? ""
+                : request.caller().account().tenant();
+        var held = holdings.read(request, own, UsageReports.By.TENANT);
+        boolean counts = request.switchedOn("details") && !Scope.isDenied(request.caller(), "ListAccounts");
+        Map<String, Integer> accounts = new HashMap<>();
+        if (counts) {
+            Pages.forEach(
+                    after -> tenants.accounts(own, after, AdminRequest.MAX_LIMIT),
+                    account -> accounts.merge(account.tenant(), 1, Integer::sum));
         }
-        return Page.all(List.of(
-                ListedTenant.of(reach.tenant(request, request.caller().account().tenant()))));
+        Function<Tenant, ListedTenant> row = tenant -> ListedTenant.of(
+                tenant,
+                counts ? accounts.getOrDefault(tenant.name(), 0) : null,
+                held.apply(new QuotaHolder.OfTenant(tenant.name())));
+        return request.scope() == Scope.CLUSTER
+                ? Page.of(tenants.list(request.parameter("after"), request.limit()), row)
+                : Page.all(List.of(row.apply(reach.tenant(request, own))));
     }
 
     ListedTenant create(AdminRequest request) throws AdminException, RequestException {

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.identity.Entities;
+import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.identity.Passwords;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.share.Party;
@@ -22,12 +23,16 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Users in the admin interface. Thread-safe. */
 final class UserOperations {
+    private final Identities identities;
     private final Entities entities;
     private final AccessKeys keys;
     private final Passwords passwords;
@@ -36,6 +41,7 @@ final class UserOperations {
     private final AdminScopeCheck reach;
 
     UserOperations(AdminParts parts, NamedEntities named, AdminScopeCheck reach, Federation federation) {
+        this.identities = parts.identities();
         this.entities = parts.identities().entities();
         this.keys = parts.identities().keys();
         this.passwords = parts.identities().passwords();
@@ -45,9 +51,13 @@ final class UserOperations {
     }
 
     Page<EntityJson.ListedUser> list(AdminRequest request) throws AdminException, RequestException {
-        AccountId account = named.listable(request, EntityKind.USER);
-        return Page.of(
-                matching(request, account, request.parameter("after"), request.limit()), EntityJson.ListedUser::of);
+        named.listable(request, EntityKind.USER);
+        return page(
+                request,
+                named.account(request),
+                request.parameter("after"),
+                request.limit(),
+                EntityJson.ListedUser::of);
     }
 
     Page<EntityJson.FoundUser> search(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -56,10 +66,30 @@ final class UserOperations {
                 request.parameter("tenant"),
                 request.parameter("after"),
                 (account, after, limit) -> mayList(request, account)
-                        ? Page.of(
-                                matching(request, account.id(), after, limit),
-                                user -> EntityJson.FoundUser.of(account, user))
+                        ? page(
+                                request,
+                                account,
+                                after,
+                                limit,
+                                (user, details) -> EntityJson.FoundUser.of(account, user, details))
                         : Page.all(List.of()));
+    }
+
+    private <T> Page<T> page(
+            AdminRequest request,
+            Account account,
+            String after,
+            int limit,
+            BiFunction<User, EntityJson.@Nullable UserDetails, T> toJson)
+            throws AdminException, RequestException {
+        boolean detailed = request.switchedOn("details");
+        var page = matching(request, account.id(), after, limit);
+        UserLinks links = new UserLinks(identities, named, request, account, detailed ? page.items() : List.of());
+        List<T> items = new ArrayList<>();
+        for (User user : page.items()) {
+            items.add(toJson.apply(user, detailed ? links.details(user) : null));
+        }
+        return Page.of(items, page.next());
     }
 
     /** A policy that denies listing an account's users hides them from a search too. */
@@ -111,7 +141,9 @@ final class UserOperations {
                 user.password() != null,
                 user.origin(),
                 Times.text(user.info().createdMillis()),
+                EntityJson.lastSignIn(user),
                 named.names(user.groups()),
+                new UserLinks(identities, named, request, named.account(request), List.of(user)).groupPolicies(user),
                 named.names(user.permissions().attached()),
                 EntityJson.inline(user),
                 named.boundary(user));
@@ -163,7 +195,7 @@ final class UserOperations {
             }
             passwords.verify(Party.of(request.caller().account()), user, old);
         }
-        passwords.set(request.caller(), user, password, false);
+        passwords.set(request.caller(), user, password, request.flag("temporary"));
     }
 
     void removePassword(AdminRequest request) throws AdminException, RequestException {

@@ -66,7 +66,7 @@ record ListedQuota(
                 limit(limits.buckets()),
                 limits.buckets() == QuotaLimits.UNLIMITED ? null : use.buckets(),
                 limits.softPercent(),
-                use.isFull() ? "FULL" : use.isAtSoftLevel() ? "WARNING" : "OK",
+                use.state(),
                 limits.setBy());
     }
 

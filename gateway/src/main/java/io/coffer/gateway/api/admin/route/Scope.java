@@ -62,4 +62,14 @@ public enum Scope {
             throw new RequestException(RequestError.ACCESS_DENIED, verdict.why());
         }
     }
+
+    /** Whether a policy denies a route to an operator, whose facts must then stay out of other answers too. */
+    public static boolean isDenied(Caller caller, String route) {
+        try {
+            requireNotDenied(caller, "admin:" + route, "*");
+            return false;
+        } catch (RequestException denied) {
+            return true;
+        }
+    }
 }
