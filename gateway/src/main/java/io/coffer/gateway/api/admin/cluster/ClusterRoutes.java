@@ -184,6 +184,7 @@ public final class ClusterRoutes {
     private static List<Route> disks(DiskOperations disks, OrphanOperations orphans) {
         return List.of(
                 route("ListDisks", "GET disks", READ_ONLY, "Lists the disks.")
+                        .query(Field.flag("data", "Also asks the dataservers how much data each disk holds."))
                         .lists(DiskOperations.ListedDisk.class, disks::list),
                 route(
                                 "ReplaceDisk",

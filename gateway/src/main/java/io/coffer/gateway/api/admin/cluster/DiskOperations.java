@@ -25,6 +25,7 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.health.DiskStates;
 import io.coffer.gateway.feature.health.HardwareInventory;
+import io.coffer.gateway.feature.health.RepairSurvey;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,6 +36,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Disks in the admin interface: which there are, why one isn't healthy, and what an operator says of them. Thread-safe. */
 final class DiskOperations {
@@ -74,6 +76,11 @@ final class DiskOperations {
             long totalBytes,
             long freeBytes,
 
+            @Meaning(
+                    "The part of the used space that holds chunks; null without data=true, or if its node does not answer.")
+            @Nullable
+            Long dataBytes,
+
             @Meaning("Whether it only keeps an empty path from becoming a disk after an adoption.")
             boolean placeholder,
 
@@ -93,20 +100,26 @@ final class DiskOperations {
             @Meaning("The health of its drive according to SMART, which never changes its state.")
             Condition smart) {}
 
-    Page<ListedDisk> list(AdminRequest request) throws RefusedException, RequestException {
-        return Page.all(listed(map(), _ -> true));
+    Page<ListedDisk> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        ClusterMap map = map();
+        Map<DiskId, Long> data = new HashMap<>();
+        if (request.switchedOn("data")) {
+            RepairSurvey.ask(map, statuses).disks().forEach(status -> data.put(status.disk(), status.liveBytes()));
+        }
+        return Page.all(listed(map, data, _ -> true));
     }
 
     /** Those that aren't healthy. */
     List<ListedDisk> troubled(ClusterMap map) throws RequestException {
-        return listed(map, disk -> disk.state() != Disk.State.HEALTHY);
+        return listed(map, Map.of(), disk -> disk.state() != Disk.State.HEALTHY);
     }
 
     List<ListedDisk> of(ClusterMap map, Host host) throws RequestException {
-        return listed(map, disk -> host.nodes().contains(map.nodes().get(disk.node())));
+        return listed(map, Map.of(), disk -> host.nodes().contains(map.nodes().get(disk.node())));
     }
 
-    private List<ListedDisk> listed(ClusterMap map, Predicate<Disk> wanted) throws RequestException {
+    private List<ListedDisk> listed(ClusterMap map, Map<DiskId, Long> data, Predicate<Disk> wanted)
+            throws RequestException {
         Map<NodeId, Optional<List<DiskStatus>>> told = new HashMap<>();
         Map<DiskId, Integer> volumes = countByDisk(map.volumes().values().stream());
         Map<DiskId, Integer> unreadable =
@@ -140,6 +153,7 @@ final class DiskOperations {
                             disk.slow() && disk.isInUse(map.nodes().get(disk.node())),
                             disk.totalBytes(),
                             disk.freeBytes(),
+                            data.get(disk.id()),
                             disk.isPlaceholder(),
                             volumes.getOrDefault(disk.id(), 0),
                             unreadable.getOrDefault(disk.id(), 0),
