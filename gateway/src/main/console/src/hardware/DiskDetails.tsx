@@ -1,6 +1,7 @@
-import { Code, Text } from "@mantine/core";
+import { Anchor, Code, Text } from "@mantine/core";
+import { Link } from "react-router";
 import { admin } from "../api/admin";
-import { bytes, count, sentence } from "../language/format";
+import { count, sentence } from "../language/format";
 import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
 import { ChangeClass } from "./ChangeClass";
@@ -9,10 +10,10 @@ import { AdoptDisk, DataEffect, RemoveDisk, ReplaceDisk, RetireDisk } from "./di
 import { type Disk, diskName, type Node } from "./inventory";
 import { Drain, DrainProgress } from "./outOfService";
 import type { PanelProps } from "./Panel";
-import { Action, ConditionBadge, NodeLink } from "./parts";
+import { Action, ConditionBadge, panelOfHost, spaceFacts } from "./parts";
 import { t } from "./texts";
 
-export function DiskDetails({ disk, node, inventory, open, leave }: PanelProps & { disk: Disk; node: Node }) {
+export function DiskDetails({ disk, node, host, inventory, open, leave }: PanelProps & { disk: Disk; node: Node }) {
   const { single } = inventory;
   const failed = disk.state === "FAILED";
   const inUse = !failed && node.state === "UP";
@@ -25,10 +26,13 @@ export function DiskDetails({ disk, node, inventory, open, leave }: PanelProps &
         facts={[
           [t.state, <ConditionBadge key="state" of={disk} />],
           disk.reason !== "" && [t.reason, sentence(disk.reason)],
-          !single && [t.node, <NodeLink key="node" node={node} />],
-          !single && [t.location, node.location || t.noLocation],
-          !failed && [t.used, t.usedOf(bytes(disk.totalBytes - disk.freeBytes), bytes(disk.totalBytes))],
-          !failed && [t.free, bytes(disk.freeBytes)],
+          !single && [
+            t.host.one,
+            <Anchor key="host" component={Link} to={panelOfHost(host)}>
+              {host.name}
+            </Anchor>,
+          ],
+          ...spaceFacts([disk]),
           disk.shownClass !== "" && [t.diskClass, disk.shownClass],
           [t.volumes, count(disk.volumes)],
           [t.id, <Code key="id">{disk.diskId}</Code>],

@@ -3,11 +3,12 @@ import { BookMarked } from "lucide-react";
 import { Link } from "react-router";
 import { type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
-import { bytes, count, sentence } from "../language/format";
+import { sentence } from "../language/format";
+import { bytesColumn, numberColumn, stateColumn, textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
 import { address } from "../ui/useParameter";
-import { Name, State } from "../ui/values";
+import { State, type Tone } from "../ui/values";
 import { LIVE, type Node } from "./inventory";
 import { Partitions } from "./Partitions";
 import { t } from "./texts";
@@ -25,14 +26,13 @@ export function Groups({ nodes }: { nodes: Node[] }) {
   const query = useAdmin("get", "/v1/metaservers", { params: { query: { splits: true } } }, LIVE);
   const up = new Set(nodes.filter((node) => node.state === "UP").map((node) => node.label));
   const isCurrent = (group: MetadataGroup, member: string) => up.has(member) && !group.behind.includes(member);
-  const health = (group: MetadataGroup) => {
+  const health = (group: MetadataGroup): [Tone, string] => {
     const current = group.members.filter((member) => isCurrent(group, member)).length;
     const spare = current - Math.floor(group.members.length / 2) - 1;
-    if (spare < 0) return <State tone="bad">{t.noMajority}</State>;
-    return (
-      <State tone={spare > 0 && current === group.members.length ? "good" : "warning"}>{t.tolerates(spare)}</State>
-    );
+    if (spare < 0) return ["bad", t.noMajority];
+    return [spare > 0 && current === group.members.length ? "good" : "warning", t.tolerates(spare)];
   };
+  const name = (group: MetadataGroup) => (group.kind === "system" ? t.systemGroup : t.bucketGroup(group.groupId));
   const members = (group: MetadataGroup) => (
     <Group gap={4} py={4}>
       {group.members.map((member) => (
@@ -61,38 +61,19 @@ export function Groups({ nodes }: { nodes: Node[] }) {
       <Text size="sm" c="dimmed" maw={760}>
         {t.groupsText}
       </Text>
-      <DataTable
+      <DataTable<MetadataGroup>
         label={t.groups}
         rows={rowsOf(query, (answer) => answer.items)}
         rowKey={(group) => group.groupId}
         empty={<Empty icon={BookMarked} title={t.noGroups} text={t.noGroupsText} />}
         columns={[
-          {
-            title: t.group,
-            width: 130,
-            cell: (group) => (group.kind === "system" ? t.systemGroup : t.bucketGroup(group.groupId)),
-          },
-          { title: t.state, width: 210, wideOnly: true, cell: health },
+          textColumn(t.group, name, { width: 110 }),
+          stateColumn(t.state, health, { width: 190, wideOnly: true }),
           { title: t.members, cell: members },
-          { title: t.groupSize, width: 100, wideOnly: true, cell: (group) => bytes(group.sizeBytes) },
-          {
-            title: t.groupLoad,
-            width: 110,
-            wideOnly: true,
-            cell: (group) => (group.currentRequestsPerSecond === null ? "–" : count(group.currentRequestsPerSecond)),
-          },
-          {
-            title: t.partitions,
-            width: 110,
-            wideOnly: true,
-            cell: (group) => (group.partitions === null ? "–" : count(group.partitions)),
-          },
-          {
-            title: t.leader,
-            width: 150,
-            wideOnly: true,
-            cell: (group) => (group.currentLeader ? <Name>{group.currentLeader}</Name> : "–"),
-          },
+          bytesColumn(t.groupSize, (group) => group.sizeBytes, { wideOnly: true }),
+          numberColumn(t.groupLoad, (group) => group.currentRequestsPerSecond, { wideOnly: true }),
+          numberColumn(t.partitions, (group) => group.partitions, { wideOnly: true }),
+          textColumn(t.leader, (group) => group.currentLeader, { width: 170, wideOnly: true }),
         ]}
       />
       <Partitions />

@@ -1,47 +1,62 @@
-import { Alert, Checkbox, Group, Text, Title } from "@mantine/core";
-import { CircleCheck, TriangleAlert } from "lucide-react";
+import { Checkbox, Text, Title } from "@mantine/core";
 import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
-import { bytes, count, exactTime, sentence } from "../language/format";
+import { bytes, count, exactTime } from "../language/format";
 import { AsCommand, Snippet, shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
 import { act } from "../ui/notices";
 import { common } from "../ui/texts";
-import { Facts, State } from "../ui/values";
-import { spaceOf } from "./inventory";
-import { Drain, Maintenance } from "./outOfService";
+import { Facts } from "../ui/values";
+import { HostDevices, HostFaults } from "./Devices";
+import type { Host, Node } from "./inventory";
+import { Drain, DrainState, Maintenance } from "./outOfService";
 import type { PanelProps } from "./Panel";
-import { Action, ConditionBadge, DiskRows, NodeLink } from "./parts";
+import { Process } from "./Process";
+import { Action, ConditionBadge, rowOfDisk, spaceFacts, UseRows } from "./parts";
 import { t } from "./texts";
-
-type Host = Schema["ListedHost"];
 
 /** A node's id stays with the host when a successor takes its name. */
 const pathOf = (host: Host) => ({ host: host.nodeIds[0] ?? host.name });
 
-export function HostDetails({ host, inventory, open }: PanelProps & { host: Host }) {
-  const nodes = inventory.nodes.filter((node) => host.nodeIds.includes(node.nodeId));
-  const disks = nodes.flatMap((node) => node.disks);
-  const [used, total] = spaceOf(disks);
-  const path = pathOf(host);
-  const up = host.state === "UP";
-  const undrain = () => admin.POST("/v1/hosts/{host}/undrain", { params: { path } });
+export function HostDetails({ unfolded, ...props }: PanelProps & { unfolded?: Node }) {
+  const { host, inventory } = props;
+  // Every dataserver of a host reports the same sensors.
+  const reporter = host.nodes.find((node) => node.role === "dataserver" && node.state === "UP");
   return (
     <>
       <Facts
         facts={[
-          [
-            t.state,
-            <State key="state" tone={up ? "good" : "bad"}>
-              {up ? t.host.up : host.state === "DOWN" ? t.conditions.down : t.host.partlyDown}
-            </State>,
-          ],
-          [t.location, host.location],
-          total > 0 && [t.used, t.usedOf(bytes(used), bytes(total))],
+          [t.state, <ConditionBadge key="state" of={host} />],
+          !!host.downSince && [t.downSince, exactTime(host.downSince)],
+          !inventory.single && [t.location, host.location],
+          ...spaceFacts(host.disks),
         ]}
       />
+      {host.state !== "UP" && <Text size="sm">{t.advice[host.condition]}</Text>}
+      {reporter && <HostFaults node={reporter} />}
       <Progress host={host} />
-      {nodes.every((node) => node.state !== "LOST") && (
+      {host.disks.length > 0 && <Title order={3}>{t.disks}</Title>}
+      <UseRows rows={host.disks.map(rowOfDisk)} />
+      {!inventory.single && (
+        <>
+          <Actions {...props} />
+          <Title order={3}>{t.host.processes}</Title>
+          {host.nodes.map((node) => (
+            <Process key={node.nodeId} node={node} unfolded={node === unfolded} {...props} />
+          ))}
+        </>
+      )}
+      {reporter && <HostDevices node={reporter} />}
+    </>
+  );
+}
+
+function Actions({ host, open }: PanelProps) {
+  const path = pathOf(host);
+  const undrain = () => admin.POST("/v1/hosts/{host}/undrain", { params: { path } });
+  return (
+    <>
+      {host.nodes.every((node) => node.state !== "LOST") && (
         <Maintenance
           noun="Host"
           name={host.name}
@@ -82,45 +97,18 @@ export function HostDetails({ host, inventory, open }: PanelProps & { host: Host
       >
         {t.host.removeEffect}
       </Action>
-      <Title order={3} mt="sm">
-        {t.host.roles}
-      </Title>
-      {nodes.map((node) => (
-        <Group key={node.nodeId} gap="xs" wrap="nowrap">
-          <NodeLink node={node} />
-          <Text size="sm" c="dimmed" ml="auto" flex="none">
-            {node.role}
-          </Text>
-          <Group flex="none">
-            <ConditionBadge of={node} />
-          </Group>
-        </Group>
-      ))}
-      <DiskRows disks={disks} />
     </>
   );
 }
 
 function Progress({ host }: { host: Host }) {
   if (host.task === "AWAITING_SUCCESSOR") return <Text size="sm">{t.host.awaitsSuccessor}</Text>;
-  if (host.task === "DRAINED") {
-    return (
-      <Alert color="green" icon={<CircleCheck />}>
-        {t.drainEmpty}
-      </Alert>
-    );
-  }
-  if (host.task !== "DRAINING" && host.task !== "LEAVING") return null;
+  if (!host.task || host.task === "MAINTENANCE") return null;
+  const left = t.host.left(count(host.volumes), bytes(host.leftBytes), count(host.groups));
   return (
-    <>
-      {host.task === "LEAVING" && <Text size="sm">{t.host.leaving}</Text>}
-      <Text size="sm">{t.host.left(count(host.volumes), bytes(host.leftBytes), count(host.groups))}</Text>
-      {host.obstacle && (
-        <Alert color="yellow" icon={<TriangleAlert />} title={t.drainBlocked} className="wraps">
-          {sentence(host.obstacle)}
-        </Alert>
-      )}
-    </>
+    <DrainState done={host.task === "DRAINED"} obstacle={host.obstacle}>
+      {host.task === "LEAVING" && t.host.leaving} {left}
+    </DrainState>
   );
 }
 

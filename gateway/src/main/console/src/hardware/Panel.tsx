@@ -2,50 +2,52 @@ import { Drawer, Stack } from "@mantine/core";
 import { useFocusReturn } from "@mantine/hooks";
 import { CircleOff } from "lucide-react";
 import { useSearchParams } from "react-router";
-import { useAdmin } from "../api/admin";
+
 import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
-import { Failure } from "../ui/Failure";
+
 import { common } from "../ui/texts";
 import { DiskDetails } from "./DiskDetails";
 import { HostDetails } from "./HostDetails";
-import { diskName, type Inventory, LIVE } from "./inventory";
-import { NodeDetails } from "./NodeDetails";
+import { diskName, type Host, type Inventory } from "./inventory";
+
 import { t } from "./texts";
 
 export interface PanelProps {
   inventory: Inventory;
+  host: Host;
   open: ReturnType<typeof useDialog>[1];
   /** Closes the dialog and the panel, after which the page shows the progress of repair. */
   leave: () => void;
 }
 
-/** The details of the disk, node or host that the address names. A host is named by its name or by the id of a node. */
+/** The details of the host or disk that the address names. The address of a node opens its host. */
 export function Panel(inventory: Inventory) {
   const [parameters, setParameters] = useSearchParams();
   const [dialog, open] = useDialog();
-  const [diskId, named] = [parameters.get("disk"), parameters.get("node")];
-  const hostName = parameters.get("host");
-  const hosts = useAdmin("get", "/v1/hosts", {}, { ...LIVE, enabled: Boolean(hostName) });
-  const opened = Boolean(diskId || named || hostName);
+  const [diskId, nodeName, hostName] = ["disk", "node", "host"].map((name) => parameters.get(name));
+  const opened = Boolean(diskId || nodeName || hostName);
   useFocusReturn({ opened });
   if (!opened) return null;
-  const host = hosts.data?.items.find((each) => [each.name, ...each.nodeIds].includes(hostName ?? "?"));
-  const isGone = hostName ? hosts.data && !host : true;
-  const disk = inventory.nodes.flatMap((node) => node.disks).find((each) => each.diskId === diskId);
-  const node = inventory.nodes.find((each) => [each.nodeId, each.name].includes(disk?.nodeId ?? named ?? "?"));
+  const disk = inventory.disks.find((each) => each.diskId === diskId);
+  const node = inventory.nodes.find((each) => [each.nodeId, each.name].includes(disk?.nodeId ?? nodeName ?? "?"));
+  const host = inventory.hosts.find((each) =>
+    [each.name, each.location, ...each.nodeIds].includes(node?.nodeId ?? hostName ?? "?"),
+  );
   const leave = () => {
     open(() => null);
     setParameters({});
   };
-  const props = { inventory, open, leave };
+  const props = host && { inventory, host, open, leave };
   return (
     <>
       <Drawer
+        // A new drawer takes the focus, which would otherwise vanish with the link that was followed.
+        key={diskId}
         opened
         position="right"
-        size={480}
-        title={disk ? t.diskTitle(diskName(disk)) : host ? t.host.title(host.name) : (node?.label ?? t.hardware)}
+        size={520}
+        title={disk ? t.diskTitle(diskName(disk)) : (host?.name ?? t.hardware)}
         onClose={leave}
         closeOnEscape={!dialog}
         closeButtonProps={{ "aria-label": common.close }}
@@ -53,10 +55,9 @@ export function Panel(inventory: Inventory) {
         classNames={{ title: "mantine-Modal-title" }}
       >
         <Stack gap="sm">
-          {host && <HostDetails host={host} {...props} />}
-          {hostName && hosts.error && <Failure error={hosts.error} />}
-          {!node && isGone && <Empty icon={CircleOff} title={t.gone} text={t.goneText} />}
-          {node && (disk ? <DiskDetails disk={disk} node={node} {...props} /> : <NodeDetails node={node} {...props} />)}
+          {!host && <Empty icon={CircleOff} title={t.gone} text={t.goneText} />}
+          {props && !disk && <HostDetails unfolded={node} {...props} />}
+          {props && disk && node && <DiskDetails disk={disk} node={node} {...props} />}
         </Stack>
       </Drawer>
       {dialog}

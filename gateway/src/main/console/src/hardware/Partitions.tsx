@@ -3,37 +3,28 @@ import { TriangleAlert } from "lucide-react";
 import { useState } from "react";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
-import { bytes, count, sentence } from "../language/format";
+import { sentence } from "../language/format";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
+import { bytesColumn, numberColumn, textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { Section } from "../ui/Page";
 import { useParameter } from "../ui/useParameter";
-import { Name } from "../ui/values";
 import { CutButtons } from "./AutomaticCuts";
 import { LIVE } from "./inventory";
 import { t } from "./texts";
 
 type Partition = Schema["ListedPartition"];
 
-const keyOr = (key: string, otherwise: string) => (key ? <Name>{key}</Name> : otherwise);
-const figure = (value: number | null, format: (value: number) => string) => (value === null ? "–" : format(value));
-
 const COLUMNS: Column<Partition>[] = [
-  { title: t.fromKey, cell: (one) => keyOr(one.startKey, "–") },
-  { title: t.beforeKey, wideOnly: true, cell: (one) => keyOr(one.endKey, "–") },
-  { title: t.group, width: 130, cell: (one) => t.bucketGroup(one.groupId) },
-  { title: t.partitionRows, width: 110, alignRight: true, cell: (one) => figure(one.rows, count) },
-  { title: t.groupSize, width: 100, alignRight: true, wideOnly: true, cell: (one) => figure(one.bytes, bytes) },
-  {
-    title: t.groupLoad,
-    width: 110,
-    alignRight: true,
-    wideOnly: true,
-    cell: (one) => figure(one.requestsPerSecond, count),
-  },
-  { title: t.nextCut, wideOnly: true, cell: (one) => keyOr(one.nextCut, "–") },
+  textColumn(t.fromKey, (one) => one.startKey),
+  textColumn(t.beforeKey, (one) => one.endKey, { wideOnly: true }),
+  textColumn(t.group, (one) => t.bucketGroup(one.groupId), { width: 130 }),
+  numberColumn(t.partitionRows, (one) => one.rows),
+  bytesColumn(t.groupSize, (one) => one.bytes, { wideOnly: true }),
+  numberColumn(t.groupLoad, (one) => one.requestsPerSecond, { wideOnly: true }),
+  textColumn(t.nextCut, (one) => one.nextCut, { wideOnly: true }),
 ];
 
 /** The partitions of the bucket that the page's address names. */

@@ -5,12 +5,13 @@ import { admin, type Schema, useAdmin } from "../api/admin";
 import { bytes, duration, percent } from "../language/format";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
+import { numberColumn, textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { Dialog, FormDialog, useDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
 import { act } from "../ui/notices";
 import { common } from "../ui/texts";
-import { Facts, Name, State, type Tone } from "../ui/values";
+import { Facts, State, type Tone } from "../ui/values";
 import { diskName, type Inventory, LIVE } from "./inventory";
 import { t } from "./texts";
 
@@ -22,7 +23,7 @@ const SELDOM = { ...LIVE, refetchInterval: 10_000 };
 
 const LIMITED: [Tone, string, string] = ["warning", t.unbalanced, t.rebalanceLimited];
 const STATES: Record<string, [tone: Tone, headline: string, explanation: string]> = {
-  BALANCED: ["good", t.balanced, ""],
+  BALANCED: ["neutral", t.balanced, ""],
   RUNNING: ["neutral", t.rebalancing, t.rebalanceRunning],
   WAITING: ["neutral", t.rebalanceWaits, t.rebalanceWaiting],
   PAUSED: ["warning", t.rebalanceIsPaused, t.rebalancePaused],
@@ -85,23 +86,13 @@ function Plan({ stored, inventory, onClose }: { stored: string; inventory: Inven
   const { may } = useSession();
   const [prefer, setPrefer] = useState(stored);
   const query = useAdmin("post", "/v1/rebalance/plan", { body: { prefer } }, { placeholderData: keepPreviousData });
-  const paths = new Map(inventory.nodes.flatMap((node) => node.disks.map((disk) => [disk.diskId, diskName(disk)])));
+  const paths = new Map(inventory.disks.map((disk) => [disk.diskId, diskName(disk)]));
+  const hosts = new Map(inventory.hosts.flatMap((host) => host.disks.map((disk) => [disk.diskId, host.name])));
   const columns: Column<Outcome>[] = [
-    {
-      title: t.disk,
-      cell: (disk) => (
-        <>
-          <Name>{paths.get(disk.diskId) ?? disk.path}</Name>
-          {!inventory.single && (
-            <Text size="xs" c="dimmed" truncate>
-              {disk.node}
-            </Text>
-          )}
-        </>
-      ),
-    },
-    { title: t.used, width: 72, alignRight: true, cell: (disk) => percent(disk.usedPercent / 100) },
-    { title: t.afterwards, width: 100, alignRight: true, cell: (disk) => percent(disk.plannedPercent / 100) },
+    textColumn(t.host.one, (disk) => hosts.get(disk.diskId), { hideIfUniform: true }),
+    textColumn(t.disk, (disk) => paths.get(disk.diskId) ?? disk.path),
+    numberColumn(t.used, (disk) => disk.usedPercent / 100, { format: percent, width: 80 }),
+    numberColumn(t.afterwards, (disk) => disk.plannedPercent / 100, { format: percent }),
   ];
   const content = (
     <>

@@ -16,27 +16,30 @@ import {
 import type { Schema } from "../api/admin";
 import type { Tone } from "../ui/values";
 
-/** How the state of a disk or node is drawn. Those that are `urgent` wait for an operator. */
+/** How the state of a host, process or disk is drawn. */
 export const CONDITIONS = {
-  healthy: { tone: "good", icon: Check, urgent: false },
-  rebuilding: { tone: "warning", icon: RefreshCw, urgent: false },
-  draining: { tone: "neutral", icon: ArrowUpFromLine, urgent: false },
-  drainBlocked: { tone: "warning", icon: ArrowUpFromLine, urgent: true },
-  drained: { tone: "neutral", icon: CircleDashed, urgent: true },
-  maintenance: { tone: "neutral", icon: Wrench, urgent: false },
-  failing: { tone: "warning", icon: HeartCrack, urgent: true },
-  faulty: { tone: "warning", icon: HeartCrack, urgent: true },
-  slow: { tone: "warning", icon: Snail, urgent: true },
-  nearlyFull: { tone: "warning", icon: TriangleAlert, urgent: false },
-  full: { tone: "warning", icon: Lock, urgent: true },
-  readOnly: { tone: "warning", icon: Lock, urgent: true },
-  placeholder: { tone: "neutral", icon: CircleDashed, urgent: true },
-  unreachable: { tone: "bad", icon: Unplug, urgent: false },
-  down: { tone: "bad", icon: Unplug, urgent: true },
-  failed: { tone: "bad", icon: X, urgent: true },
-  lost: { tone: "bad", icon: Ban, urgent: true },
-  replaced: { tone: "neutral", icon: Ban, urgent: true },
-} satisfies Record<string, { tone: Tone; icon: LucideIcon; urgent: boolean }>;
+  healthy: { tone: "good", icon: Check },
+  rebuilding: { tone: "warning", icon: RefreshCw },
+  draining: { tone: "neutral", icon: ArrowUpFromLine },
+  drainBlocked: { tone: "warning", icon: ArrowUpFromLine },
+  drained: { tone: "neutral", icon: CircleDashed },
+  maintenance: { tone: "neutral", icon: Wrench },
+  failing: { tone: "warning", icon: HeartCrack },
+  faulty: { tone: "warning", icon: HeartCrack },
+  slow: { tone: "warning", icon: Snail },
+  nearlyFull: { tone: "warning", icon: TriangleAlert },
+  full: { tone: "warning", icon: Lock },
+  readOnly: { tone: "warning", icon: Lock },
+  placeholder: { tone: "neutral", icon: CircleDashed },
+  unreachable: { tone: "bad", icon: Unplug },
+  partlyDown: { tone: "bad", icon: Unplug },
+  diskFault: { tone: "warning", icon: TriangleAlert },
+  leaving: { tone: "neutral", icon: ArrowUpFromLine },
+  down: { tone: "bad", icon: Unplug },
+  failed: { tone: "bad", icon: X },
+  lost: { tone: "bad", icon: Ban },
+  replaced: { tone: "neutral", icon: Ban },
+} satisfies Record<string, { tone: Tone; icon: LucideIcon }>;
 
 export type Condition = keyof typeof CONDITIONS;
 
@@ -54,6 +57,22 @@ export function conditionOfNode(node: Schema["ListedNode"], faulty = false): Con
   if (node.state !== "UP") return "down";
   if (faulty) return "faulty";
   return node.draining ? "draining" : "healthy";
+}
+
+type Judged = { condition: Condition };
+
+const rank = ({ condition }: Judged) => ["bad", "warning", "neutral", "good"].indexOf(CONDITIONS[condition].tone);
+export const worstFirst = (a: Judged, b: Judged) => rank(a) - rank(b);
+
+/** A host that runs and has no task takes the worst condition of its processes and disks. */
+export function conditionOfHost({ state, task, obstacle }: Schema["ListedHost"], parts: Judged[]): Condition {
+  if (task === "MAINTENANCE") return "maintenance";
+  if (state !== "UP") return state === "DOWN" ? "down" : "partlyDown";
+  if (obstacle) return "drainBlocked";
+  if (task) return task === "DRAINING" ? "draining" : task === "DRAINED" ? "drained" : "leaving";
+  const worst = parts.toSorted(worstFirst)[0]?.condition ?? "healthy";
+  if (worst === "faulty" || worst === "rebuilding") return worst;
+  return ["bad", "warning"].includes(CONDITIONS[worst].tone) ? "diskFault" : "healthy";
 }
 
 export function conditionOfDisk(

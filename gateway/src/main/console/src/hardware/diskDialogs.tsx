@@ -39,10 +39,7 @@ export function DataEffect({ disks }: { disks: Disk[] }) {
 
 export function ReplaceDisk({ disk, node, single, ...closing }: Closing & { disk: Disk; node: Node; single: boolean }) {
   // The steps take a while, during which further disks may fail.
-  const current =
-    useInventory()
-      .data?.nodes.flatMap((each) => each.disks)
-      .find((each) => each.diskId === disk.diskId) ?? disk;
+  const current = useInventory().data?.disks.find((each) => each.diskId === disk.diskId) ?? disk;
   const onlyDisk = !single && node.disks.every((other) => other.diskId === disk.diskId || other.state === "FAILED");
   const replace = async () => {
     await admin.POST("/v1/disks/{disk}/replace", pathOf(disk));

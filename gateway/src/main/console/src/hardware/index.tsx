@@ -1,43 +1,101 @@
 import { Button } from "@mantine/core";
 import { Plus } from "lucide-react";
 import { Route, Routes } from "react-router";
-import { StateUnknown } from "../alarms/StateUnknown";
+
 import { bytes } from "../language/format";
+import { Verdict } from "../overview/Verdict";
 import { useSession } from "../session/useSession";
-import { useDialog } from "../ui/Dialog";
+import { Dialog, useDialog, useRequestedAction } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
 import { Page } from "../ui/Page";
 import { AddHost } from "./AddHost";
-import { Attention } from "./Attention";
 import { AddDisk } from "./diskDialogs";
 import { Floor } from "./Floor";
 import { Groups } from "./Groups";
 import "./hardware.css";
-import { spaceOf, useInventory } from "./inventory";
+import { type Inventory, useInventory } from "./inventory";
 import { LostVolumes } from "./LostVolumes";
-import { Nodes } from "./Nodes";
+import { HostList, SharedAddresses, Tokens } from "./lists";
 import { Panel } from "./Panel";
 import { Rebalance } from "./Rebalance";
 import { Repair } from "./Repair";
 import { t } from "./texts";
 
 const TABS = [
-  { title: t.disks, to: "/hardware" },
-  { title: t.nodes, to: "/hardware/nodes" },
+  { title: t.hosts, to: "/hardware" },
+  { title: t.hostList, to: "/hardware/nodes" },
   { title: t.groups, to: "/hardware/groups" },
 ];
 
 export default function Hardware() {
+  const query = useInventory();
+  const { data } = query;
+  const space = data?.capacity;
+  return (
+    <Page
+      title={t.hardware}
+      description={
+        space &&
+        t.summary(
+          data.hosts.length,
+          data.disks.length,
+          bytes(space.dataBytes),
+          bytes(space.freeBytes),
+          bytes(space.totalBytes),
+        )
+      }
+      actions={data && <Additions {...data} />}
+      tabs={data && !data.single ? TABS : undefined}
+    >
+      <Verdict page="/hardware" />
+      <Loaded query={{ ...query, error: data ? null : query.error }} height={320}>
+        {(inventory) => (
+          <Routes>
+            <Route
+              index
+              element={
+                <>
+                  <Repair />
+                  <LostVolumes />
+                  <Floor {...inventory} />
+                  <Rebalance {...inventory} />
+                </>
+              }
+            />
+            <Route
+              path="nodes"
+              element={
+                <>
+                  <HostList {...inventory} />
+                  <SharedAddresses />
+                  <Tokens />
+                </>
+              }
+            />
+            <Route path="groups" element={<Groups {...inventory} />} />
+          </Routes>
+        )}
+      </Loaded>
+      {data && <Panel {...data} />}
+    </Page>
+  );
+}
+
+function Additions({ nodes, single }: Inventory) {
   const { may } = useSession();
   const [dialog, open] = useDialog();
-  const query = useInventory();
-  const { nodes = [], single = true } = query.data ?? {};
-  const disks = nodes.flatMap((node) => node.disks);
-  const hosts = new Set(nodes.map((node) => node.location)).size;
-  const [used, total] = spaceOf(disks);
-  // The other tabs report an outage through their own queries.
-  const outdated = query.error && <StateUnknown error={query.error} />;
-  const actions = query.data && (
+  const addHost = () =>
+    open((close) =>
+      single ? (
+        <Dialog title={t.addHost} onClose={close}>
+          {t.singleTakesNoHost}
+        </Dialog>
+      ) : (
+        <AddHost nodes={nodes} onClose={close} />
+      ),
+    );
+  useRequestedAction("add-host", () => may("CreateJoinToken") && addHost());
+  return (
     <>
       {may("ReplaceDisk") && (
         <Button variant="default" onClick={() => open((close) => <AddDisk single={single} onClose={close} />)}>
@@ -45,51 +103,11 @@ export default function Hardware() {
         </Button>
       )}
       {!single && may("CreateJoinToken") && (
-        <Button leftSection={<Plus />} onClick={() => open((close) => <AddHost onClose={close} />)}>
+        <Button leftSection={<Plus />} onClick={addHost}>
           {t.addHost}
         </Button>
       )}
-    </>
-  );
-  return (
-    <Page
-      title={t.hardware}
-      description={query.data && t.summary(hosts, disks.length, bytes(total - used), bytes(total))}
-      actions={actions}
-      tabs={single ? undefined : TABS}
-    >
-      <Loaded query={{ ...query, error: query.data ? null : query.error }} height={320}>
-        {(inventory) => (
-          <>
-            <Routes>
-              <Route
-                index
-                element={
-                  <>
-                    <Repair />
-                    <LostVolumes />
-                    <Attention {...inventory} />
-                    <Rebalance {...inventory} />
-                    <Floor {...inventory} />
-                  </>
-                }
-              />
-              <Route
-                path="nodes"
-                element={
-                  <>
-                    {outdated}
-                    <Nodes nodes={nodes} />
-                  </>
-                }
-              />
-              <Route path="groups" element={<Groups nodes={nodes} />} />
-            </Routes>
-            <Panel {...inventory} />
-          </>
-        )}
-      </Loaded>
       {dialog}
-    </Page>
+    </>
   );
 }

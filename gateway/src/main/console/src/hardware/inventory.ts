@@ -1,5 +1,5 @@
 import { type Schema, useAdmin } from "../api/admin";
-import { type Condition, conditionOfDisk, conditionOfNode, isFaulty } from "./conditions";
+import { type Condition, conditionOfDisk, conditionOfHost, conditionOfNode, isFaulty } from "./conditions";
 import { t } from "./texts";
 
 /** The options of a query that follows the cluster while its page is open. */
@@ -24,7 +24,18 @@ export type Node = Schema["ListedNode"] & {
   disks: Disk[];
 };
 
+export type Host = Omit<Schema["ListedHost"], "disks"> & {
+  condition: Condition;
+  /** The beginning of the alarm about its outage. */
+  downSince?: string;
+  nodes: Node[];
+  disks: Disk[];
+};
+
 export interface Inventory {
+  hosts: Host[];
+  disks: Disk[];
+  capacity?: Schema["CapacityReport"] | null;
   nodes: Node[];
   /** Whether this is a single-node deployment, which no node can join or leave. */
   single: boolean;
@@ -39,14 +50,21 @@ export const isSingle = (nodes: { role: string }[]) => nodes.length === 1 && nod
 export const holdsDisk = (drive: Schema["ListedDrive"], disks: Schema["ListedDisk"][]) =>
   disks.some((disk) => disk.nodeId === drive.nodeId && disk.serial !== "" && disk.serial === drive.serial);
 
+function isOutageOf(host: Schema["ListedHost"], { kind, subject, nodeId }: Schema["ListedCause"]) {
+  if (kind === "SITE_DOWN" || kind === "RACK_DOWN") return host.location.startsWith(`${subject}/`);
+  return (kind === "HOST_DOWN" || kind === "NODE_DOWN") && host.nodeIds.includes(nodeId);
+}
+
 function inventoryOf(
+  listedHosts: Schema["ListedHost"][],
   nodes: Schema["ListedNode"][],
   disks: Schema["ListedDisk"][],
   filling: Set<string>,
   drains: Schema["ListedDrain"][],
   faults: { nodeId: string }[],
-  lacksRoom: boolean,
+  health: Schema["HealthReport"] | undefined,
 ): Inventory {
+  const lacksRoom = health?.alarms.some(({ kind }) => kind === "DISK_NEARLY_FULL");
   const single = isSingle(nodes);
   const classed = disks.some((disk) => disk.diskClass !== "default");
   const byNode = Map.groupBy(disks, (disk) => disk.nodeId);
@@ -71,16 +89,26 @@ function inventoryOf(
       })
       .sort((a, b) => Number(!a.path) - Number(!b.path) || inNaturalOrder(a.path, b.path)),
   });
-  return { single, nodes: nodes.map(complete).sort((a, b) => inNaturalOrder(a.label, b.label)) };
+  const all = nodes.map(complete).sort((a, b) => inNaturalOrder(a.label, b.label));
+  const hosts = listedHosts.map((host) => {
+    const nodes = all.filter((node) => host.nodeIds.includes(node.nodeId));
+    const disks = nodes.flatMap((node) => node.disks);
+    const condition = conditionOfHost(host, [...nodes, ...disks]);
+    const downSince = health?.causes.find((cause) => host.state !== "UP" && isOutageOf(host, cause))?.since;
+    return { ...host, name: single ? t.thisServer : host.name, nodes, disks, condition, downSince };
+  });
+  hosts.sort((a, b) => inNaturalOrder(a.location, b.location));
+  return { single, hosts, nodes: all, disks: all.flatMap((node) => node.disks), capacity: health?.capacity };
 }
 
-/** All nodes with their disks, as one query. */
-export function useInventory() {
-  const nodes = useAdmin("get", "/v1/nodes", {}, LIVE);
-  const disks = useAdmin("get", "/v1/disks", {}, LIVE);
-  const members = useAdmin("get", "/v1/repair", {}, LIVE).data?.members ?? [];
+/** All hosts with their processes and disks, as one query. */
+export function useInventory(pace = LIVE) {
+  const hosts = useAdmin("get", "/v1/hosts", {}, pace);
+  const nodes = useAdmin("get", "/v1/nodes", {}, pace);
+  const disks = useAdmin("get", "/v1/disks", { params: { query: { data: true } } }, pace);
+  const members = useAdmin("get", "/v1/repair", undefined, pace).data?.members ?? [];
   const enabled = disks.data?.items.some((disk) => disk.draining || disk.diskClass !== "default") ?? false;
-  const listed = useAdmin("get", "/v1/drains", {}, { ...LIVE, enabled }).data?.items ?? [];
+  const listed = useAdmin("get", "/v1/drains", {}, { ...pace, enabled }).data?.items ?? [];
   const drains = enabled ? listed : [];
   const drives = useAdmin("get", "/v1/drives", {}, SLOWLY).data?.items ?? [];
   const sensors = useAdmin("get", "/v1/sensors", {}, SLOWLY).data?.items ?? [];
@@ -90,22 +118,27 @@ export function useInventory() {
   ];
   const filling = members.filter(({ state }) => state === "REBUILDING" || state === "CATCHING_UP");
   const filled = new Set(filling.map((member) => member.diskId));
-  const alarms = useAdmin("get", "/v1/health", undefined, SLOWLY).data?.alarms ?? [];
-  const lacksRoom = alarms.some(({ kind }) => kind === "DISK_NEARLY_FULL");
+  const health = useAdmin("get", "/v1/health", undefined, pace).data;
   return {
     data:
-      nodes.data && disks.data && inventoryOf(nodes.data.items, disks.data.items, filled, drains, faults, lacksRoom),
-    error: nodes.error ?? disks.error,
-    refetch: () => Promise.all([nodes.refetch(), disks.refetch()]),
+      hosts.data &&
+      nodes.data &&
+      disks.data &&
+      inventoryOf(hosts.data.items, nodes.data.items, disks.data.items, filled, drains, faults, health),
+    error: hosts.error ?? nodes.error ?? disks.error,
+    refetch: () => Promise.all([hosts.refetch(), nodes.refetch(), disks.refetch()]),
   };
 }
 
 export const sum = (disks: Disk[], of: (disk: Disk) => number) => disks.reduce((total, disk) => total + of(disk), 0);
 
-/** The used and the total bytes of the disks that have not failed. */
-export function spaceOf(disks: Disk[]): [used: number, total: number] {
+/** The space of the disks that have not failed. Their data are unknown while one does not answer. */
+export function spaceOf(disks: Disk[]) {
   const working = disks.filter((disk) => disk.state !== "FAILED");
-  return [sum(working, (disk) => disk.totalBytes - disk.freeBytes), sum(working, (disk) => disk.totalBytes)];
+  const total = sum(working, (disk) => disk.totalBytes);
+  const used = total - sum(working, (disk) => disk.freeBytes);
+  const known = sum(working, (disk) => Math.min(disk.dataBytes ?? Number.NaN, disk.totalBytes - disk.freeBytes));
+  return { total, used, fill: total && used / total, data: Number.isNaN(known) ? null : known };
 }
 
 /** A disk loses its path when it is declared lost. */

@@ -1,11 +1,12 @@
 import { Alert, Checkbox, Text, TextInput } from "@mantine/core";
 import { CircleCheck, TriangleAlert } from "lucide-react";
-import { useState } from "react";
+import type { ReactNode } from "react";
 import { isRefusal } from "../api/http";
 import { bytes, count, exactTime, sentence } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { act, showDone } from "../ui/notices";
+import { useForm } from "../ui/useForm";
 import { type Disk, sum } from "./inventory";
 import type { PanelProps } from "./Panel";
 import { Action } from "./parts";
@@ -15,19 +16,24 @@ import { t } from "./texts";
 export function DrainProgress({ disks }: { disks: Disk[] }) {
   const drains = disks.flatMap((disk) => disk.drain ?? []);
   if (drains.length === 0) return null;
-  if (drains.every((drain) => drain.state === "EMPTY")) {
-    return (
-      <Alert color="green" icon={<CircleCheck />}>
-        {t.drainEmpty}
-      </Alert>
-    );
-  }
   const members = sum(disks, (disk) => disk.drain?.volumes ?? 0);
   const left = sum(disks, (disk) => disk.drain?.leftBytes ?? 0);
   const obstacle = drains.find((drain) => drain.obstacle)?.obstacle;
   return (
+    <DrainState done={drains.every((drain) => drain.state === "EMPTY")} obstacle={obstacle}>
+      {members > 0 && t.drainLeft(count(members), bytes(left))}
+    </DrainState>
+  );
+}
+
+export function DrainState({ done, obstacle, children }: { done: boolean; obstacle?: string; children: ReactNode }) {
+  return done ? (
+    <Alert color="green" icon={<CircleCheck />}>
+      {t.drainEmpty}
+    </Alert>
+  ) : (
     <>
-      {members > 0 && <Text size="sm">{t.drainLeft(count(members), bytes(left))}</Text>}
+      <Text size="sm">{children}</Text>
       {obstacle && (
         <Alert color="yellow" icon={<TriangleAlert />} title={t.drainBlocked} className="wraps">
           {sentence(obstacle)}
@@ -122,8 +128,8 @@ export function Maintenance(props: MaintenanceProps) {
 }
 
 function MaintenanceDialog({ noun, name, until, maintain, onClose }: MaintenanceProps & { onClose: () => void }) {
-  const [duration, setDuration] = useState("2h");
-  const [force, setForce] = useState(false);
+  const form = useForm({ duration: "2h", force: false });
+  const { duration, force } = form.values;
   return (
     <FormDialog
       title={t.maintainTitle(name)}
@@ -134,14 +140,8 @@ function MaintenanceDialog({ noun, name, until, maintain, onClose }: Maintenance
       onSubmit={() => maintain({ duration, force })}
     >
       <Text size="sm">{t.maintainText}</Text>
-      <TextInput
-        label={t.maintainFor}
-        description={t.maintainForHint}
-        data-autofocus
-        value={duration}
-        onChange={(event) => setDuration(event.target.value)}
-      />
-      <Checkbox label={t.maintainForce} checked={force} onChange={(event) => setForce(event.target.checked)} />
+      <TextInput label={t.maintainFor} description={t.maintainForHint} data-autofocus {...form.text("duration")} />
+      <Checkbox label={t.maintainForce} {...form.flag("force")} />
     </FormDialog>
   );
 }

@@ -1,60 +1,67 @@
-import { Anchor, Button, type ButtonProps, Group, Text, Title } from "@mantine/core";
+import { Anchor, Button, type ButtonProps, Group, Progress, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import { Link } from "react-router";
 import type { RouteName } from "../api/admin";
-import { percent } from "../language/format";
+import { bytes, percent } from "../language/format";
 import { useSession } from "../session/useSession";
 import { address } from "../ui/useParameter";
 import { Name, State } from "../ui/values";
 import { CONDITIONS, type Condition } from "./conditions";
-import { type Disk, diskName, type Node } from "./inventory";
+import { type Disk, diskName, type Host, spaceOf } from "./inventory";
 import { t } from "./texts";
 
 /** The addresses of the panels, on the present tab. */
-export const panelOfDisk = (disk: Disk) => ({ search: address("", { disk: disk.diskId }) });
-export const panelOfNode = (node: Node) => ({ search: address("", { node: node.nodeId }) });
-export const panelOfHost = ([node]: Node[]) => ({ search: address("", { host: node?.nodeId ?? "" }) });
+export const panelOfDisk = (disk: Disk) => address("", { disk: disk.diskId });
+export const panelOfHost = (host: Host) => address("", { host: host.name });
 
 export function ConditionBadge({ of }: { of: { condition: Condition } }) {
   return <State tone={CONDITIONS[of.condition].tone}>{t.conditions[of.condition]}</State>;
 }
 
-export function NodeLink({ node }: { node: Node }) {
+export function spaceFacts(disks: Disk[]): ([string, string] | false)[] {
+  const { total, used, data } = spaceOf(disks);
+  if (total === 0) return [];
+  return [
+    data !== null && [t.storedData, bytes(data)],
+    [data === null ? t.used : t.otherFiles, bytes(used - (data ?? 0))],
+    [t.free, t.usedOf(bytes(total - used), bytes(total))],
+  ];
+}
+
+/** The fill of some disks: the store's data in the accent colour, and everything else in grey. */
+export function UseBar({ disks }: { disks: Disk[] }) {
+  const { total, fill, data } = spaceOf(disks);
+  if (total === 0) return <span />;
+  const share = (data ?? 0) / total;
   return (
-    <Anchor component={Link} to={panelOfNode(node)}>
-      <Name>{node.label}</Name>
-    </Anchor>
+    <div className="use-bar">
+      <Progress.Root size="sm" flex={1} aria-hidden>
+        <Progress.Section value={100 * share} miw={share && 3} />
+        <Progress.Section value={100 * (fill - share)} color="var(--other-files)" />
+      </Progress.Root>
+      <span>{percent(fill)}</span>
+    </div>
   );
 }
 
-export function DiskLink({ disk }: { disk: Disk }) {
-  return (
-    <Anchor component={Link} to={panelOfDisk(disk)} miw={0}>
-      <Name>{diskName(disk)}</Name>
-    </Anchor>
-  );
-}
+type Row = Pick<Host, "name" | "condition" | "disks"> & { to: string };
 
-/** The disks of a node or host, under their heading. */
-export function DiskRows({ disks }: { disks: Disk[] }) {
-  if (disks.length === 0) return null;
+export const rowOfHost = (host: Host): Row => ({ ...host, to: panelOfHost(host) });
+export const rowOfDisk = (disk: Disk): Row => ({ ...disk, name: diskName(disk), disks: [disk], to: panelOfDisk(disk) });
+
+export function UseRows({ rows, page = "" }: { rows: Row[]; page?: string }) {
   return (
-    <>
-      <Title order={3} mt="sm">
-        {t.disks}
-      </Title>
-      {disks.map((disk) => (
-        <Group key={disk.diskId} gap="xs" wrap="nowrap">
-          <DiskLink disk={disk} />
-          <Text size="sm" c="dimmed" ml="auto" flex="none">
-            {disk.state !== "FAILED" && percent(disk.fill)}
-          </Text>
-          <Group flex="none">
-            <ConditionBadge of={disk} />
-          </Group>
-        </Group>
+    <ul className="use-rows">
+      {rows.map((row) => (
+        <li key={row.to}>
+          <Anchor component={Link} to={page + row.to} miw={0}>
+            <Name>{row.name}</Name>
+          </Anchor>
+          <UseBar disks={row.disks} />
+          <ConditionBadge of={row} />
+        </li>
       ))}
-    </>
+    </ul>
   );
 }
 

@@ -14,9 +14,11 @@ function isLanguage(code: string | null | undefined): code is Language {
 export const language: Language =
   [storage.get(STORED_AS), ...navigator.languages.map((tag) => tag.split("-")[0])].find(isLanguage) ?? "en";
 
-/** The locale of numbers and dates: the browser's regional variant of the language. */
-export const locale =
+const regional =
   navigator.languages.find((tag) => /^[a-z]{2}(-[A-Z]{2})?$/.test(tag) && tag.startsWith(language)) ?? language;
+
+/** The locale of numbers and dates: the browser's regional variant of the language, with a 24-hour clock. */
+export const locale = `${regional}-u-hc-h23`;
 
 export function chooseLanguage(chosen: Language) {
   storage.set(STORED_AS, chosen);

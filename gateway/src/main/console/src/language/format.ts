@@ -5,6 +5,7 @@ const short = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 });
 const percentage = new Intl.NumberFormat(locale, { style: "percent", maximumFractionDigits: 0 });
 const relative = new Intl.RelativeTimeFormat(locale, { numeric: "auto" });
 const day = new Intl.DateTimeFormat(locale, { dateStyle: "medium" });
+const minute = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "short" });
 const exact = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "long" });
 
 export type Moment = string | number | Date;
@@ -13,6 +14,7 @@ export const count = (value: number) => whole.format(value);
 export const decimal = (value: number) => short.format(value);
 export const percent = (fraction: number) => percentage.format(fraction);
 export const date = (moment: Moment) => day.format(new Date(moment));
+export const shortTime = (moment: Moment) => minute.format(new Date(moment));
 export const exactTime = (moment: Moment) => exact.format(new Date(moment));
 
 /** A number with the matching form of its noun, for catalogues: "1 file", "1,024 files". */

@@ -29,24 +29,29 @@ export function Capacity({ capacity }: { capacity: Schema["CapacityReport"] }) {
         <p className="headline">
           {bytes(dataBytes)} <small>{t.dataOf(bytes(totalBytes))}</small>
         </p>
-        <Progress.Root mt={6} size="sm">
-          <Progress.Section value={share(dataBytes)} aria-label={t.data} />
-          <Progress.Section value={share(otherBytes + unknownBytes)} color="gray" aria-label={t.otherFiles} />
+        <Progress.Root mt="sm">
+          <Progress.Section value={share(dataBytes)} miw={dataBytes && 4} aria-label={t.data} />
+          <Progress.Section
+            value={share(otherBytes + unknownBytes)}
+            color="var(--other-files)"
+            aria-label={t.otherFiles}
+          />
         </Progress.Root>
       </div>
       <Facts
         facts={[
           capacity.keptBytes > 0 && [common.kept, bytes(capacity.keptBytes)],
           [t.otherFiles, bytes(otherBytes)],
-          unknownBytes > 0 && [t.onSilentNodes, bytes(unknownBytes)],
+          unknownBytes > 0 && [t.onSilentHosts, bytes(unknownBytes)],
           [t.free, bytes(freeBytes)],
+          [t.roomForObjects, bytes(usableBytes)],
           [
             t.full,
             <span key="full" title={growth}>
               {forecast(capacity)}
             </span>,
           ],
-          [t.roomForObjects, bytes(usableBytes)],
+
           fullestDiskId !== "" && [t.fullestDisk, fullest],
         ]}
       />

@@ -4,7 +4,7 @@ import { ChartLine } from "lucide-react";
 import { useMemo, useState } from "react";
 import { type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
-import { locale } from "../language/catalogue";
+import { shortTime } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
 import { Chart, type Timeline } from "../ui/chart/Chart";
 import { shown } from "../ui/chart/figure";
@@ -24,10 +24,8 @@ const RANGES = [
   { last: "397d", step: "1d", label: t.ranges.year },
 ];
 
-const moment = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "short" });
-
 const COLUMNS: Column<Point>[] = [
-  { title: t.time, width: 190, cell: (point) => moment.format(new Date(point.time)) },
+  { title: t.time, width: 190, cell: (point) => shortTime(point.time), sortBy: (point) => point.time },
   ...FIGURES.map((figure, index) => ({
     title: figure.title,
     cell: (point: Point) =>
@@ -39,21 +37,26 @@ const COLUMNS: Column<Point>[] = [
           {shown(figure, line, point)}
         </Text>
       )),
+    sortBy: figure.lines[0]?.value,
     alignRight: true,
     wideOnly: index > 0,
   })),
 ];
 
-/** Gives every interval of the range a place, so that those without a point are drawn as gaps. */
+const FEWEST_INTERVALS = 10;
+
+/** Begins with the first point, so that a young store fills its charts. Later intervals without a point are gaps. */
 function timelineOf({ from, to, stepSeconds, points }: Schema["HistoryRange"]): Timeline<Point> {
   const first = Date.parse(from) / 1000;
   const length = Math.floor((Date.parse(to) / 1000 - first) / stepSeconds) + 1;
   const seconds = Array.from({ length }, (_, index) => first + index * stepSeconds);
   const byTime = new Map(points.map((point) => [Date.parse(point.time) / 1000, point]));
+  const before = seconds.findIndex((time) => byTime.has(time));
+  seconds.splice(0, Math.min(before, length - FEWEST_INTERVALS));
   return { seconds, points: seconds.map((time) => byTime.get(time)) };
 }
 
-export function History() {
+export default function History() {
   const [chosen, choose] = useParameter("last");
   const [view, setView] = useParameter("view");
   const [pointedAt, setPointedAt] = useState<number>();
@@ -72,7 +75,7 @@ export function History() {
       <Group gap="sm" mt="xs">
         <Title order={2}>{t.history}</Title>
         <Text c="dimmed" flex={1} truncate>
-          {seconds !== undefined && moment.format(seconds * 1000)}
+          {seconds !== undefined && shortTime(seconds * 1000)}
         </Text>
         <Switch
           size="xs"

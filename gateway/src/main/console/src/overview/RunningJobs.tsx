@@ -2,7 +2,7 @@ import { Anchor, Group, Progress, Stack, Text } from "@mantine/core";
 import { Link } from "react-router";
 import { type Schema, useAdmin } from "../api/admin";
 import { bytes, count, relativeTime } from "../language/format";
-import { Loaded } from "../ui/Loaded";
+
 import { Section } from "../ui/Page";
 import { POLLING } from "./polling";
 import { t } from "./texts";
@@ -11,9 +11,11 @@ const endOf = (time: string) => (Date.parse(time) ? t.ends(relativeTime(time)) :
 
 /** The jobs that are running or paused, and repair, which the dataservers do. */
 export function RunningJobs() {
-  const jobs = useAdmin("get", "/v1/jobs", undefined, POLLING);
+  const jobs = useAdmin("get", "/v1/jobs", undefined, POLLING).data?.items ?? [];
+  const active = jobs.filter(({ state }) => state === "RUNNING" || state === "PAUSED");
   const repair = useAdmin("get", "/v1/repair", undefined, POLLING).data;
   const repairing = repair && repair.repair !== "DONE";
+  if (active.length === 0 && !repairing) return null;
   const link = (
     <Anchor component={Link} to="/system/jobs">
       {t.allJobs}
@@ -28,13 +30,9 @@ export function RunningJobs() {
           detail={repair.leftBytes > 0 ? t.repairLeft(bytes(repair.leftBytes), bytes(repair.bytesPerSecond)) : ""}
         />
       )}
-      <Loaded query={jobs} height={40}>
-        {({ items }) => {
-          const active = items.filter(({ state }) => state === "RUNNING" || state === "PAUSED");
-          if (active.length === 0 && !repairing) return <Text c="dimmed">{t.noJobs}</Text>;
-          return active.map((job) => <Job key={job.name} job={job} />);
-        }}
-      </Loaded>
+      {active.map((job) => (
+        <Job key={job.name} job={job} />
+      ))}
     </Section>
   );
 }

@@ -1,41 +1,50 @@
-import "./overview.css";
-import { SimpleGrid } from "@mantine/core";
-import { Alarms } from "../alarms/Alarms";
-import { StateUnknown } from "../alarms/StateUnknown";
+import { Button, Skeleton } from "@mantine/core";
+import { ArrowRight } from "lucide-react";
+import { lazy, Suspense } from "react";
+import { Link } from "react-router";
 import { useAdmin } from "../api/admin";
-import { Loaded } from "../ui/Loaded";
-import { Page } from "../ui/Page";
+import { Page, Section } from "../ui/Page";
 import { Capacity } from "./Capacity";
-import { History } from "./History";
-import { POLLING, useOutdated } from "./polling";
 import { RunningJobs } from "./RunningJobs";
-import { Tolerance } from "./Tolerance";
 import { t } from "./texts";
+import { Verdict } from "./Verdict";
+
+const Glance = lazy(() => import("../hardware/Glance"));
+const History = lazy(() => import("./History"));
 
 export default function Overview() {
-  const health = useAdmin("get", "/v1/health", undefined, POLLING);
-  const outdated = useOutdated(health);
   return (
     <Page title={t.overview}>
-      {outdated ? (
-        <StateUnknown error={health.error} />
-      ) : (
-        <Loaded query={health} height={236}>
-          {({ causes, notices, tolerance, capacity }) => (
+      <Verdict>
+        {({ capacity }) =>
+          capacity && (
             <>
-              <Alarms causes={causes} notices={notices} />
-              {capacity && (
-                <SimpleGrid cols={{ base: 1, md: 3 }}>
-                  <Tolerance tolerance={tolerance} />
-                  <Capacity capacity={capacity} />
-                  <RunningJobs />
-                </SimpleGrid>
-              )}
+              <FirstSteps />
+              <div className="overview-cards">
+                <Suspense fallback={<Skeleton />}>
+                  <Glance />
+                </Suspense>
+                <Capacity capacity={capacity} />
+                <RunningJobs />
+              </div>
             </>
-          )}
-        </Loaded>
-      )}
-      <History />
+          )
+        }
+      </Verdict>
+      <Suspense>
+        <History />
+      </Suspense>
     </Page>
   );
+}
+
+function FirstSteps() {
+  const buckets = useAdmin("get", "/v1/buckets", { params: { query: { limit: 1 } } }).data;
+  if (!buckets || buckets.items.length > 0 || buckets.next) return null;
+  const link = (
+    <Button component={Link} to="/buckets" rightSection={<ArrowRight />}>
+      {t.getStarted}
+    </Button>
+  );
+  return <Section title={t.noBuckets} description={t.noBucketsText} actions={link} />;
 }

@@ -2,28 +2,44 @@ import { count } from "../../language/format";
 import type { en } from "./en";
 
 const any = (one: string, other: string) => (failures: number) =>
-  failures === 1 ? `Ausfall ${one}` : `Ausfall von ${failures} ${other}`;
+  `Die Daten bleiben lesbar, wenn ${failures === 1 ? `${one} ausfällt` : `${failures} beliebige ${other} ausfallen`}.`;
 
 export const de: typeof en = {
   overview: "Übersicht",
-  survives: "Übersteht derzeit",
-  anyOf: {
-    disk: any("einer Platte", "Platten"),
-    host: any("eines Hosts", "Hosts"),
-    rack: any("eines Racks", "Racks"),
-    site: any("eines Standorts", "Standorten"),
+  verdict: "Zustand des Speichers",
+  allIsWell: "Alles in Ordnung",
+  needsAttention: "Der Speicher läuft, braucht aber Aufmerksamkeit",
+  actNow: "Der Speicher braucht sofort Aufmerksamkeit",
+  redundancyBack: "Die Redundanz ist wiederhergestellt",
+  redundancyReduced: "Die Redundanz ist verringert",
+  noRedundancy: "Daten ohne Redundanz",
+  dependsOnHost: "Der Speicher kann keinen Host entbehren",
+  stillWorks: "Lesen und Schreiben funktionieren noch.",
+  oneStopsStore: "Ein einziger Ausfall kann den Speicher anhalten.",
+  oneLosesObjects: "Ein einziger Ausfall kann Objekte unlesbar machen.",
+  lastKnown: "Der Rest dieser Seite zeigt den letzten bekannten Zustand.",
+  writesFail: "Schreibzugriffe können fehlschlagen",
+  dataUnavailable: "Einige Daten sind nicht verfügbar",
+  requestsFail: "Anfragen schlagen fehl",
+  noBuckets: "Der Speicher hat noch keine Buckets",
+  noBucketsText: "Erstellen Sie einen Bucket und einen Schlüssel, und verbinden Sie Ihr erstes Programm.",
+  getStarted: "Erste Schritte",
+  survives: {
+    disk: any("eine beliebige Platte", "Platten"),
+    host: any("ein beliebiger Host", "Hosts"),
+    rack: any("ein beliebiges Rack", "Racks"),
+    site: any("ein beliebiger Standort", "Standorte"),
   },
   nextStopsStore: "Ein weiterer Ausfall kann den Speicher anhalten",
   nextLosesObjects: "Ein weiterer Ausfall kann Objekte unlesbar machen",
-  limitedByMetadata: "Die Metadaten sind die Grenze; die Daten allein vertragen mehr.",
   domains: { disk: "Platten", host: "Hosts", rack: "Racks", site: "Standorte" },
   mayFail: (failures, present) =>
     `${count(failures)} von ${count(present)} ${failures === 1 ? "darf" : "dürfen"} ausfallen`,
   capacity: "Kapazität",
+  otherFiles: "Andere Dateien, Reserven",
+  onSilentHosts: "Auf ausgefallenen Hosts",
   data: "Gespeicherte Daten",
   dataOf: (total) => `Daten, auf Platten mit ${total}`,
-  otherFiles: "Andere Dateien, Reserven",
-  onSilentNodes: "Auf stummen Knoten",
   free: "Frei",
   full: "Voll",
   around: (day) => `Etwa am ${day}`,
@@ -34,7 +50,6 @@ export const de: typeof en = {
   fullestDisk: "Vollste Platte",
   runningJobs: "Laufende Jobs",
   allJobs: "Alle Jobs",
-  noJobs: "Es läuft kein längerer Job.",
   repair: "Reparatur",
   repairLeft: (left, rate) => `Noch ${left}, bei ${rate}/s`,
   ends: (time) => `Ende: ${time}`,

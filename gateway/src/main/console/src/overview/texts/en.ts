@@ -1,12 +1,29 @@
 import { count } from "../../language/format";
 
 const any = (one: string, other: string) => (failures: number) =>
-  failures === 1 ? `Losing any ${one}` : `Losing any ${failures} ${other}`;
+  `The data stay readable if any ${failures === 1 ? `one ${one} fails` : `${failures} ${other} fail`}.`;
 
 export const en = {
   overview: "Overview",
-  survives: "Survives right now",
-  anyOf: {
+  verdict: "State of the store",
+  allIsWell: "All is well",
+  needsAttention: "The store works, but needs attention",
+  actNow: "The store needs attention now",
+  redundancyBack: "Redundancy is back",
+  redundancyReduced: "Redundancy is reduced",
+  noRedundancy: "Data without redundancy",
+  dependsOnHost: "The store cannot spare a host",
+  stillWorks: "Reads and writes still work.",
+  oneStopsStore: "A single failure can stop the store.",
+  oneLosesObjects: "A single failure can make objects unreadable.",
+  lastKnown: "The rest of this page shows the last known state.",
+  writesFail: "Writes may fail",
+  dataUnavailable: "Some data are unavailable",
+  requestsFail: "Requests are failing",
+  noBuckets: "The store has no buckets yet",
+  noBucketsText: "Create a bucket and a key, and connect your first program.",
+  getStarted: "Get started",
+  survives: {
     disk: any("disk", "disks"),
     host: any("host", "hosts"),
     rack: any("rack", "racks"),
@@ -14,14 +31,13 @@ export const en = {
   },
   nextStopsStore: "One more failure can stop the store",
   nextLosesObjects: "One more failure can make objects unreadable",
-  limitedByMetadata: "The metadata set this limit; the data alone tolerate more.",
   domains: { disk: "Disks", host: "Hosts", rack: "Racks", site: "Sites" },
   mayFail: (failures: number, present: number) => `${count(failures)} of ${count(present)} may fail`,
   capacity: "Capacity",
+  otherFiles: "Other files, reserves",
+  onSilentHosts: "On hosts that are down",
   data: "Stored data",
   dataOf: (total: string) => `of data, on disks of ${total}`,
-  otherFiles: "Other and reserves",
-  onSilentNodes: "On silent nodes",
   free: "Free",
   full: "Expected full",
   around: (day: string) => `Around ${day}`,
@@ -32,7 +48,6 @@ export const en = {
   fullestDisk: "Fullest disk",
   runningJobs: "Running jobs",
   allJobs: "All jobs",
-  noJobs: "No long job is running.",
   repair: "Repair",
   repairLeft: (left: string, rate: string) => `${left} left, at ${rate}/s`,
   ends: (time: string) => `Ends ${time}`,

@@ -1,22 +1,39 @@
 import { count } from "../../language/format";
 import type { en } from "./en";
 
-const any = (noun: string) => (failures: number) => `임의의 ${noun} ${failures}개 장애`;
+const any = (part: string) => (failures: number) =>
+  `어느 ${part} ${failures}개에 장애가 나도 데이터를 읽을 수 있습니다.`;
 
 export const ko: typeof en = {
   overview: "개요",
-  survives: "현재 견딜 수 있는 장애",
-  anyOf: { disk: any("디스크"), host: any("호스트"), rack: any("랙"), site: any("사이트") },
+  verdict: "저장소 상태",
+  allIsWell: "모두 정상입니다",
+  needsAttention: "저장소가 작동 중이지만 확인이 필요합니다",
+  actNow: "지금 조치가 필요합니다",
+  redundancyBack: "중복성이 복구되었습니다",
+  redundancyReduced: "중복성이 낮아졌습니다",
+  noRedundancy: "중복성이 없는 데이터가 있습니다",
+  dependsOnHost: "호스트 장애를 견딜 수 없습니다",
+  stillWorks: "읽기와 쓰기는 아직 가능합니다.",
+  oneStopsStore: "장애가 한 번만 나도 저장소가 멈출 수 있습니다.",
+  oneLosesObjects: "장애가 한 번만 나도 객체를 읽지 못할 수 있습니다.",
+  lastKnown: "아래에는 마지막으로 확인된 상태가 표시됩니다.",
+  writesFail: "쓰기가 실패할 수 있습니다",
+  dataUnavailable: "일부 데이터를 사용할 수 없습니다",
+  requestsFail: "요청이 실패하고 있습니다",
+  noBuckets: "아직 버킷이 없습니다",
+  noBucketsText: "버킷과 키를 만들고 첫 프로그램을 연결하세요.",
+  getStarted: "시작하기",
+  survives: { disk: any("디스크"), host: any("호스트"), rack: any("랙"), site: any("사이트") },
   nextStopsStore: "장애가 하나 더 생기면 저장소가 멈출 수 있습니다",
   nextLosesObjects: "장애가 하나 더 생기면 객체를 읽지 못할 수 있습니다",
-  limitedByMetadata: "메타데이터가 제한 요인입니다. 데이터만 보면 더 많은 장애를 견딥니다.",
   domains: { disk: "디스크", host: "호스트", rack: "랙", site: "사이트" },
   mayFail: (failures, present) => `${count(present)}개 중 ${count(failures)}개 장애 허용`,
   capacity: "용량",
+  otherFiles: "기타 파일, 예비 공간",
+  onSilentHosts: "중단된 호스트의 사용량",
   data: "저장된 데이터",
   dataOf: (total) => `데이터 (디스크 전체 ${total})`,
-  otherFiles: "기타 파일, 예약 공간",
-  onSilentNodes: "응답 없는 노드",
   free: "여유 공간",
   full: "소진 예상",
   around: (day) => `${day} 무렵`,
@@ -27,7 +44,6 @@ export const ko: typeof en = {
   fullestDisk: "최대 디스크 사용률",
   runningJobs: "실행 중인 작업",
   allJobs: "모든 작업",
-  noJobs: "오래 걸리는 작업이 없습니다.",
   repair: "복구",
   repairLeft: (left, rate) => `${left} 남음, ${rate}/s`,
   ends: (time) => `${time} 완료 예정`,

@@ -2,7 +2,7 @@ import UPlot from "uplot";
 import { locale } from "../../language/catalogue";
 import type { Figure } from "./figure";
 
-export const PLOT_HEIGHT = 124;
+export const PLOT_HEIGHT = 180;
 
 const DAY = 86_400;
 
@@ -66,7 +66,7 @@ export function plotOptions<Point>(
         ...axis,
         size: 26,
         gap: 6,
-        space: 72,
+        space: (_, __, from, to) => (to - from > 2 * DAY ? 56 : 42),
         grid: { show: false },
         values: (_, ticks, __, ___, step) => timeLabels(ticks, step, timeZone),
       },

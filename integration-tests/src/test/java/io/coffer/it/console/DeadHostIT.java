@@ -15,6 +15,7 @@ import io.coffer.it.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,15 +62,18 @@ final class DeadHostIT {
                 assertThat(alarms).containsText("The host node-3 has been down since");
                 assertThat(alarms).containsText("No metadata backup");
                 assertThat(console.page().getByLabel("Cluster: 1 warning")).isVisible();
-                assertThat(console.find(AriaRole.REGION, "Survives right now"))
+                assertThat(console.find(AriaRole.REGION, "State of the store"))
                         .containsText("One more failure can stop the store");
                 alarms.getByText("consequences").click();
                 console.assertAccessible();
+                assertThat(console.find(AriaRole.REGION, "Hosts")).containsText("2 of 3 running");
                 console.go("/hardware");
-                assertThat(console.find(AriaRole.REGION, "Redundancy"))
+                assertThat(console.find(AriaRole.REGION, "State of the store"))
                         .containsText("One more failure can stop the store");
-                assertThat(console.page().getByLabel("Needs attention").getByRole(AriaRole.LINK))
-                        .hasCount(1);
+                assertThat(console.find(AriaRole.REGION, "State of the store")).hasAttribute("data-tone", "warning");
+                assertThat(console.find(AriaRole.REGION, "node-3")).containsText("Down since");
+                assertThat(console.find(AriaRole.REGION, "node-1"))
+                        .containsText(Pattern.compile("Healthy.*[KM]iB of data"));
 
                 replaceAndCancel(console, cluster);
 
@@ -83,8 +87,9 @@ final class DeadHostIT {
     }
 
     private static void replaceAndCancel(Console console, ClusterProcesses cluster) throws Exception {
-        console.link("Host node-3").click();
-        assertThat(console.find(AriaRole.HEADING, "Roles")).isVisible();
+        console.link("Details of node-3").press("Enter");
+        assertThat(console.find(AriaRole.HEADING, "Processes")).isVisible();
+        assertThat(console.page().url()).endsWith("#/hardware?host=node-3");
         console.assertAccessible();
         console.button("Replace").click();
         console.button("Create a join line").click();

@@ -42,14 +42,17 @@ final class HardwareConsoleIT {
         try (StoreProcess store = StoreProcess.start(List.of(directory), environment);
                 Console console = CHROMIUM.open(store.admin())) {
             console.signIn(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY).go("/hardware");
-            assertThat(console.find(AriaRole.REGION, "Redundancy")).containsText("Data without redundancy");
+            assertThat(console.find(AriaRole.REGION, "State of the store")).containsText("Data without redundancy");
             assertThat(console.text("Hardware fault")).isVisible();
             console.assertAccessible();
 
-            console.link("What to do").click();
+            console.link("Details of This server").click();
             assertThat(console.page().getByRole(AriaRole.DIALOG))
                     .containsText(Pattern.compile("Hardware fault.*megaraid,0.*It is worn.*Fan 2.*Disks.*Fan 3"));
             console.assertAccessible();
+
+            assertThat(console.go("/overview").link("Get started")).hasAttribute("href", "#/buckets");
+            assertThat(console.find(AriaRole.REGION, "State of the store")).containsText("Data without redundancy");
 
             console.go("/system/certificates");
             assertThat(console.row("default certificate")).containsText("Valid");

@@ -85,7 +85,7 @@ class OperatorIT {
         console.button("Declare the old disk lost").click();
 
         assertThat(console.text("Redundancy is back")).isVisible();
-        assertThat(console.text("Needs attention")).isHidden();
+        assertThat(console.link("Open the disk")).isHidden();
         console.assertAccessible();
     }
 

@@ -55,7 +55,7 @@ final class OverviewIT {
                     .getByRole(AriaRole.LISTITEM)
                     .filter(new Locator.FilterOptions().setHasText("Disk missing"));
             assertThat(missing).containsText(directories.getLast().toString());
-            assertThat(console.find(AriaRole.REGION, "Survives right now")).containsText("1 of 2 may fail");
+            assertThat(console.find(AriaRole.REGION, "State of the store")).containsText("1 of 2 may fail");
             assertThat(console.find(AriaRole.REGION, "Transfer").locator("canvas"))
                     .isVisible();
             console.assertAccessible();

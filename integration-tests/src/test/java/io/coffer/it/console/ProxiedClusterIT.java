@@ -108,7 +108,7 @@ class ProxiedClusterIT {
     private static void drainAndUndrain(Console console, Store store) {
         console.link("dataserver-2").click();
         console.page().reload();
-        assertThat(console.page().url()).contains("/x/#/hardware/nodes?node=");
+        assertThat(console.page().url()).contains("/x/#/hardware/nodes?host=dataserver-2");
         console.button("Drain").click();
         assertThat(console.page().getByText("needs 3 disks; there are 2")).isVisible();
         assertThat(draining(store)).isEmpty();
@@ -172,7 +172,7 @@ class ProxiedClusterIT {
         console.assertAccessible();
         console.button("Force the drain").click();
         assertThat(console.text("The drain is blocked")).isVisible();
-        assertThat(console.page().getByLabel("Needs attention")).containsText("Drain blocked");
+        assertThat(console.page().locator(".floor")).containsText("Drain blocked");
         assertThat(items(store, "drains").map(drain -> drain.get("diskId").asString()))
                 .containsExactly(disk);
         console.assertAccessible();
@@ -282,7 +282,8 @@ class ProxiedClusterIT {
     }
 
     private static void createAndWithdrawAToken(Console console, Store store) {
-        console.button("Set up a single role").click();
+        console.button("Add a host").click();
+        console.field("Processes").selectOption("dataserver");
         console.field("Location").fill("bonn/rack-1/store-4");
         console.field("Host name").fill("store-4.example.org");
         console.field("Disks").fill("/disks/1, /disks/2");
@@ -307,7 +308,7 @@ class ProxiedClusterIT {
     private static void withdraw(Console console, Store store, String id) {
         console.choose(id, "Withdraw");
         console.button("Withdraw").click();
-        assertThat(console.text("No token is pending")).isVisible();
+        assertThat(console.text("Pending join tokens")).isHidden();
         assertThat(store.admin("GET", "/v1/tokens").send().text()).doesNotContain(id);
     }
 
@@ -321,8 +322,8 @@ class ProxiedClusterIT {
         cluster.restart(disk.get("node").asString());
 
         // The volumes are whole again, but the only metaserver cannot be spared.
-        assertThat(console.text("Data without redundancy")).isVisible();
-        assertThat(console.text("Needs attention")).isHidden();
+        assertThat(console.text("The store cannot spare a host")).isVisible();
+        assertThat(console.link("Open the host")).isHidden();
         console.assertAccessible();
     }
 
@@ -335,14 +336,14 @@ class ProxiedClusterIT {
         Files.createDirectory(path);
 
         console.link("Hardware").click();
-        console.link("What to do").click();
-        // The panel of the host leads to that of its node.
-        console.page().locator("[role=dialog] a[href*='node=']").first().click();
+        console.link("Details of " + node).click();
+        console.page().locator(".hardware-process > summary").click();
         console.button("Mark as lost").click();
         assertThat(console.text(effect)).isVisible();
         console.button("Mark as lost").click();
-        console.page().getByTitle(node + ": Lost").click();
+        console.link("Details of " + node).click();
         console.page().locator("[role=dialog] a").first().click();
+        assertThat(console.text(effect)).isVisible();
         console.button("Replace").click();
     }
 }

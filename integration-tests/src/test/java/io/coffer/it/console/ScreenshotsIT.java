@@ -59,7 +59,7 @@ final class ScreenshotsIT {
             console.page().screenshot(new Page.ScreenshotOptions().setPath(pictures.resolve("explorer.png")));
 
             console.page().emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
-            assertThat(console.go("/overview").find(AriaRole.REGION, "Survives right now"))
+            assertThat(console.go("/overview").find(AriaRole.REGION, "State of the store"))
                     .containsText("may fail");
             console.assertAccessible();
             console.page().screenshot(new Page.ScreenshotOptions().setPath(pictures.resolve("overview.png")));

@@ -1,17 +1,18 @@
-import { Code, Group, Text } from "@mantine/core";
+import { Code, Stack, Text } from "@mantine/core";
+import { useState } from "react";
 import { admin, useAdmin } from "../api/admin";
-import { bytes, count } from "../language/format";
+import { count } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { act } from "../ui/notices";
 import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
-import { HostDevices, HostFaults } from "./Devices";
+
 import { DataEffect } from "./diskDialogs";
-import { LIVE, type Node, spaceOf, sum } from "./inventory";
+import { LIVE, type Node, sum } from "./inventory";
 import { Drain, DrainProgress, Maintenance } from "./outOfService";
 import type { PanelProps } from "./Panel";
-import { Action, ConditionBadge, DiskRows } from "./parts";
+import { Action, ConditionBadge } from "./parts";
 import { t } from "./texts";
 
 type Props = PanelProps & { node: Node };
@@ -19,42 +20,32 @@ type Props = PanelProps & { node: Node };
 const pathOf = (node: Node) => ({ params: { path: { node: node.nodeId } } });
 const membersOn = (node: Node) => sum(node.disks, (disk) => disk.volumes);
 
-export function NodeDetails(props: Props) {
-  const { node, inventory } = props;
+/** A node in the panel of its host. It is folded, because most tasks concern the whole host. */
+export function Process({ unfolded, ...props }: Props & { unfolded: boolean }) {
+  const { node, host } = props;
   const groups = useAdmin("get", "/v1/metaservers", {}, LIVE).data?.items ?? [];
   const joined = groups.filter((group) => group.members.includes(node.label)).length;
-  const [used, total] = spaceOf(node.disks);
-  const stores = node.role === "dataserver";
-  const advice = (stores || node.condition === "maintenance") && t.advice[node.condition];
+  // The panel's focus trap would count the buttons of a folded process, and overlook a summary without a tab index.
+  const [shown, setShown] = useState(unfolded);
+  const alone = host.nodes.length === 1;
   return (
-    <>
-      <Facts
-        facts={[
-          [
-            t.state,
-            <Group key="state" gap="xs">
-              <ConditionBadge of={node} />
-              {node.condition === "maintenance" && node.state === "DOWN" && (
-                <ConditionBadge of={{ condition: "down" }} />
-              )}
-            </Group>,
-          ],
-          !inventory.single && [t.role, node.role],
-          !inventory.single && [t.location, node.location || t.noLocation],
-          node.address !== "" && [t.address, node.address],
-          stores && [t.used, t.usedOf(bytes(used), bytes(total))],
-          stores && [t.volumeMembers, count(membersOn(node))],
-          node.role === "metaserver" && [t.groups, t.usedOf(count(joined), count(groups.length))],
-          [t.id, <Code key="id">{node.nodeId}</Code>],
-        ]}
-      />
-      {node.state !== "UP" && <Text size="sm">{advice || t.startNode}</Text>}
-      {stores && node.state === "UP" && <HostFaults node={node} />}
-      {node.draining && <DrainProgress disks={node.disks} />}
-      {!inventory.single && (
-        <>
-          {stores && node.state === "DOWN" && <MarkLost {...props} />}
-          {node.state !== "LOST" && (
+    <details className="hardware-process" open={shown} onToggle={(event) => setShown(event.currentTarget.open)}>
+      <summary tabIndex={0} data-autofocus={unfolded || undefined}>
+        {node.label} <ConditionBadge of={node} />
+      </summary>
+      {shown && (
+        <Stack gap="sm" py="sm" pl="md">
+          <Facts
+            facts={[
+              [t.role, node.role],
+              node.address !== "" && [t.address, node.address],
+              node.role === "metaserver" && [t.groups, t.usedOf(count(joined), count(groups.length))],
+              [t.id, <Code key="id">{node.nodeId}</Code>],
+            ]}
+          />
+          {node.draining && !host.task && <DrainProgress disks={node.disks} />}
+          {node.role === "dataserver" && node.state === "DOWN" && <MarkLost {...props} />}
+          {!alone && node.state !== "LOST" && (
             <Maintenance
               noun="Node"
               name={node.label}
@@ -64,14 +55,12 @@ export function NodeDetails(props: Props) {
               open={props.open}
             />
           )}
-          {node.role !== "gateway" && <NodeDrain {...props} />}
+          {!alone && node.role !== "gateway" && <NodeDrain {...props} />}
           {node.role === "metaserver" && <Membership {...props} joined={joined} groups={groups.length} />}
-          <Remove {...props} inUse={membersOn(node) + joined > 0} />
-        </>
+          {!alone && <Remove {...props} inUse={membersOn(node) + joined > 0} />}
+        </Stack>
       )}
-      <DiskRows disks={node.disks} />
-      {stores && node.state === "UP" && <HostDevices node={node} />}
-    </>
+    </details>
   );
 }
 
