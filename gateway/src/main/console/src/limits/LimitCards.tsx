@@ -1,9 +1,10 @@
-import { Button, Group, Progress, Text } from "@mantine/core";
+import { Button, Group, Text } from "@mantine/core";
 import { isRefusal } from "../api/http";
 import { bytes, percent } from "../language/format";
 import { useSession } from "../session/useSession";
 import { useDialog } from "../ui/Dialog";
 import { Withheld } from "../ui/Failure";
+import { Fill } from "../ui/Fill";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
@@ -74,21 +75,13 @@ function Use({ family, limits }: { family: Family; limits: Limits }) {
         const limit = limits[name] ?? null;
         if (limit === null) return null;
         const use = limits[used] ?? 0;
-        const share = use >= limit ? 100 : Math.floor((100 * use) / limit);
-        const warns = soft > 0 && share >= soft;
         return (
           <div key={name}>
             <Group justify="space-between" gap="xs">
               <Text size="sm">{t.fields[name]}</Text>
               <Text size="sm">{limits[used] === null ? format(limit) : t.usedOf(format(use), format(limit))}</Text>
             </Group>
-            <Progress
-              mt={4}
-              size="sm"
-              value={share}
-              color={share === 100 ? "red" : warns ? "yellow" : undefined}
-              aria-label={t.fields[name]}
-            />
+            {limits[used] !== null && <Fill label={t.fields[name]} used={use} limit={limit} />}
             {name === "bytes" && !!limits.keptBytes && (
               <Text size="sm" c="dimmed" mt={4}>
                 {common.kept}: {bytes(limits.keptBytes)}

@@ -51,9 +51,9 @@ function List({ family, icon }: { family: Family; icon: LucideIcon }) {
   const sortBy = (row: Limits) => nearest(family, row)?.share;
   const columns: Column<Limits>[] = [
     textColumn(common.name, (row) => row.name, { to: holderPage }),
-    textColumn(t.kind, (row) => t.kinds[row.kind as Holder["kind"]], { width: 110, wideOnly: true }),
+    textColumn(t.kind, (row) => t.kinds[row.kind as Holder["kind"]], { width: 96 }),
     textColumn(t.nearest, (row) => nearest(family, row)?.text, { wideOnly: true }),
-    { title: t.used, width: 170, sortBy, cell: (row) => nearest(family, row)?.bar },
+    { title: t.used, width: 140, sortBy, cell: (row) => nearest(family, row)?.bar },
     ...(state ? [{ title: t.state, width: 170, wideOnly: true, sortBy, cell: state }] : []),
   ];
   return (

@@ -45,7 +45,7 @@ export const QUOTA: Family = {
     return state === "WARNING" ? (
       <State tone="warning">{t.nearlyFull}</State>
     ) : (
-      <State tone="good">{t.withinLimits}</State>
+      <State tone="neutral">{t.withinLimits}</State>
     );
   },
 };
@@ -63,7 +63,7 @@ const share = (row: Holding) =>
 
 /** The size and the quota in a list of tenants or accounts. */
 export const holdingColumns: Column<Holding>[] = [
-  bytesColumn(t.fields.bytes, (row) => row.storedBytes, { width: 90 }),
+  bytesColumn(t.fields.bytes, (row) => row.storedBytes, { width: 100 }),
   bytesColumn(t.quota.one, (row) => row.quotaBytes, { wideOnly: true }),
-  { title: t.used, width: 160, wideOnly: true, cell: fill, sortBy: share },
+  { title: t.used, wideOnly: true, cell: fill, sortBy: share },
 ];

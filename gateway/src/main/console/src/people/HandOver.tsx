@@ -4,6 +4,7 @@ import { useState } from "react";
 import { useNavigate } from "react-router";
 import { base } from "../api/http";
 import { useBranding } from "../branding/useBranding";
+import { bytes } from "../language/format";
 import { exactSize } from "../limits/amounts";
 import { type Holder, useLimits } from "../limits/family";
 import { QUOTA } from "../limits/quota";
@@ -59,13 +60,14 @@ function Sheet({ user, holder, password, temporary, onClose }: Login & { onClose
     [t.user.one, user.name],
     [temporary ? t.firstPassword : t.password, password],
   ];
-  if (typeof quota === "number") facts.push([QUOTA.texts.one, exactSize(quota)]);
+  if (typeof quota === "number")
+    facts.push([QUOTA.texts.one, [...new Set([exactSize(quota), bytes(quota)])].join(" ≈ ")]);
   const steps = [t.howToSignIn, temporary && t.thenReplace, t.howToConnect].filter(Boolean).join(" ");
   const local = [base, s3Address].some((url) => /\/\/(localhost\b|127\.|\[::1])/.test(url));
   return (
     <Dialog title={t.handOverTo(user.name)} size="lg" onClose={onClose}>
       <Hint>{t.shownOnce}</Hint>
-      <article className="statement sheet">
+      <article className="statement sheet" tabIndex={-1} data-autofocus>
         <header>{title}</header>
         <Facts facts={facts} />
         <footer>{steps}</footer>

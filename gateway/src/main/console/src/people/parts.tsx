@@ -113,7 +113,7 @@ export const descriptionColumn: Column<{ description: string }> = {
 
 export const stateColumn: Column<{ enabled: boolean }> = {
   title: t.state,
-  width: 120,
+  width: 130,
   sortBy: (row) => !row.enabled,
   cell: (row) => <Enabled enabled={row.enabled} />,
 };

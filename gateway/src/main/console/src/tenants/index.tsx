@@ -58,7 +58,7 @@ function TenantList() {
           numberColumn(people.accounts, (tenant) => tenant.accounts, { wideOnly: true }),
           ...holdingColumns,
           stateColumn(people.state, ({ enabled }) => (enabled ? ["good", t.active] : ["warning", t.suspended]), {
-            width: 124,
+            wideOnly: true,
           }),
           ...(may("DeleteTenant") ? [menu] : []),
         ]}

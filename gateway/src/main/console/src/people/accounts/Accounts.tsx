@@ -70,9 +70,9 @@ export function AccountTable({ tenant, filter = "", open }: { tenant?: string; f
       columns={[
         textColumn(common.name, (account) => account.name, { to: (account) => accountPage(account.name) }),
         textColumn(t.tenant, (account) => account.tenant, { to, wideOnly: true, hideIfUniform: true }),
-        textColumn(t.accountId, (account) => account.accountId, { width: 150, wideOnly: true }),
+        textColumn(t.accountId, (account) => account.accountId, { wideOnly: true }),
         ...holdingColumns,
-        stateColumn,
+        { ...stateColumn, wideOnly: true },
         ...(may("DeleteAccount") ? [menu] : []),
       ]}
     />

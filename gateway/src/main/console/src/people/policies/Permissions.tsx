@@ -117,11 +117,11 @@ export function Permissions({ holder, shown, open }: Props) {
           columns={[
             { title: t.policy.one, cell: nameCell, sortBy: (row) => row.name },
             ...(shown.groupPolicies?.length
-              ? [textColumn<Row>(t.fromGroup, (row) => row.group, { to: groupPage })]
+              ? [textColumn<Row>(t.fromGroup, (row) => row.group, { to: groupPage, wideOnly: true })]
               : []),
             textColumn(t.type, (row) => t.uses[row.use], {
               width: 120,
-              wideOnly: !!shown.groupPolicies?.length && !shown.boundary,
+              wideOnly: !shown.boundary,
             }),
             { ...menu, cell: (row) => !row.group && may(removal(row)) && menu.cell(row) },
           ]}

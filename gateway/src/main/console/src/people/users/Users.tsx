@@ -14,11 +14,10 @@ import { signInColumn, UserItems } from "./UserItems";
 
 type Row = Schema["ListedUser"] | Schema["FoundUser"];
 
-function namesColumn(title: string, names: (user: Row) => string[] | undefined, width?: number): Column<Row> {
+function namesColumn(title: string, names: (user: Row) => string[] | undefined): Column<Row> {
   const sortBy = (user: Row) => names(user)?.join(", ");
   return {
     title,
-    width,
     wideOnly: true,
     sortBy,
     cell: (user) => <span title={sortBy(user)}>{sortBy(user) || "–"}</span>,
@@ -45,14 +44,10 @@ export function Users() {
       columns={[
         ...(everywhere ? [accountColumn] : []),
         namesColumn(t.group.many, (user) => user.details?.groups),
-        namesColumn(
-          t.permissions,
-          ({ operator, details }) => [
-            ...(operator === "NONE" ? [] : [t.operators[operator]]),
-            ...(details?.policies ?? []),
-          ],
-          250,
-        ),
+        namesColumn(t.permissions, ({ operator, details }) => [
+          ...(operator === "NONE" ? [] : [t.operators[operator]]),
+          ...(details?.policies ?? []),
+        ]),
         numberColumn(t.keys, (user) => user.details?.keys, { width: 90, wideOnly: true }),
         signInColumn,
         { ...stateColumn, wideOnly: everywhere },
