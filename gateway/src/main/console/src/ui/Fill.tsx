@@ -7,7 +7,7 @@ export function Fill({ label, used, limit }: { label: string; used: number; limi
   const color = share >= 1 ? "red" : share >= 0.9 ? "yellow" : undefined;
   return (
     <Group gap="xs" wrap="nowrap" title={label}>
-      <Progress flex={1} size="sm" value={Math.min(100, 100 * share)} color={color} aria-label={label} />
+      <Progress flex={1} size="sm" value={Math.min(100, Math.floor(100 * share))} color={color} aria-label={label} />
       <span className="fill-share">{percent(Math.floor(100 * share) / 100)}</span>
     </Group>
   );
