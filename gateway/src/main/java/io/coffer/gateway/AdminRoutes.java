@@ -73,6 +73,7 @@ final class AdminRoutes {
                 parts.secrets());
         DeliveryParts delivery = new DeliveryParts(
                 features.stored,
+                features.archives,
                 features.deliveryAccess,
                 new PublicAddresses(settings.s3().baseDomains()),
                 store.documents,
@@ -147,7 +148,7 @@ final class AdminRoutes {
                 .routes());
         routes.addAll(PriceRoutes.of(admin));
         routes.addAll(StatementRoutes.of(admin, reach, features.usageReports));
-        routes.addAll(DeliveryRoutes.of(admin, callers, store.objects, access.addresses, features.domains, delivery));
+        routes.addAll(DeliveryRoutes.of(admin, callers, access.addresses, features.domains, delivery));
         routes.add(OpenApi.route(routes, settings.version()));
         return routes;
     }

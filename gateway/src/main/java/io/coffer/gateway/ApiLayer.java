@@ -266,7 +266,9 @@ final class ApiLayer {
                 features.deliveryAccess,
                 store.objects.list(),
                 parts.sealer().sealer(),
-                features.branding::forFilesOf));
+                features.archives,
+                features.branding,
+                parts.clock()));
     }
 
     private HostRouter sites(BucketHost delivery) {

@@ -17,6 +17,7 @@ import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.config.ClusterSettings;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
+import io.coffer.gateway.feature.delivery.FolderArchives;
 import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.StoredObjects;
 import io.coffer.gateway.feature.delivery.StoredOwners;
@@ -81,6 +82,7 @@ final class FeatureLayer implements Measured {
     final RateLimits rateLimits;
     final RateShares rateShares;
     final StoredObjects stored;
+    final FolderArchives archives;
     final ObjectCache cache;
     final DeliveryAccess deliveryAccess;
     final Verifier verifier;
@@ -188,6 +190,7 @@ final class FeatureLayer implements Measured {
         cache = measured(new ObjectCache(stored, settings.cache(), clock, Ticker.SYSTEM));
         jobs.add(_ -> new PurgeOrders(metadata).job(cache));
         afterJobs.add(cache);
+        archives = new FolderArchives(store.objects.list());
 
         deliveryAccess = new DeliveryAccess(new StoredOwners(access.blocks), store.keys, clock);
         verifier = new Verifier(

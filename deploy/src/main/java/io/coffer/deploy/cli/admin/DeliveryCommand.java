@@ -42,7 +42,7 @@ final class DeliveryCommand extends Noun {
         return 0;
     }
 
-    @Command(name = "link", description = "Create a link to an object or a folder. It is shown only once.")
+    @Command(name = "link", description = "Create a link to an object or a folder.")
     int link(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
             @Parameters(
@@ -90,6 +90,14 @@ final class DeliveryCommand extends Noun {
                 bucket,
                 "delivery",
                 "links");
+    }
+
+    @Command(name = "reveal", description = "Show a link's URL again.")
+    int reveal(
+            @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
+            @Parameters(index = "1", paramLabel = "ID", description = "The link's id.") String id)
+            throws AdminFailure {
+        return send("POST", Map.of(), "buckets", bucket, "delivery", "links", id, "reveal");
     }
 
     @Command(name = "revoke", description = "Revoke a link.")

@@ -24,6 +24,11 @@ public record Cookie(String name) {
         return name(secure) + '=' + value + "; Path=/; HttpOnly; SameSite=Strict" + (secure ? "; Secure" : "");
     }
 
+    /** The same for a cookie that also accompanies links from other sites and from sandboxed pages. */
+    public String setForNavigations(String value, boolean secure) {
+        return set(value, secure).replace("; SameSite=Strict", "; SameSite=Lax");
+    }
+
     public String remove(boolean secure) {
         return set("", secure) + "; Max-Age=0";
     }

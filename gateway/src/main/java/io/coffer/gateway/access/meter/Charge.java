@@ -24,6 +24,7 @@ public final class Charge {
     private RequestClass kind = RequestClass.READ;
     private Turns.@Nullable Turn turn;
     private long waitedNanos;
+    private long sentBytes;
     private boolean takesTurns = true;
     private volatile boolean delayed;
 
@@ -217,7 +218,13 @@ public final class Charge {
     }
 
     void sent(long bytes) {
+        sentBytes += bytes;
         meter.sent(bytes);
+    }
+
+    /** The bytes of the response's body so far. */
+    public long sentBytes() {
+        return sentBytes;
     }
 
     /** Takes a turn for the next step of work if the gateway is overloaded. */

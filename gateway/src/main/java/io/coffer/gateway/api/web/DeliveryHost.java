@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.web;
 
-import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.meter.RequestClass;
@@ -22,21 +21,27 @@ import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.accesslog.LoggedRequest;
 import io.coffer.gateway.feature.branding.Branding;
+import io.coffer.gateway.feature.branding.Brandings;
 import io.coffer.gateway.feature.delivery.Audience;
 import io.coffer.gateway.feature.delivery.Caching;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
+import io.coffer.gateway.feature.delivery.FolderArchives;
 import io.coffer.gateway.feature.delivery.ObjectServer;
 import io.coffer.gateway.feature.delivery.Terms;
 import io.coffer.gateway.feature.delivery.Visit;
 import io.coffer.gateway.feature.delivery.link.LinkBook;
 import io.coffer.gateway.feature.delivery.link.LinkCheck;
 import io.coffer.gateway.feature.delivery.link.LinkPath;
+import io.coffer.gateway.feature.delivery.link.ListedLink;
 import io.coffer.gateway.feature.delivery.link.Pass;
 import io.coffer.gateway.feature.website.Visitor;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.object.BucketLister;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.Objects;
 
 /**
  * The delivery host of every bucket: objects for everybody or for the holders of links, and listings only for links that
@@ -44,10 +49,12 @@ import java.nio.charset.StandardCharsets;
  */
 public final class DeliveryHost implements BucketHost {
     private static final int FOUND = 302;
-    private static final String UNKNOWN = "The link is unknown. It has ended, or it or its key was revoked.";
+    private static final String PASSWORD_FIELD = "password=";
+    static final String UNKNOWN = "The link is unknown. It has ended, or it or its key was revoked.";
 
     private final Parts parts;
     private final ObjectServer objects;
+    private final LinkPages linkPages;
     private final LinkCheck links = new LinkCheck();
 
     /** The dependencies of the host. */
@@ -59,16 +66,13 @@ public final class DeliveryHost implements BucketHost {
             DeliveryAccess openness,
             BucketLister lister,
             Sealer sealer,
-            Brandings branding) {}
-
-    /** Chooses the branding of a page that lists an account's files. */
-    @FunctionalInterface
-    public interface Brandings {
-        Branding forFilesOf(AccountId owner, Headers request) throws RequestException;
-    }
+            FolderArchives archives,
+            Brandings branding,
+            InstantSource clock) {}
 
     public DeliveryHost(Parts parts) {
         this.parts = parts;
+        this.linkPages = new LinkPages(parts.branding(), parts.buckets(), parts.lister());
         this.objects = parts.serving().objects();
     }
 
@@ -78,7 +82,7 @@ public final class DeliveryHost implements BucketHost {
     }
 
     void handle(Exchange exchange, Visits.Answerer answerer) {
-        parts.serving().visits().handle(exchange, LoggedRequest.Host.DELIVERY, answerer, DeliveryHost::errorPage);
+        parts.serving().visits().handle(exchange, LoggedRequest.Host.DELIVERY, answerer, this::errorPage);
     }
 
     /** Answers a link that names its bucket. Without a token of that bucket, a visitor does not learn whether it exists. */
@@ -108,14 +112,29 @@ public final class DeliveryHost implements BucketHost {
         return answer(visit, slot, bucket, LinkPath.parse(visit.head().target()));
     }
 
-    private S3Response answer(Visit visit, Visits.Slot slot, Bucket bucket, LinkPath path) throws RequestException {
-        Switches switches = parts.switches().ofBucket(bucket);
+    private DeliveryAccess.State requireOpen(Visit visit, Bucket bucket, Switches switches) throws RequestException {
         if (!visit.peer().secure() && switches.get(Switch.TRANSPORT) == Choices.Transport.HTTPS_ONLY) {
             throw denied("This request must be sent by HTTPS: " + switches.explain(Switch.TRANSPORT) + ".");
         }
         DeliveryAccess.State state = parts.openness().of(bucket, switches);
         if (state.policy() == Choices.DeliveryPolicy.OFF) {
             throw denied(state.why());
+        }
+        return state;
+    }
+
+    private S3Response answer(Visit visit, Visits.Slot slot, Bucket bucket, LinkPath path) throws RequestException {
+        Switches switches = parts.switches().ofBucket(bucket);
+        DeliveryAccess.State state = requireOpen(visit, bucket, switches);
+        String token = path.token();
+        if (token != null && visit.head().method().equals("POST") && LinkPages.isFromBrowser(visit)) {
+            ListedLink link = LinkCheck.find(book(parts.buckets().fetch(bucket.qualifiedName())), token);
+            if (link == null) {
+                throw denied(UNKNOWN);
+            }
+            if (!link.passwordHash().isEmpty()) {
+                return unlock(visit, slot, link, path);
+            }
         }
         S3Response preflight = parts.serving().cors().apply(visit, bucket);
         if (preflight != null) {
@@ -128,17 +147,36 @@ public final class DeliveryHost implements BucketHost {
         Audience audience = new Audience(bucket, switches, parts.openness(), pass, visit.nowMillis());
         if (pass != null && pass.listing() && isFolder(path.key())) {
             slot.charge(bucket, RequestClass.LIST);
-            return list(visit, audience, pass.path(), path.key());
+            return list(visit, slot, audience, pass, path);
         }
         slot.charge(bucket, RequestClass.READ);
         return serve(visit, audience, path.key());
+    }
+
+    private S3Response unlock(Visit visit, Visits.Slot slot, ListedLink link, LinkPath path) throws RequestException {
+        visit.isFor(path.key());
+        String form = slot.readForm();
+        String password = form.startsWith(PASSWORD_FIELD)
+                ? UriEncoding.decode(form.substring(PASSWORD_FIELD.length())).orElse(null)
+                : null;
+        return Redirects.toUnlocked(visit, path, links.unlock(link, path.key(), password, visitor(visit)));
+    }
+
+    private static LinkCheck.Visitor visitor(Visit visit) {
+        return new LinkCheck.Visitor(
+                visit.peer().address().getAddress(),
+                visit.head().headers(),
+                visit.peer().secure(),
+                visit.nowMillis());
     }
 
     private static boolean isFolder(String key) {
         return key.isEmpty() || key.endsWith("/");
     }
 
-    private S3Response list(Visit visit, Audience audience, String root, String folder) throws RequestException {
+    private S3Response list(Visit visit, Visits.Slot slot, Audience audience, Pass pass, LinkPath path)
+            throws RequestException {
+        String folder = path.key();
         RequestHead head = visit.head();
         if (!head.path().endsWith("/")) {
             // The page's relative links need the slash.
@@ -146,14 +184,79 @@ public final class DeliveryHost implements BucketHost {
         }
         QueryParameters query =
                 Request.parse(head.method(), head.target(), Headers.EMPTY, null).query();
+        if ("zip".equals(query.first("download"))) {
+            return archive(visit, slot, audience.bucket(), path);
+        }
+        if (LinkPages.isFromBrowser(visit)) {
+            return linkPages.folder(
+                    visit, audience.bucket(), pass, path, Objects.requireNonNullElse(query.first("after"), ""));
+        }
         Visitor visitor = key -> audience.covers(key) ? audience : null;
         Branding branding = parts.branding().forFilesOf(audience.bucket().owner(), head.headers());
-        S3Response page =
-                new FolderListing(parts.lister(), audience.bucket(), visitor, "", root, query).page(folder, branding);
+        S3Response page = new FolderListing(parts.lister(), audience.bucket(), visitor, "", pass.path(), query)
+                .page(folder, branding);
         if (page == null) {
             throw new RequestException(RequestError.NO_SUCH_KEY);
         }
         return page;
+    }
+
+    private S3Response archive(Visit visit, Visits.Slot slot, Bucket bucket, LinkPath path) throws RequestException {
+        Keys.check(path.key());
+        if (visit.isHead()) {
+            return new S3Response(
+                    Terms.OK, FolderArchives.headers(bucket, path.key()), new S3Response.Content.Length(-1));
+        }
+        RequestHead whole = new RequestHead("GET", "/", 1, Headers.EMPTY, 0, true, false);
+        FolderArchives.Source source = new FolderArchives.Source() {
+            @Override
+            public S3Response open(String key) throws RequestException, IOException {
+                Audience audience = audienceNow(visit, bucket, String.valueOf(path.token()));
+                if (LinkPath.hasDotSegment(key)) {
+                    throw denied("No link opens a key with a segment . or .. in it.");
+                }
+                slot.chargeMore(bucket, RequestClass.READ);
+                return objects.answer(
+                        new Visit(whole, visit.peer(), visit.id(), audience.nowMillis()),
+                        audience.bucket(),
+                        key,
+                        audience.terms());
+            }
+
+            @Override
+            public void listsMore() throws RequestException {
+                slot.chargeMore(bucket, RequestClass.LIST);
+            }
+        };
+        FolderArchives.Archive archive =
+                parts.archives().begin(slot.partyOf(bucket), bucket, path.key(), source, visit.nowMillis());
+        try {
+            archive.addFolder(path.key());
+            if (archive.size() == 0) {
+                throw new RequestException(RequestError.NO_SUCH_KEY);
+            }
+            return archive.response();
+        } catch (RequestException | RuntimeException e) {
+            archive.close();
+            throw e;
+        }
+    }
+
+    /** An archive can take hours, and breaks off as soon as its link would no longer open a file. */
+    private Audience audienceNow(Visit visit, Bucket earlier, String token) throws IOException {
+        try {
+            Bucket bucket = parts.buckets().getCached(earlier.qualifiedName());
+            Switches switches = parts.switches().ofBucket(bucket);
+            requireOpen(visit, bucket, switches);
+            ListedLink link = LinkCheck.find(book(bucket), token);
+            long now = parts.clock().millis();
+            if (link == null || now >= link.pass().expiresMillis()) {
+                throw denied(UNKNOWN);
+            }
+            return new Audience(bucket, switches, parts.openness(), link.pass(), now);
+        } catch (RequestException e) {
+            throw new IOException("the link of an archive no longer works", e);
+        }
     }
 
     private Pass admit(Visit visit, Bucket bucket, LinkPath path, DeliveryAccess.State state) throws RequestException {
@@ -161,8 +264,7 @@ public final class DeliveryHost implements BucketHost {
         if (token == null) {
             throw denied("This file needs a signed link. " + state.why());
         }
-        LinkCheck.Visitor visitor = new LinkCheck.Visitor(
-                visit.peer().address().getAddress(), visit.head().headers().first("Authorization"), visit.nowMillis());
+        LinkCheck.Visitor visitor = visitor(visit);
         Pass pass = links.admit(book(bucket), token, path.key(), visitor);
         if (pass == null) {
             // The link may have been made a moment ago, at another gateway.
@@ -218,7 +320,7 @@ public final class DeliveryHost implements BucketHost {
         return new RequestException(RequestError.ACCESS_DENIED, why);
     }
 
-    private static S3Response errorPage(Visit visit, RequestException refusal) {
+    private S3Response errorPage(Visit visit, RequestException refusal) {
         RequestError error = refusal.error();
         Headers headers = new Headers.Builder()
                 .addAll(refusal.headers())
@@ -226,6 +328,8 @@ public final class DeliveryHost implements BucketHost {
                 .add("Cache-Control", "no-store")
                 .build();
         String text = error.code() + ": " + refusal.getMessage() + "\nRequest " + visit.id() + "\n";
-        return S3Response.xml(error.status(), headers, StandardCharsets.UTF_8.encode(text));
+        return LinkPages.explains(visit, refusal)
+                ? linkPages.refusal(visit, refusal, text)
+                : S3Response.xml(error.status(), headers, StandardCharsets.UTF_8.encode(text));
     }
 }

@@ -118,7 +118,7 @@ final class FolderListing {
         return Keys.fits(folder + indexSuffix) && visitor.mayRead(folder + indexSuffix) != null;
     }
 
-    private static String keyOf(Entry<ObjectVersion> entry) {
+    static String keyOf(Entry<ObjectVersion> entry) {
         return switch (entry) {
             case Entry.Item<ObjectVersion>(ObjectVersion file) -> file.key();
             case Entry.CommonPrefix<ObjectVersion>(String folder) -> folder;

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 
 /** The pages that the store writes itself. They run no script and load nothing, and no cache keeps them. */
 final class Html {
-    private static final Headers HEADERS = Headers.of(
+    static final Headers HEADERS = Headers.of(
             "Content-Type", "text/html; charset=utf-8",
             "Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; img-src data:",
             "Cache-Control", "no-store");

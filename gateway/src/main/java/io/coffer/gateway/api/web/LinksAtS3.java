@@ -6,6 +6,7 @@ import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.FrontEnd;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.feature.delivery.link.LinkCheck;
 import io.coffer.gateway.feature.delivery.link.LinkPath;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -36,18 +37,23 @@ public final class LinksAtS3 implements FrontEnd {
             // At a bucket's own host name, the path is a key.
             return false;
         }
-        delivery.handle(
-                exchange, (visit, slot) -> guarded(delivery.answer(visit, slot, host, LinkPath.AtS3.parse(target))));
+        delivery.handle(exchange, (visit, slot) -> {
+            LinkPath.AtS3 link = LinkPath.AtS3.parse(target);
+            return guarded(delivery.answer(visit, slot, host, link), link);
+        });
         return true;
     }
 
-    private static S3Response guarded(S3Response response) {
+    private static S3Response guarded(S3Response response, LinkPath.AtS3 link) {
         Headers.Builder headers =
                 new Headers.Builder().addAll(response.headers()).add("Referrer-Policy", "no-referrer");
         String type = Objects.requireNonNullElse(response.headers().first("Content-Type"), "");
         // The browser's copy already has the policy that fits its type.
         if (response.status() != NOT_MODIFIED && !VIEWED.matcher(type).matches()) {
-            headers.add("Content-Security-Policy", "sandbox allow-downloads");
+            // Without its origin, a page behind a password would ask for its images without the cookie.
+            boolean needsCookie = type.startsWith("text/html") && LinkCheck.hasTicket(link.token());
+            headers.add(
+                    "Content-Security-Policy", "sandbox allow-downloads" + (needsCookie ? " allow-same-origin" : ""));
         }
         return new S3Response(response.status(), headers.build(), response.content());
     }

@@ -8,6 +8,8 @@ import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.WebsiteConfiguration.Redirect;
 import io.coffer.gateway.feature.delivery.Visit;
+import io.coffer.gateway.feature.delivery.link.LinkPath;
+import io.coffer.gateway.feature.delivery.link.Unlocked;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -17,6 +19,7 @@ import java.util.regex.Pattern;
 final class Redirects {
     private static final int MOVED_PERMANENTLY = 301;
     private static final int FOUND = 302;
+    private static final int SEE_OTHER = 303;
 
     /** Keeps browsers from taking the beginning of a name for a scheme or a host. */
     private static final String HERE = "./";
@@ -31,6 +34,27 @@ final class Redirects {
         String path = visit.head().path();
         String name = escape(path.substring(path.lastIndexOf('/') + 1).getBytes(StandardCharsets.ISO_8859_1));
         return to(FOUND, HERE + name + "/" + query(visit));
+    }
+
+    /** From a link's form to the same address with the unlocked token. It is relative too. */
+    static S3Response toUnlocked(Visit visit, LinkPath path, Unlocked unlocked) {
+        String here = visit.head().path();
+        String token = String.valueOf(path.token());
+        long depth = here.substring(here.indexOf(token) + 1)
+                .chars()
+                .filter(c -> c == '/')
+                .count();
+        String location = path.inPath()
+                ? HERE
+                        + "../".repeat((int) depth)
+                        + unlocked.token()
+                        + '/'
+                        + UriEncoding.path(path.key())
+                        + query(visit)
+                : query(visit).replace(token, unlocked.token());
+        return S3Response.empty(
+                SEE_OTHER,
+                Headers.of("Location", location, "Set-Cookie", unlocked.cookie(), "Cache-Control", "no-store"));
     }
 
     /** @param location as it is stored with an object, one character for each byte */

@@ -9,8 +9,10 @@ import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.access.share.Lease;
+import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.RequestPlaces;
 import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.Ticket;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
@@ -19,6 +21,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.http.RequestBody;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
 import io.coffer.gateway.core.http.ResponseSink;
@@ -29,6 +32,7 @@ import io.coffer.gateway.feature.accesslog.LoggedRequest;
 import io.coffer.gateway.feature.delivery.Visit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +49,7 @@ public final class Visits {
     /** As with S3: downloads wait for their clients, and are bounded by the buffers too. */
     private static final int DOWNLOADS_PER_REQUEST = 2;
 
+    private static final int MAX_FORM_BYTES = 8192;
     private static final Header NO_SNIFFING = new Header("X-Content-Type-Options", "nosniff");
 
     private final Parts parts;
@@ -70,6 +75,7 @@ public final class Visits {
 
     /** One visit's slot and connection. */
     final class Slot implements Charge.Slot, AutoCloseable {
+        private final Exchange exchange;
         private final Charge charge;
         private RequestPlaces.Place connection = RequestPlaces.Place.NONE;
         private Lease answer = Lease.NONE;
@@ -77,8 +83,9 @@ public final class Visits {
         private boolean working;
         private boolean charged;
 
-        private Slot(Charge charge) {
-            this.charge = charge;
+        private Slot(MeteredExchange exchange) {
+            this.exchange = exchange;
+            this.charge = exchange.charge();
         }
 
         /** Charges a visit that the host will serve, and may wait for a rate limit. Call it before an object is opened; only the first call counts. SlowDown. */
@@ -88,9 +95,38 @@ public final class Visits {
                 connection = shares.connections().take(Identity.ANONYMOUS, bucket);
                 charge.admit(Identity.ANONYMOUS, bucket, kind, this);
                 if (kind == RequestClass.LIST) {
-                    listing = shares.listings().enter(shares.owners().partyOf(Identity.ANONYMOUS, bucket));
+                    listing = shares.listings().enter(partyOf(bucket));
                 }
             }
+        }
+
+        /** Charges a further step of the visit like a request of its own, also while the answer is sent. SlowDown. */
+        void chargeMore(Bucket bucket, RequestClass kind) throws RequestException {
+            charge.admit(Identity.ANONYMOUS, bucket, kind, working ? this : () -> {});
+        }
+
+        Party partyOf(Bucket bucket) throws RequestException {
+            return shares.owners().partyOf(Identity.ANONYMOUS, bucket);
+        }
+
+        /** Reads a short form without holding the slot, because its sender may be slow. */
+        String readForm() throws RequestException {
+            release();
+            StringBuilder form = new StringBuilder();
+            try (Ticket ticket = shares.ticket(exchange.transfer())) {
+                ticket.expectBody(Party.at(exchange.peer().address().getAddress(), ""));
+                RequestBody body = exchange.body();
+                for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
+                    if (form.length() + piece.remaining() > MAX_FORM_BYTES) {
+                        throw new RequestException(RequestError.MAX_MESSAGE_LENGTH_EXCEEDED);
+                    }
+                    form.append(StandardCharsets.ISO_8859_1.decode(piece));
+                }
+            } catch (IOException e) {
+                throw new RequestException(RequestError.INCOMPLETE_BODY);
+            }
+            reclaim();
+            return form.toString();
         }
 
         /** Counts a document until the slot is closed. SlowDown. */
@@ -156,7 +192,7 @@ public final class Visits {
                 parts.clock().millis());
         try (Work.Scope scope = new Work(visit.id()).enter();
                 MeteredExchange metered = parts.metering().open(exchange);
-                Slot slot = new Slot(metered.charge())) {
+                Slot slot = new Slot(metered)) {
             S3Response response = answer(visit, slot, answerer, errors);
             RequestPlaces.Place download = RequestPlaces.Place.NONE;
             if (response.content() instanceof S3Response.Content.Stream(long _, S3Response.Body object)) {
@@ -170,7 +206,8 @@ public final class Visits {
             }
             long sent = -1;
             try {
-                sent = send(metered, visit, response);
+                long announced = send(metered, visit, response);
+                sent = announced < 0 ? metered.charge().sentBytes() : announced;
             } catch (IOException e) {
                 LOG.debug("the answer to a visitor broke off", e);
             } finally {

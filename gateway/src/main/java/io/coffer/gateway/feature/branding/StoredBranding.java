@@ -22,7 +22,7 @@ import java.util.Set;
  * The brandings of the cluster and of its tenants. Strangers cause reads of them, so each value is read at most once a second. The deletion of a tenant
  * deletes its branding and frees its host names in the same command. Thread-safe.
  */
-public final class StoredBranding {
+public final class StoredBranding implements Brandings {
     private static final int ENTRY_BYTES = 500;
 
     private final MetadataService metadata;
@@ -116,12 +116,12 @@ public final class StoredBranding {
                 : read(ValueNames.TENANT_BRANDING + tenant).or(get());
     }
 
-    /** The branding for a visitor who has not signed in. */
+    @Override
     public Branding atHostOf(Headers request) throws RequestException {
         return forPeopleOf(tenantAt(request));
     }
 
-    /** The same for a page with an account's files. At a tenant's host, those of others appear under no name, so that they cannot pass for its own. */
+    @Override
     public Branding forFilesOf(AccountId owner, Headers request) throws RequestException {
         String tenant = tenantAt(request);
         boolean isForeign = !tenant.isEmpty()
@@ -129,6 +129,12 @@ public final class StoredBranding {
                         .filter(account -> account.tenant().equals(tenant))
                         .isEmpty();
         return isForeign ? Branding.NONE : forPeopleOf(tenant);
+    }
+
+    @Override
+    public Branding forRecipientsOf(String tenant, Headers request) throws RequestException {
+        String ofHost = tenantAt(request);
+        return ofHost.isEmpty() || ofHost.equals(tenant) ? forPeopleOf(tenant) : Branding.NONE;
     }
 
     private String tenantAt(Headers request) throws RequestException {

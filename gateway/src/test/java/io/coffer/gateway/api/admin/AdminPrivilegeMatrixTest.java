@@ -170,6 +170,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FAL       POST buckets/lab-data/delivery/links {'key':'k'}
             FAL       POST buckets/lab-data/delivery/links {'prefix':'p/'}
             FORTAL    GET buckets/lab-data/delivery/links
+            FTAL      POST buckets/lab-data/delivery/links/l/reveal
             FTAL      DELETE buckets/lab-data/delivery/links/l
             FAL       POST buckets/lab-data/delivery/keys
             FORTAL    GET buckets/lab-data/delivery/keys

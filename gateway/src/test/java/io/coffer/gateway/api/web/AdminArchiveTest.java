@@ -206,7 +206,7 @@ final class AdminArchiveTest extends DeliveryFixture {
         aSecondPasses();
     }
 
-    private static Map<String, String> unpacked(FakeExchange answer) throws IOException {
+    static Map<String, String> unpacked(FakeExchange answer) throws IOException {
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.finished()).isTrue();
         assertThat(answer.text()).contains(END_OF_DIRECTORY);

@@ -248,17 +248,21 @@ abstract class DeliveryFixture {
     }
 
     FakeExchange visit(String method, String host, String target, String... headers) {
+        return visit(other, method, host, target, "", headers);
+    }
+
+    FakeExchange visit(Gateway gateway, String method, String host, String target, String body, String... headers) {
         Headers all = new Headers.Builder()
                 .add("Host", host)
                 .addAll(Headers.of(headers))
                 .build();
-        FakeExchange exchange = new FakeExchange(method, target, all, new byte[0]) {
+        FakeExchange exchange = new FakeExchange(method, target, all, body.getBytes(StandardCharsets.UTF_8)) {
             @Override
             public ClientInfo peer() {
                 return new ClientInfo(new InetSocketAddress(InetAddress.ofLiteral(visitor), 1), tls);
             }
         };
-        other.s3().handle(exchange);
+        gateway.s3().handle(exchange);
         assertThat(exchange.finished()).isTrue();
         return exchange;
     }

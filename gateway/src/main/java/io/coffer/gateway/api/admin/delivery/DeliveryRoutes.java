@@ -12,7 +12,6 @@ import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.feature.domain.Domains;
-import io.coffer.gateway.store.object.ObjectService;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,16 +24,11 @@ public final class DeliveryRoutes {
     private DeliveryRoutes() {}
 
     public static List<Route> of(
-            AdminParts parts,
-            Callers callers,
-            ObjectService objects,
-            ClientAddresses addresses,
-            Domains domains,
-            DeliveryParts delivery) {
+            AdminParts parts, Callers callers, ClientAddresses addresses, Domains domains, DeliveryParts delivery) {
         HostOperations hosts = new HostOperations(parts, callers, domains, delivery);
         LinkBooks books = new LinkBooks(parts, delivery);
         return Stream.of(
-                        host(hosts, new Downloads(callers, delivery), new Archives(parts, callers, objects, delivery)),
+                        host(hosts, new Downloads(callers, delivery), new Archives(parts, callers, delivery)),
                         links(new LinkOperations(parts, callers, hosts, books, addresses, delivery)),
                         keys(new SigningKeyOperations(parts, callers, books)))
                 .flatMap(List::stream)
@@ -106,7 +100,7 @@ public final class DeliveryRoutes {
                                 "CreateDeliveryLink",
                                 "POST buckets/{bucket}/delivery/links",
                                 FULL.orOwn(READ),
-                                "Creates a link to an object or a folder, and shows its URL once. The caller must be allowed to read all of it. 409 DeliveryOff if delivery is off.")
+                                "Creates a link to an object or a folder, and shows its URL. The caller must be allowed to read all of it. 409 DeliveryOff if delivery is off.")
                         .body(
                                 Field.name("key", "The object. Give this or prefix."),
                                 Field.name("prefix", "The folder, or / for the whole bucket."),
@@ -129,6 +123,12 @@ public final class DeliveryRoutes {
                                 "Lists the unexpired links without their secrets. A caller without the permission sees only its own.")
                         .paged()
                         .lists(LinkOperations.ShownLink.class, links::list),
+                route(
+                                "RevealDeliveryLink",
+                                "POST buckets/{bucket}/delivery/links/{link}/reveal",
+                                FULL.orOwn(MANAGE),
+                                "Shows a link's URL again, to a caller who may revoke it and could create it now.")
+                        .answers(LinkOperations.MadeLink.class, links::reveal),
                 route(
                                 "RevokeDeliveryLink",
                                 "DELETE buckets/{bucket}/delivery/links/{link}",

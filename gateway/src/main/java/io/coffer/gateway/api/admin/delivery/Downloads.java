@@ -115,7 +115,7 @@ final class Downloads {
         return new S3Response(response.status(), headers.build(), response.content());
     }
 
-    static Headers.Builder attachment(String name) {
+    private static Headers.Builder attachment(String name) {
         return new Headers.Builder()
                 .add("Content-Disposition", disposition("attachment", name))
                 .add("Content-Security-Policy", "sandbox");

@@ -87,12 +87,11 @@ final class LinkOperations {
         }
     }
 
-    /** A new link. */
+    /** A link with its URL. */
     record MadeLink(
             String id,
 
-            @Meaning("The URL of the link. It is not shown again.")
-            String url,
+            @Meaning("The URL of the link.") String url,
 
             String expires,
 
@@ -152,10 +151,26 @@ final class LinkOperations {
             return book.with(link);
         });
         request.note("link", link.id());
+        return made(link, url, note);
+    }
+
+    /** The URL gives the caller no access that it could not get from a new link. */
+    MadeLink reveal(AdminRequest request) throws AdminException, RequestException {
+        Callers.Call call = callers.of(request);
+        ListedLink link = named(request, call);
+        Pass pass = link.pass();
+        boolean decrypts = pass.folder() ? requireFolder(call, pass.path()) : requireObject(call, pass.path());
+        if ((pass.managedKeys() && !decrypts) || (pass.listing() && !call.lists(pass.path())) || !call.couldUse(pass)) {
+            throw Callers.lacking("the permissions to create the same link");
+        }
+        return made(link, url(request, call, link), "");
+    }
+
+    private static MadeLink made(ListedLink link, String url, String note) {
         return new MadeLink(
                 link.id(),
                 url,
-                Times.text(pass.expiresMillis()),
+                Times.text(link.pass().expiresMillis()),
                 note,
                 LOOPBACK.matcher(url).lookingAt());
     }
@@ -289,11 +304,17 @@ final class LinkOperations {
 
     void revoke(AdminRequest request) throws AdminException, RequestException {
         Callers.Call call = callers.of(request);
-        String id = request.path("link").strip().toLowerCase(Locale.ROOT);
-        if (reached(request, call).stream().noneMatch(link -> link.id().equals(id))) {
-            throw new AdminException(404, "NoSuchLink", "there is no link with this id; it may have ended");
-        }
+        String id = named(request, call).id();
         books.change(call.bucket(), book -> book.withoutLinks(link -> link.id().equals(id)));
+    }
+
+    private ListedLink named(AdminRequest request, Callers.Call call) throws AdminException, RequestException {
+        String id = request.path("link").strip().toLowerCase(Locale.ROOT);
+        return reached(request, call).stream()
+                .filter(link -> link.id().equals(id))
+                .findAny()
+                .orElseThrow(() ->
+                        new AdminException(404, "NoSuchLink", "there is no link with this id; it may have ended"));
     }
 
     /** All links for a caller with the route's permission, and otherwise those that it made. AccessDenied if it has neither. */

@@ -4,6 +4,7 @@ import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
+import io.coffer.gateway.feature.delivery.FolderArchives;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.delivery.StoredObjects;
 import io.coffer.gateway.store.metadata.BucketDocuments;
@@ -11,6 +12,7 @@ import io.coffer.gateway.store.metadata.BucketDocuments;
 /** The dependencies of the routes for delivery hosts, in addition to the other {@link AdminParts}. */
 public record DeliveryParts(
         StoredObjects objects,
+        FolderArchives archives,
         DeliveryAccess openness,
         PublicAddresses addresses,
 

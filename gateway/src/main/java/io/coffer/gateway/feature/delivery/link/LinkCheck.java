@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.delivery.link;
 
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.policy.GivenFacts;
 import io.coffer.gateway.core.policy.IpRange;
 import java.net.InetAddress;
@@ -15,14 +16,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether a token opens a key for a visitor. Neither the host name nor a header is part of what is signed. Thread-safe. */
 public final class LinkCheck {
-    private static final Pattern LISTED = Pattern.compile("l(?<id>[0-9a-f]{16})-(?<secret>[0-9a-f]{32})");
+    /** The detail of a refusal that has the time at which the link expired. */
+    public static final String ENDED = "Ended";
+
+    private static final Pattern LISTED =
+            Pattern.compile("l(?<id>[0-9a-f]{16})-(?<secret>[0-9a-f]{32})(?<ticket>[0-9a-f]{48})?");
     private static final Pattern SIGNED = Pattern.compile(
             "(?<terms>k(?<id>[0-9a-f]{8})-e(?<end>[0-9]{1,11})(?:-d(?<depth>[0-9]{1,3}))?(?:-a(?<address>[0-9a-fA-F:._]{2,49}))?(?<shared>-s)?)-(?<signature>[0-9a-f]{32})");
 
     private final LinkPasswords passwords = new LinkPasswords();
 
     /** The sender and time of a request. */
-    public record Visitor(InetAddress address, @Nullable String authorization, long nowMillis) {
+    public record Visitor(InetAddress address, Headers headers, boolean secure, long nowMillis) {
         @Override
         public String toString() {
             return address.getHostAddress();
@@ -37,13 +42,14 @@ public final class LinkCheck {
     public @Nullable Pass admit(LinkBook book, String token, String key, Visitor visitor) throws RequestException {
         Matcher listed = LISTED.matcher(token);
         if (listed.matches()) {
-            ListedLink link = book.links().get(listed.group("id"));
-            if (link == null || !same(link.secret(), listed.group("secret"))) {
+            ListedLink link = find(book, token);
+            if (link == null) {
                 return null;
             }
             require(link.pass(), key, visitor);
-            if (!link.passwordHash().isEmpty()) {
-                passwords.require(link, visitor);
+            String ticket = listed.group("ticket");
+            if (!link.passwordHash().isEmpty() && (ticket == null || !Unlocked.holds(link, ticket, visitor))) {
+                passwords.require(link, LinkPasswords.password(visitor.headers().first("Authorization")), visitor);
             }
             return link.pass();
         }
@@ -53,6 +59,27 @@ public final class LinkCheck {
         }
         SigningKey signer = book.keys().get(signed.group("id"));
         return signer == null ? null : require(verify(signer, signed, key), key, visitor);
+    }
+
+    /** Checks a password from a form. It fails like {@link #admit}, and shares its count of wrong tries. */
+    public Unlocked unlock(ListedLink link, String key, @Nullable String password, Visitor visitor)
+            throws RequestException {
+        require(link.pass(), key, visitor);
+        passwords.require(link, password, visitor);
+        return Unlocked.of(link, visitor);
+    }
+
+    /** The listed link whose id and secret the token has; null if there is none. */
+    public static @Nullable ListedLink find(LinkBook book, String token) {
+        Matcher listed = LISTED.matcher(token);
+        ListedLink link = listed.matches() ? book.links().get(listed.group("id")) : null;
+        return link != null && same(link.secret(), listed.group("secret")) ? link : null;
+    }
+
+    /** Whether the token has the form that {@link #unlock} gives it. */
+    public static boolean hasTicket(String token) {
+        Matcher listed = LISTED.matcher(token);
+        return listed.matches() && listed.group("ticket") != null;
     }
 
     /** Whether the book has the link or the signing key whose id the token names. This admits nobody. */
@@ -94,7 +121,8 @@ public final class LinkCheck {
 
     private static Pass require(Pass pass, String key, Visitor visitor) throws RequestException {
         if (visitor.nowMillis() >= pass.expiresMillis()) {
-            throw denied("The link ended at " + Instant.ofEpochMilli(pass.expiresMillis()) + ".");
+            String end = Instant.ofEpochMilli(pass.expiresMillis()).toString();
+            throw denied("The link ended at " + end + ".").with(ENDED, end);
         }
         if (!pass.covers(key)) {
             throw denied("The link does not cover this path.");
@@ -109,7 +137,7 @@ public final class LinkCheck {
         return pass;
     }
 
-    private static boolean same(String one, String other) {
+    static boolean same(String one, String other) {
         return MessageDigest.isEqual(
                 one.getBytes(StandardCharsets.US_ASCII), other.getBytes(StandardCharsets.US_ASCII));
     }

@@ -19,7 +19,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the passwords of links, which come with every request by HTTP's Basic authentication, and limits the wrong tries at this gateway.
+ * Checks the passwords of links, which come from a form or by HTTP's Basic authentication, and limits the wrong tries at this gateway.
  * The slow hash is computed until the right password has been seen once; from then on a fast digest of it in memory decides. Thread-safe.
  */
 final class LinkPasswords {
@@ -56,8 +56,7 @@ final class LinkPasswords {
     }
 
     /** PasswordRequired unless the visitor gives the link's password; TooManyTries without looking at it. */
-    void require(ListedLink link, LinkCheck.Visitor visitor) throws RequestException {
-        String password = password(visitor.authorization());
+    void require(ListedLink link, @Nullable String password, LinkCheck.Visitor visitor) throws RequestException {
         if (password == null) {
             throw required(link, "This link needs its password. The user name does not matter.");
         }
@@ -81,7 +80,7 @@ final class LinkPasswords {
         }
     }
 
-    private static @Nullable String password(@Nullable String authorization) {
+    static @Nullable String password(@Nullable String authorization) {
         if (authorization == null || !authorization.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
             return null;
         }

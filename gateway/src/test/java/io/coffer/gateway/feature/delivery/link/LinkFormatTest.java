@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.delivery.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.gateway.core.audit.Redaction;
+import io.coffer.gateway.core.http.Headers;
 import java.net.InetAddress;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ final class LinkFormatTest {
     @Test
     void theTestVectorsOfTheManualOpenTheirPaths() throws Exception {
         LinkBook book = LinkBook.EMPTY.with(new SigningKey("0123abcd", SECRET, 0, "", true));
-        LinkCheck.Visitor visitor = new LinkCheck.Visitor(InetAddress.getLoopbackAddress(), null, 0);
+        LinkCheck.Visitor visitor = new LinkCheck.Visitor(InetAddress.getLoopbackAddress(), Headers.EMPTY, false, 0);
 
         assertThat(new LinkCheck()
                         .admit(

@@ -1,4 +1,4 @@
-package io.coffer.gateway.api.admin.delivery;
+package io.coffer.gateway.feature.delivery;
 
 import java.util.Arrays;
 import java.util.List;

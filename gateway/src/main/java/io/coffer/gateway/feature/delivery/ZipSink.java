@@ -1,4 +1,4 @@
-package io.coffer.gateway.api.admin.delivery;
+package io.coffer.gateway.feature.delivery;
 
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.gateway.core.http.ResponseSink;
