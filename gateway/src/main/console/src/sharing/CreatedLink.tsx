@@ -26,7 +26,7 @@ export function CreatedLink({ title, bucket, link, onClose }: Props) {
     <Dialog title={title} onClose={onClose}>
       <Snippet text={link.url} label={t.link} />
       <Text size="sm">
-        {t.shownOnce(exactTime(link.expires))} {link.hasPassword && t.anyUserName}
+        {t.worksUntil(exactTime(link.expires))} {link.hasPassword && t.sendPassword}
       </Text>
       {link.isLocal && (
         <Alert color="yellow" icon={<TriangleAlert />} title={t.local}>

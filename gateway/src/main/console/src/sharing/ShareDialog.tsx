@@ -3,8 +3,10 @@ import { Info, TriangleAlert } from "lucide-react";
 import { useState } from "react";
 import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { isRefusal } from "../api/http";
+import { usePermissions } from "../session/usePermissions";
 import { Snippet, shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
+import { useForm } from "../ui/useForm";
 import { CreatedLink } from "./CreatedLink";
 import { t } from "./texts";
 
@@ -22,11 +24,10 @@ export function ShareDialog({ bucket, target, onClose }: Props) {
   const path = target || "/";
   const title = path === "/" ? t.shareBucket(bucket) : t.share(path);
   const [link, setLink] = useState<Schema["MadeLink"] & { hasPassword: boolean }>();
-  const [life, setLife] = useState("7d");
-  const [end, setEnd] = useState("");
-  const [typed, setPassword] = useState("");
-  const [listing, setListing] = useState(true);
-  const [enabling, setEnabling] = useState(true);
+  const form = useForm({ life: "7d", end: "", typed: "", listing: true, enabling: true });
+  const { life, end, typed, enabling } = form.values;
+  const can = usePermissions(bucket, path === "/" ? "" : path);
+  const listing = form.values.listing && can("s3:ListBucket");
   // A person who may only read is not shown the policy, but can still create a link.
   const delivery = useAdmin("get", "/v1/buckets/{bucket}/delivery", { params: { path: { bucket } } });
   if (link) return <CreatedLink title={title} bucket={bucket} link={link} onClose={onClose} />;
@@ -34,7 +35,9 @@ export function ShareDialog({ bucket, target, onClose }: Props) {
   const isFolder = path.endsWith("/");
   const isOff = delivery.data?.policy === "off";
   const isPublic = delivery.data?.effectivePolicy === "public";
-  const obstacle = !isOff && delivery.data?.effectivePolicy === "off" && delivery.data.why;
+  const obstacle = isOff
+    ? can.known && !can("s3:PutBucketPolicy") && t.askOwner
+    : delivery.data?.effectivePolicy === "off" && delivery.data.why;
   const password = isPublic ? "" : typed;
   const expires = life === "custom" ? (new Date(end).toJSON() ?? "") : life;
   const create = async () => {
@@ -61,7 +64,7 @@ export function ShareDialog({ bucket, target, onClose }: Props) {
       onSubmit={create}
       onDone={() => {}}
       onClose={onClose}
-      disabled={delivery.isPending || Boolean(obstacle) || (isOff && !enabling)}
+      disabled={delivery.isPending || !can.known || Boolean(obstacle) || (isOff && !enabling)}
       command={[
         ...(isOff ? [shell("coffer admin delivery policy", bucket, "signed")] : []),
         shell("coffer admin delivery link", options, path.startsWith("-") && "--", bucket, path),
@@ -74,19 +77,10 @@ export function ShareDialog({ bucket, target, onClose }: Props) {
       <NativeSelect
         label={t.validFor}
         data={LIVES.map((value) => ({ value, label: t.lives[value] }))}
-        value={life}
-        onChange={(event) => setLife(event.target.value)}
+        {...form.text("life")}
         data-autofocus
       />
-      {life === "custom" && (
-        <TextInput
-          type="datetime-local"
-          label={t.expires}
-          required
-          value={end}
-          onChange={(event) => setEnd(event.target.value)}
-        />
-      )}
+      {life === "custom" && <TextInput type="datetime-local" label={t.expires} required {...form.text("end")} />}
       {!isPublic && (
         <PasswordInput
           label={t.password}
@@ -94,22 +88,12 @@ export function ShareDialog({ bucket, target, onClose }: Props) {
           autoComplete="new-password"
           minLength={8}
           maxLength={128}
-          value={typed}
-          onChange={(event) => setPassword(event.target.value)}
+          {...form.text("typed")}
         />
       )}
-      {isFolder && (
-        <Checkbox label={t.listFiles} checked={listing} onChange={(event) => setListing(event.target.checked)} />
-      )}
+      {isFolder && can("s3:ListBucket") && <Checkbox label={t.listFiles} {...form.flag("listing")} />}
       {delivery.isPending && <Skeleton height={20} />}
-      {isOff && (
-        <Checkbox
-          label={t.enable}
-          description={t.enableHint}
-          checked={enabling}
-          onChange={(event) => setEnabling(event.target.checked)}
-        />
-      )}
+      {isOff && !obstacle && <Checkbox label={t.enable} description={t.enableHint} {...form.flag("enabling")} />}
       {obstacle && (
         <Alert color="yellow" icon={<TriangleAlert />}>
           {obstacle}

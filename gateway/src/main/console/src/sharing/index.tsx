@@ -1,25 +1,36 @@
 import { Alert, Button, Group, Menu, Text } from "@mantine/core";
+import { useMutation } from "@tanstack/react-query";
 import { File, Folder, Link2, Link2Off, TriangleAlert } from "lucide-react";
 import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { isRefusal } from "../api/http";
 import { usePages } from "../api/queries";
 import { useBucket } from "../buckets/useBucket";
+import { usePermissions } from "../session/usePermissions";
+import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
+import { textColumn, timeColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
+import { Failure } from "../ui/Failure";
 import { menuColumn } from "../ui/RowMenu";
-import { Name, Time } from "../ui/values";
+import { Name } from "../ui/values";
+import { CreatedLink } from "./CreatedLink";
 import { ShareDialog } from "./ShareDialog";
+import { origin, SigningKeys } from "./SigningKeys";
 import { t } from "./texts";
 
 type ShownLink = Schema["ShownLink"];
 
 const nameOf = ({ key, prefix }: ShownLink) => key || (prefix === "/" ? t.wholeBucket : prefix);
 
+const accessOf = (link: ShownLink) =>
+  [link.hasPassword && t.password, link.address].filter(Boolean).join(", ") || t.anyone;
+
 const columns: Column<ShownLink>[] = [
   {
     title: t.opens,
+    sortBy: nameOf,
     cell: (link) => (
       <span className="with-icon">
         {link.key ? <File /> : <Folder />}
@@ -27,20 +38,9 @@ const columns: Column<ShownLink>[] = [
       </span>
     ),
   },
-  {
-    title: t.access,
-    width: 190,
-    wideOnly: true,
-    cell: ({ hasPassword, address }) => [hasPassword && t.password, address].filter(Boolean).join(", ") || t.anyone,
-  },
-  {
-    title: t.createdBy,
-    width: 150,
-    wideOnly: true,
-    cell: ({ createdBy }) => <span title={createdBy}>{createdBy.replace(/.*[:/]/, "")}</span>,
-  },
-  { title: t.created, width: 140, wideOnly: true, cell: ({ created }) => <Time at={created} /> },
-  { title: t.expires, width: 130, cell: ({ expires }) => <Time at={expires} /> },
+  textColumn(t.access, accessOf, { width: 190, wideOnly: true }),
+  ...origin,
+  timeColumn(t.expires, (link) => link.expires, { width: 130, wideOnly: false }),
 ];
 
 /** The newest come first. A bucket has at most a thousand links, which fit into one page. */
@@ -62,15 +62,31 @@ export default function Sharing() {
   const [dialog, open] = useDialog();
   const links = usePages(["links", bucket], (after, signal) => listLinks(bucket, after, signal));
   const { data: delivery, error } = useAdmin("get", "/v1/buckets/{bucket}/delivery", { params: { path: { bucket } } });
+  const can = usePermissions(bucket, "");
+  const { sender } = useSession();
+  const reveal = useMutation({
+    mutationFn: async (link: ShownLink) => {
+      const params = { path: { bucket, link: link.id } };
+      const made = await answer(admin.POST("/v1/buckets/{bucket}/delivery/links/{link}/reveal", { params }));
+      open((close) => <CreatedLink title={nameOf(link)} bucket={bucket} link={{ ...link, ...made }} onClose={close} />);
+    },
+  });
   const menu = menuColumn(nameOf, (link: ShownLink) => (
-    <Menu.Item
-      color="red"
-      leftSection={<Link2Off />}
-      onClick={() => open((close) => <RevokeDialog bucket={bucket} link={link} onClose={close} />)}
-    >
-      {t.revoke}
-    </Menu.Item>
+    <>
+      <Menu.Item leftSection={<Link2 />} onClick={() => reveal.mutate(link)}>
+        {t.showLink}
+      </Menu.Item>
+      <Menu.Item
+        color="red"
+        leftSection={<Link2Off />}
+        onClick={() => open((close) => <RevokeDialog bucket={bucket} link={link} onClose={close} />)}
+      >
+        {t.revoke}
+      </Menu.Item>
+    </>
   ));
+  const cell = (link: ShownLink) => (can("s3:PutBucketPolicy") || link.createdBy === sender.arn) && menu.cell(link);
+  const mayShare = can("s3:GetObject") && (delivery?.policy !== "off" || can("s3:PutBucketPolicy"));
   return (
     <>
       <Group justify="space-between" gap="sm">
@@ -78,25 +94,29 @@ export default function Sharing() {
           {delivery?.effectivePolicy === "public" ? `${t.isPublic} ${delivery.address}` : t.linksText}{" "}
           {isRefusal(error, "AccessDenied") && t.onlyOwn}
         </Text>
-        <Button
-          variant="default"
-          onClick={() => open((close) => <ShareDialog bucket={bucket} target="/" onClose={close} />)}
-        >
-          {t.shareWholeBucket}
-        </Button>
+        {mayShare && (
+          <Button
+            variant="default"
+            onClick={() => open((close) => <ShareDialog bucket={bucket} target="/" onClose={close} />)}
+          >
+            {t.shareWholeBucket}
+          </Button>
+        )}
       </Group>
       {delivery?.effectivePolicy === "off" && Boolean(links.items?.length) && (
         <Alert color="yellow" icon={<TriangleAlert />}>
           {t.linksAreOff} {delivery.why}
         </Alert>
       )}
+      {reveal.error && <Failure error={reveal.error} />}
       <DataTable
         label={t.links}
         rows={links}
-        columns={[...columns, menu]}
+        columns={[...columns, { ...menu, cell }]}
         rowKey={(link) => link.id}
         empty={<Empty icon={Link2} title={t.noLinks} text={t.noLinksText} />}
       />
+      {delivery && <SigningKeys bucket={bucket} />}
       {dialog}
     </>
   );

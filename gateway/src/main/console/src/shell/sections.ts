@@ -52,6 +52,7 @@ const groups: Section[][] = [
     ] },
     { title: t.buckets, icon: Database, places: [
       place("/buckets", t.buckets, "console/buckets-and-keys", Buckets),
+      place("/domains", t.domains, "deploy/hosts#a-sites-own-domain", lazy(() => import("../domains")), "ListDomains"),
       place("/events", t.events, "use/events", lazy(() => import("../events")), "ListAccountEventTargets"),
       place("/inventories", t.inventories, "use/inventory", lazy(() => import("../inventories")), "ListInventories"),
     ] },

@@ -11,7 +11,13 @@ import { common } from "../ui/texts";
 import { Name, State, Time } from "../ui/values";
 import { t } from "./texts";
 
-const TONES = { VALID: "good", EXPIRING: "warning", EXPIRED: "bad", PENDING: "neutral", FAILING: "warning" } as const;
+export const TONES = {
+  VALID: "good",
+  EXPIRING: "warning",
+  EXPIRED: "bad",
+  PENDING: "neutral",
+  FAILING: "warning",
+} as const;
 
 export function Certificates() {
   const query = useAdmin("get", "/v1/certificates");
@@ -48,7 +54,7 @@ export function Certificates() {
   );
 }
 
-function FailedOrder({ certificate: { name, lastError } }: { certificate: Schema["ListedCertificate"] }) {
+export function FailedOrder({ certificate: { name, lastError } }: { certificate: Schema["ListedCertificate"] }) {
   const { may } = useSession();
   const retry = () => admin.POST("/v1/certificates/renew", { body: { name } });
   return (

@@ -5,7 +5,7 @@ export const de: typeof en = {
   purpose:
     "Die Konsole und die Seiten von Links zeigen diesen Namen, dieses Logo und diese Farbe, sofern ein Mandant keine eigenen hat.",
   purposeOfTenant:
-    "Die Personen des Mandanten sehen diesen Namen, dieses Logo und diese Farbe. Besucher seiner Hostnamen sehen sie vor der Anmeldung und in geteilten Ordnern.",
+    "Die Personen des Mandanten sehen diesen Namen, dieses Logo und diese Farbe. Auch die Empfänger seiner Links und die Besucher seiner Hostnamen sehen sie.",
   hosts: "Hostnamen",
   editHosts: "Hostnamen bearbeiten",
   hostsHint: "Ein Name pro Zeile. Geben Sie dem Mandanten nur Namen, die ihm gehören, und nie Ihre eigenen.",

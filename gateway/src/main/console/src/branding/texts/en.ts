@@ -2,7 +2,7 @@ export const en = {
   branding: "Branding",
   purpose: "The console and the pages of links show this name, logo and colour, unless a tenant has its own.",
   purposeOfTenant:
-    "The tenant's people see this name, logo and colour. So do the visitors of its host names, before signing in and in shared folders.",
+    "The tenant's people see this name, logo and colour. So do the recipients of its links and the visitors of its host names.",
   hosts: "Host names",
   editHosts: "Edit the host names",
   hostsHint: "One name on each line. Give the tenant only names that belong to it, and never your own.",

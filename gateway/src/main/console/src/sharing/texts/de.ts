@@ -32,8 +32,6 @@ export const de: typeof en = {
   copyLink: "Link kopieren",
   done: "Fertig",
   allLinks: "Alle Links",
-  shownOnce: (end) => `Kopieren Sie den Link jetzt, denn er wird nicht noch einmal angezeigt. Er gilt bis ${end}.`,
-  anyUserName: "Empfänger geben das Passwort mit einem beliebigen Benutzernamen ein.",
   local: "Dieser Link funktioniert nur auf diesem Computer",
   localRemedy:
     "Er enthält eine Loopback-Adresse. Für andere Computer macht der Betreiber s3.address erreichbar und setzt admin.console.s3-url, oder er richtet einen Auslieferungshost ein.",
@@ -54,4 +52,19 @@ export const de: typeof en = {
   revokeText:
     "Der Link wird für alle ungültig und lässt sich nicht wiederherstellen. Die Dateien und andere Links bleiben.",
   cachesKeep: "Ein CDN kann seine Kopien bis zum ursprünglichen Ablauf des Links ausliefern.",
+  worksUntil: (end: string) => `Der Link gilt bis ${end}.`,
+  sendPassword: "Senden Sie das Passwort getrennt.",
+  showLink: "Link anzeigen",
+  keys: "Signaturschlüssel",
+  keysText:
+    "Mit einem Signaturschlüssel erzeugt Ihre Anwendung selbst Links. Diese stehen nicht in der Liste. Ein Bucket kann acht Schlüssel haben.",
+  keyId: "Schlüssel-ID",
+  secret: "Geheimnis",
+  createKey: "Signaturschlüssel erstellen",
+  createKeyText:
+    "Wer den Schlüssel hat, kann Links zu jeder Datei dieses Buckets erzeugen, bis Sie ihn löschen. Sie gelten, solange die Auslieferung des Buckets eingeschaltet ist.",
+  secretOnce: (id: string) =>
+    `Der Schlüssel hat die ID ${id}. Kopieren Sie sein Geheimnis jetzt, denn es wird nicht wieder angezeigt.`,
+  deleteKey: (id: string) => `Signaturschlüssel ${id} löschen`,
+  deleteKeyText: "Alle damit signierten Links funktionieren nicht mehr. Die Dateien und andere Links bleiben.",
 };

@@ -23,8 +23,6 @@ export const en = {
   copyLink: "Copy link",
   done: "Done",
   allLinks: "All links",
-  shownOnce: (end: string) => `Copy the link now, because it is not shown again. It works until ${end}.`,
-  anyUserName: "Recipients enter the password with any user name.",
   local: "This link opens only on this computer",
   localRemedy:
     "It names a loopback address. For other computers, the operator makes s3.address reachable and sets admin.console.s3-url, or configures a delivery host.",
@@ -44,4 +42,18 @@ export const en = {
   revokeLinkTo: (name: string) => `Revoke the link: ${name}`,
   revokeText: "The link stops working for everyone, and cannot be restored. The files and other links stay.",
   cachesKeep: "A CDN may serve its cached copies until the link would have expired.",
+  worksUntil: (end: string) => `The link works until ${end}.`,
+  sendPassword: "Send the password separately.",
+  showLink: "Show link",
+  keys: "Signing keys",
+  keysText:
+    "With a signing key, your application makes links by itself. Those links are not listed here. A bucket can have eight keys.",
+  keyId: "Key id",
+  secret: "Secret",
+  createKey: "Create signing key",
+  createKeyText:
+    "Anyone who has the key can make links to every file in this bucket, until you delete it. They work while the bucket's delivery is on.",
+  secretOnce: (id: string) => `The key has the id ${id}. Copy its secret now, because it is not shown again.`,
+  deleteKey: (id: string) => `Delete the signing key ${id}`,
+  deleteKeyText: "All links that were signed with it stop working. The files and other links stay.",
 };

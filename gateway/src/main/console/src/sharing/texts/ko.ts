@@ -25,8 +25,6 @@ export const ko: typeof en = {
   copyLink: "링크 복사",
   done: "완료",
   allLinks: "모든 링크",
-  shownOnce: (end) => `링크는 다시 표시되지 않으니 지금 복사하세요. ${end}까지 유효합니다.`,
-  anyUserName: "받는 사람은 아무 사용자 이름과 함께 비밀번호를 입력하면 됩니다.",
   local: "이 링크는 이 컴퓨터에서만 열립니다",
   localRemedy:
     "루프백 주소가 들어 있습니다. 다른 컴퓨터에서 열려면 운영자가 s3.address를 접근 가능한 주소로 바꾸고 admin.console.s3-url을 설정하거나 전송 호스트를 구성해야 합니다.",
@@ -46,4 +44,18 @@ export const ko: typeof en = {
   revokeLinkTo: (name) => `링크 해지: ${name}`,
   revokeText: "이 링크는 누구에게도 작동하지 않게 되며 복원할 수 없습니다. 파일과 다른 링크는 그대로 유지됩니다.",
   cachesKeep: "CDN은 원래 만료 시각까지 캐시된 사본을 제공할 수 있습니다.",
+  worksUntil: (end: string) => `링크는 ${end}까지 유효합니다.`,
+  sendPassword: "비밀번호는 따로 전달하세요.",
+  showLink: "링크 보기",
+  keys: "서명 키",
+  keysText:
+    "서명 키가 있으면 애플리케이션이 직접 링크를 만듭니다. 그 링크는 여기에 표시되지 않습니다. 버킷당 키는 최대 8개입니다.",
+  keyId: "키 ID",
+  secret: "비밀 값",
+  createKey: "서명 키 만들기",
+  createKeyText:
+    "키를 가진 사람은 키가 삭제될 때까지 이 버킷의 모든 파일에 대한 링크를 만들 수 있습니다. 링크는 버킷의 전송이 켜져 있을 때 작동합니다.",
+  secretOnce: (id: string) => `키 ID는 ${id}입니다. 비밀 값은 다시 표시되지 않으니 지금 복사하세요.`,
+  deleteKey: (id: string) => `서명 키 ${id} 삭제`,
+  deleteKeyText: "이 키로 서명한 모든 링크가 작동을 멈춥니다. 파일과 다른 링크는 유지됩니다.",
 };

@@ -11,6 +11,7 @@ export const de: typeof en = {
   profiles: "Profile",
   events: "Ereignisse",
   inventories: "Inventare",
+  domains: "Domains",
   auditLog: "Audit-Protokoll",
   cluster: "Cluster",
   health: {

@@ -9,6 +9,7 @@ export const en = {
   profiles: "Profiles",
   events: "Events",
   inventories: "Inventories",
+  domains: "Domains",
   auditLog: "Audit log",
   cluster: "Cluster",
   health: {

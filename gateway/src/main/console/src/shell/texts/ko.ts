@@ -11,6 +11,7 @@ export const ko: typeof en = {
   profiles: "프로필",
   events: "이벤트",
   inventories: "인벤토리",
+  domains: "도메인",
   auditLog: "감사 로그",
   cluster: "클러스터",
   health: {

@@ -8,6 +8,8 @@ import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,7 @@ final class SharingIT {
         put(store, bucket, NAME, "text/plain", "the content");
         try (Console owner = CHROMIUM.signedIn(store).go("/buckets/" + bucket);
                 Console stranger = CHROMIUM.open(store.endpoint());
-                Console friend = CHROMIUM.open(store.endpoint(), as -> as.setHttpCredentials("anybody", PASSWORD))) {
+                Console friend = CHROMIUM.open(store.endpoint())) {
             owner.choose(NAME, "Share");
             owner.field("Valid for").selectOption("1 year");
             owner.field("Password").fill(PASSWORD);
@@ -46,7 +48,10 @@ final class SharingIT {
 
             assertThat(stranger.page().request().get(url).status()).isEqualTo(401);
             friend.page().navigate(url);
+            friend.field("Password").fill(PASSWORD);
+            friend.button("Open").click();
             assertThat(friend.text("the content")).isVisible();
+            assertThat(stranger.page().navigate(friend.page().url()).status()).isEqualTo(401);
 
             // The open page notices the sign-in. At the start address, its redirect would race with the reload.
             owner.go("/buckets/" + bucket + "/links")
@@ -55,10 +60,14 @@ final class SharingIT {
                     .reload();
             assertThat(owner.row(NAME)).containsText("Password");
             owner.assertAccessible();
+            owner.choose(NAME, "Show link");
+            assertThat(owner.find(AriaRole.FIGURE, "Link")).containsText(url);
+            owner.button("Done").click();
             owner.choose(NAME, "Revoke");
             owner.button("Revoke").click();
             assertThat(owner.text("No links")).isVisible();
             assertThat(friend.page().reload().status()).isEqualTo(403);
+            assertThat(friend.text("This link has expired or was revoked")).isVisible();
         }
     }
 
@@ -76,10 +85,44 @@ final class SharingIT {
             owner.choose("trip/", "Share");
             Page page = friend.page();
             page.navigate(createLink(owner));
-            friend.link("про/").click();
+            assertThat(page.waitForDownload(friend.link("Download all")::click).path())
+                    .content(StandardCharsets.ISO_8859_1)
+                    .contains("as stored");
+            friend.link("про").click();
             friend.link("page.html").click();
             page.waitForURL("**/page.html");
             assertThat(page.locator("body")).containsText("as stored");
+        }
+    }
+
+    @Test
+    void anOwnerManagesSigningKeysAndDomains(Store store) {
+        String bucket = store.newBucket();
+        String domain = bucket + ".example.org";
+        try (Console owner = CHROMIUM.signedIn(store).go("/buckets/" + bucket + "/links")) {
+            owner.button("Create signing key").click();
+            owner.button("Create").click();
+            assertThat(owner.find(AriaRole.FIGURE, "Secret")).containsText(Pattern.compile("[0-9a-f]{64}"));
+            owner.button("Done").click();
+            owner.choose(
+                    owner.row("root")
+                            .getByRole(AriaRole.CELL)
+                            .first()
+                            .innerText()
+                            .strip(),
+                    "Delete");
+            owner.button("Delete").click();
+            assertThat(owner.row("root")).hasCount(0);
+
+            owner.go("/domains").button("Add domain").click();
+            owner.field("Bucket").fill(bucket);
+            owner.field("Domain").fill(domain);
+            owner.button("Add domain").click();
+            assertThat(owner.row(domain)).containsText("Not set");
+            owner.assertAccessible();
+            owner.choose(domain, "Remove domain");
+            owner.button("Remove").click();
+            assertThat(owner.row(domain)).hasCount(0);
         }
     }
 

@@ -1,0 +1,30 @@
+export const en = {
+  domains: "Domains",
+  purpose: "A domain serves one bucket's website, or its files and links, under a name of your own.",
+  none: "No domains",
+  noneText: "With a domain, visitors reach a bucket at a name such as www.example.org.",
+  add: "Add domain",
+  domain: "Domain",
+  domainHint: "Such as www.example.org. Point it at this store in DNS.",
+  bucket: "Bucket",
+  gone: (name: string) => `${name} (deleted)`,
+  serves: "Serves",
+  servesHint: "Also turn on Website or Delivery in the bucket's settings.",
+  website: "Website",
+  delivery: "Files and links",
+  certificate: "Certificate",
+  noCertificate: "Not set",
+  unknown: "Unknown",
+  optional:
+    "HTTPS needs a certificate. Leave the rest empty if the store orders certificates itself, or already has one for this name.",
+  chain: "Certificate chain (PEM)",
+  key: "Private key (PEM)",
+  keyHint: "It is stored encrypted and never shown again.",
+  setCertificate: "Set certificate",
+  removeCertificate: "Remove certificate",
+  removeCertificateText:
+    "The certificate and its key are erased. The domain stays, but HTTPS fails until the store has another certificate for it.",
+  remove: "Remove domain",
+  removeText:
+    "All addresses with this name stop working, and its certificate is erased. The bucket and its files stay.",
+};
