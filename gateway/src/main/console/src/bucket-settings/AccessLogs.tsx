@@ -1,4 +1,4 @@
-import { Anchor, Autocomplete, Stack, Text } from "@mantine/core";
+import { Anchor, Autocomplete, Stack } from "@mantine/core";
 import { Link } from "react-router";
 import { useAdmin } from "../api/admin";
 import { useBucket } from "../buckets/useBucket";
@@ -32,7 +32,7 @@ export function AccessLogs() {
   return (
     <SettingCard title={t.logs} description={t.logsText} store={store} form={Form} feature="features.logging">
       {({ LoggingEnabled: { TargetBucket, TargetPrefix } = {} }) =>
-        TargetBucket ? <Target target={TargetBucket} prefix={TargetPrefix} /> : <Text>{t.off}</Text>
+        TargetBucket && <Target target={TargetBucket} prefix={TargetPrefix} />
       }
     </SettingCard>
   );

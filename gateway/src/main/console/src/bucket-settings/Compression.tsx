@@ -1,4 +1,3 @@
-import { Text } from "@mantine/core";
 import type { Fields } from "./EditDialog";
 import { ChoiceField } from "./fields";
 import { SettingCard } from "./SettingCard";
@@ -10,9 +9,13 @@ const store = inProfile(COMPRESSION);
 
 export function Compression() {
   return (
-    <SettingCard title={t.compression} description={t.compressionText} store={store} form={Form}>
-      {(switches) => <Text>{switches[COMPRESSION] === "zstd" ? "Zstandard" : t.off}</Text>}
-    </SettingCard>
+    <SettingCard
+      title={t.compression}
+      description={t.compressionText}
+      store={store}
+      form={Form}
+      isOn={(switches) => switches[COMPRESSION] === "zstd"}
+    />
   );
 }
 

@@ -32,7 +32,7 @@ const summary = ({ AllowedOrigins = [], AllowedMethods = [] }: Rule) =>
 export function Cors() {
   return (
     <SettingCard title="CORS" description={t.corsText} store={store} form={Form}>
-      {({ CORSRules = [] }) => <Lines lines={CORSRules.map(summary)} none={t.noRules} />}
+      {({ CORSRules = [] }) => <Lines lines={CORSRules.map(summary)} />}
     </SettingCard>
   );
 }

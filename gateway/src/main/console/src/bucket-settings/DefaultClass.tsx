@@ -18,7 +18,7 @@ const store = inS3<Configuration>({
 
 export function DefaultClass() {
   return (
-    <SettingCard title={t.defaultClass} description={t.defaultClassText} store={store} form={Form}>
+    <SettingCard title={t.defaultClass} description={t.defaultClassText} store={store} form={Form} isOn={null}>
       {({ DefaultStorageClass }) => <Text>{DefaultStorageClass}</Text>}
     </SettingCard>
   );

@@ -2,7 +2,7 @@ import { Button, Group, Text } from "@mantine/core";
 import { useState } from "react";
 import { admin, useAdmin } from "../api/admin";
 import { useBucket } from "../buckets/useBucket";
-import { useSession } from "../session/useSession";
+import { usePermissions } from "../session/usePermissions";
 import { shell } from "../ui/Command";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
@@ -21,15 +21,24 @@ const store = inProfile(POLICY, ADDRESS, CACHE_CONTROL);
 
 export function Delivery() {
   return (
-    <SettingCard title={t.delivery} description={t.deliveryText} store={store} form={Form} feature="features.delivery">
-      {(switches) => <Host cacheControl={switches[CACHE_CONTROL]} />}
+    <SettingCard
+      title={t.delivery}
+      description={t.deliveryText}
+      store={store}
+      form={Form}
+      isOn={(switches) => switches[POLICY] !== "off"}
+      feature="features.delivery"
+    >
+      {(switches) =>
+        switches[POLICY] !== "off" && <Host wanted={switches[POLICY]} cacheControl={switches[CACHE_CONTROL]} />
+      }
     </SettingCard>
   );
 }
 
-function Host({ cacheControl }: { cacheControl?: string }) {
+function Host({ wanted, cacheControl }: { wanted?: string; cacheControl?: string }) {
   const bucket = useBucket();
-  const { may } = useSession();
+  const can = usePermissions(bucket);
   const [dialog, open] = useDialog();
   const delivery = useAdmin("get", "/v1/buckets/{bucket}/delivery", { params: { path: { bucket } } });
   return (
@@ -54,8 +63,8 @@ function Host({ cacheControl }: { cacheControl?: string }) {
               cacheControl ? ["Cache-Control", cacheControl] : false,
             ]}
           />
-          {why && <Text c="dimmed">{why}</Text>}
-          {policy !== "off" && may("PurgeDeliveryCache") && (
+          {why && policy !== wanted && <Text c="dimmed">{why}</Text>}
+          {policy !== "off" && can.manage("PurgeDeliveryCache") && (
             <Group>
               <Button
                 variant="default"

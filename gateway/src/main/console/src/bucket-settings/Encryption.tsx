@@ -29,12 +29,18 @@ const blocksCustomerKeys = (rule: Rule) => rule.BlockedEncryptionTypes?.Encrypti
 
 export function Encryption() {
   return (
-    <SettingCard title={t.encryption} description={t.encryptionText} store={store} form={Form}>
+    <SettingCard
+      title={t.encryption}
+      description={t.encryptionText}
+      store={store}
+      form={Form}
+      isOn={({ Rules }) => Rules?.[0]?.ApplyServerSideEncryptionByDefault}
+    >
       {({ Rules: [rule = {}] = [] }) => {
         const { SSEAlgorithm, KMSMasterKeyID = "" } = rule.ApplyServerSideEncryptionByDefault ?? {};
-        const method = SSEAlgorithm === "aws:kms" ? t.sseKms : SSEAlgorithm ? t.sseS3 : t.off;
+        const method = SSEAlgorithm === "aws:kms" ? t.sseKms : SSEAlgorithm ? t.sseS3 : "";
         const lines = [method, KMSMasterKeyID, blocksCustomerKeys(rule) ? t.customerKeysBlocked : ""];
-        return <Lines lines={lines.filter(Boolean)} none={t.off} />;
+        return <Lines lines={lines.filter(Boolean)} />;
       }}
     </SettingCard>
   );

@@ -5,6 +5,7 @@ import { useBucket } from "../buckets/useBucket";
 import { useBuckets } from "../buckets/useBuckets";
 import { LIVE, order } from "../inventories/reports";
 import { t } from "../inventories/texts";
+import { usePermissions } from "../session/usePermissions";
 import { shell } from "../ui/Command";
 import { common } from "../ui/texts";
 import { Time } from "../ui/values";
@@ -70,6 +71,7 @@ function changes(
 
 const store: Store<Configuration> = {
   name: "inventory",
+  action: "InventoryConfiguration",
   reversible: false,
   hasAuthor: true,
   async read(bucket) {
@@ -104,13 +106,17 @@ const store: Store<Configuration> = {
 
 export function Inventories() {
   const bucket = useBucket();
-  const reports = useAdmin("get", "/v1/buckets/{bucket}/inventories", { params: { path: { bucket } } }, LIVE).data
-    ?.items;
+  const can = usePermissions(bucket);
+  const reports = useAdmin(
+    "get",
+    "/v1/buckets/{bucket}/inventories",
+    { params: { path: { bucket } } },
+    { ...LIVE, enabled: can("s3:GetInventoryConfiguration") },
+  ).data?.items;
   return (
     <SettingCard title={t.inventories} description={t.cardText} store={store} form={Form}>
       {({ InventoryConfigurationList: list = [] }) => (
         <Stack gap="xs" className="wraps">
-          {list.length === 0 && <Text>{t.none}</Text>}
           {list.map(({ Id }) => {
             const report = reports?.find(({ id }) => id === Id);
             return (
@@ -118,7 +124,7 @@ export function Inventories() {
                 <Group justify="space-between">
                   <Text>{report ? `${Id}: ${t.states[report.state] ?? report.state}` : Id}</Text>
                   {report?.lastReport && <Time at={report.lastReport} />}
-                  {report && report.state !== "disabled" && (
+                  {report && report.state !== "disabled" && can.manage("RunInventory") && (
                     <Button variant="default" size="xs" aria-label={`${t.run}: ${Id}`} onClick={() => order(report)}>
                       {t.run}
                     </Button>

@@ -34,7 +34,7 @@ export function Lifecycle() {
       form={Form}
       feature="features.lifecycle"
     >
-      {({ Rules = [] }) => <Lines lines={Rules.map(summary)} none={t.noRules} />}
+      {({ Rules = [] }) => <Lines lines={Rules.map(summary)} />}
     </SettingCard>
   );
 }

@@ -6,7 +6,7 @@ import { t } from "../events/texts";
 import { count, sentence } from "../language/format";
 import type { Fields } from "./EditDialog";
 import { Lines, RuleList, TextField, Warning } from "./fields";
-import { SettingCard } from "./SettingCard";
+import { SettingCard, useStored } from "./SettingCard";
 import { inS3 } from "./stores";
 
 interface Rule {
@@ -45,12 +45,14 @@ const summary = ({ QueueArn, TopicArn, LambdaFunctionArn, Events = [] }: Rule) =
 
 export function Notifications() {
   const bucket = useBucket();
-  const backlogs = useAdmin("get", "/v1/buckets/{bucket}/events", { params: { path: { bucket } } }).data?.items ?? [];
+  const enabled = useStored(store).isSuccess;
+  const backlogs =
+    useAdmin("get", "/v1/buckets/{bucket}/events", { params: { path: { bucket } } }, { enabled }).data?.items ?? [];
   return (
     <SettingCard title={t.notifications} description={t.notificationsText} store={store} form={Form}>
       {(configuration) => (
         <>
-          <Lines lines={Object.values(configuration).flat().map(summary)} none={t.noRules} />
+          <Lines lines={Object.values(configuration).flat().map(summary)} />
           {backlogs
             .filter(({ failure }) => failure)
             .map(({ target, waiting, failure }) => (

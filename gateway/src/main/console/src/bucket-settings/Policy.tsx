@@ -1,10 +1,10 @@
-import { Box, Fieldset, Stack, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
+import { Fieldset, Stack, Text } from "@mantine/core";
+import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { s3Xml } from "../api/s3";
-import { text } from "../api/xml";
+import { admin, answer } from "../api/admin";
 import { useBucket } from "../buckets/useBucket";
-import { State } from "../ui/values";
+import { useSession } from "../session/useSession";
+import { causeOf } from "../ui/Failure";
 import type { Fields } from "./EditDialog";
 import { AddButton, Lines, RuleList, SelectField, TextField, Warning } from "./fields";
 import { publicAccess } from "./PublicAccess";
@@ -32,32 +32,8 @@ const store = inS3<PolicyDocument>({
 export function Policy() {
   return (
     <SettingCard title={t.policy} description={t.policyText} store={store} form={Form}>
-      {(policy) => (
-        <>
-          {policy.Statement && <Publicity />}
-          <Lines lines={statementsOf(policy).map(summary)} none={t.noPolicy} />
-        </>
-      )}
+      {(policy) => <Lines lines={statementsOf(policy).map(summary)} />}
     </SettingCard>
-  );
-}
-
-function Publicity() {
-  const bucket = useBucket();
-  const { data } = useQuery({
-    queryKey: ["policy-status", bucket],
-    queryFn: async () =>
-      text(
-        await s3Xml({ method: "GET", bucket, query: { policyStatus: "" }, action: "s3:GetBucketPolicyStatus" }),
-        "IsPublic",
-      ),
-  });
-  return (
-    data?.toLowerCase() === "true" && (
-      <Box>
-        <State tone="warning">{t.isPublic}</State>
-      </Box>
-    )
   );
 }
 
@@ -89,22 +65,32 @@ function Templates({ onAdd }: { onAdd: (statements: Statement[]) => void }) {
   const [folder = "", setFolder] = useState<string>();
   const [principal = "", setPrincipal] = useState<string>();
   const named = template === "read" || template === "write";
+  const resolves = useSession().may("GetAccount");
+  const idOf = async (account: string) => {
+    if (!named || /^(\d{12}|arn:.*|\*)$/.test(account)) return account;
+    if (!resolves) throw new Error(t.needsId);
+    return (await answer(admin.GET("/v1/accounts/{account}", { params: { path: { account } } }))).accountId;
+  };
+  const add = useMutation({ mutationFn: idOf, onSuccess: (id) => onAdd(fromTemplate(template, bucket, folder, id)) });
   return (
     <Fieldset legend={t.fromTemplate}>
       <Stack gap="sm">
         <SelectField label={t.template} choices={templates} value={template} onChange={setTemplate} />
         {named && (
-          <TextField label={t.principal} description={t.principalText} value={principal} onChange={setPrincipal} />
+          <TextField
+            label={t.principal}
+            description={resolves ? t.principalByName : t.principalText}
+            value={principal}
+            onChange={setPrincipal}
+          />
         )}
         {template === "httpsOnly" ? (
           location.protocol !== "https:" && <Text c="dimmed">{t.httpsOnlyLocksOut}</Text>
         ) : (
           <TextField label={t.folder} placeholder={t.wholeBucket} value={folder} onChange={setFolder} />
         )}
-        <AddButton
-          disabled={named && !principal.trim()}
-          onClick={() => onAdd(fromTemplate(template, bucket, folder, principal.trim()))}
-        >
+        {add.error && <Warning>{causeOf(add.error)}</Warning>}
+        <AddButton disabled={named && !principal.trim()} onClick={() => add.mutate(principal.trim())}>
           {t.addToPolicy}
         </AddButton>
       </Stack>

@@ -25,10 +25,16 @@ export const publicAccess = inS3<Configuration>({
 
 export function PublicAccess() {
   return (
-    <SettingCard title={t.publicAccess} description={t.publicAccessText} store={publicAccess} form={Form}>
+    <SettingCard
+      title={t.publicAccess}
+      description={t.publicAccessText}
+      store={publicAccess}
+      form={Form}
+      isOn={(block) => FLAGS.some(([flag]) => block[flag])}
+    >
       {(block) => {
         const set = FLAGS.filter(([flag]) => block[flag]).map(([, label]) => label);
-        return <Lines lines={set.length === FLAGS.length ? [t.allBlocked] : set} none={t.off} />;
+        return set.length > 0 && <Lines lines={set.length === FLAGS.length ? [t.allBlocked] : set} />;
       }}
     </SettingCard>
   );

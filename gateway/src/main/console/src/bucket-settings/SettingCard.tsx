@@ -3,71 +3,98 @@ import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { isRefusal } from "../api/http";
 import { useBucket } from "../buckets/useBucket";
-import { useDialog } from "../ui/Dialog";
-import { Withheld } from "../ui/Failure";
-import { Loaded } from "../ui/Loaded";
+import { usePermissions } from "../session/usePermissions";
+import { useDialog, useRequestedAction } from "../ui/Dialog";
+import { Failure } from "../ui/Failure";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
+import { State } from "../ui/values";
 import { type Editable, EditDialog } from "./EditDialog";
-import { readProfile, type Store } from "./stores";
+import { isEmpty, readProfile, type Store } from "./stores";
 import { t } from "./texts";
+
+function useMay(verb: "Get" | "Put", action?: string) {
+  const can = usePermissions(useBucket());
+  return action ? can(`s3:${verb}${action}`) : can.manage(`${verb}BucketProfile`);
+}
 
 export function useStored<T>(store: Store<T>) {
   const bucket = useBucket();
-  return useQuery({ queryKey: ["bucket-setting", bucket, store.name], queryFn: () => store.read(bucket) });
+  const enabled = useMay("Get", store.action);
+  return useQuery({ queryKey: ["bucket-setting", bucket, store.name], queryFn: () => store.read(bucket), enabled });
 }
 
 /** Says which profile has switched a feature off. It is undefined if none has, or if the person may not read the profile. */
 export function useSwitchedOff(feature: string | undefined): string | undefined {
   const bucket = useBucket();
-  const { data } = useQuery({ queryKey: ["bucket-profile", bucket], queryFn: () => readProfile(bucket) });
+  const { data } = useQuery({
+    queryKey: ["bucket-profile", bucket],
+    queryFn: () => readProfile(bucket),
+    enabled: useMay("Get"),
+  });
   const setting = data?.effective.find(({ name }) => name === feature);
   return setting && ["false", "off"].includes(setting.value) ? t.switchedOff(setting.name, setting.source) : undefined;
 }
 
 interface Props<T> extends Editable<T> {
-  description: string;
+  description?: string;
+  /** By default, a setting is on unless its document is empty. Null is for a choice that is neither on nor off. */
+  isOn?: ((document: T) => unknown) | null;
   /** The profile setting that can switch it off. An existing configuration can then still be removed. */
   feature?: string;
-  /** Shows the present value. */
-  children: (document: T) => ReactNode;
+  /** Shows the present value, unless the document is empty. */
+  children?: (document: T) => ReactNode;
 }
 
-/** One setting with its present value. Each card loads and fails on its own. */
-export function SettingCard<T extends object>({ description, feature, children, ...setting }: Props<T>) {
-  const stored = useStored(setting.store);
+export function OnOff({ on }: { on: unknown }) {
+  return on ? (
+    <State tone="good">{t.on}</State>
+  ) : (
+    <Text size="sm" c="dimmed">
+      {t.off}
+    </Text>
+  );
+}
+
+/** One setting with its present value. It loads and fails on its own, and is absent for those who may not read it. */
+export function SettingCard<T extends object>(props: Props<T>) {
+  const { description, feature, children, isOn = (document: T) => !isEmpty(document), ...setting } = props;
+  const { data, error, refetch, isEnabled } = useStored(setting.store);
   const off = useSwitchedOff(feature);
-  const unused = stored.data !== undefined && Object.keys(stored.data).length === 0;
+  if (!isEnabled || isRefusal(error, "AccessDenied")) return null;
+  const on = data && isOn?.(data);
+  const actions = data && !error && (
+    <>
+      {isOn && <OnOff on={on} />}
+      {!!(on || !off) && <EditButton {...setting} before={data} switchedOff={!!off} />}
+    </>
+  );
   return (
-    <Section title={setting.title} description={description} actions={!(off && unused) && <EditButton {...setting} />}>
-      {isRefusal(stored.error, "AccessDenied") ? (
-        <Withheld permission={stored.error.permission} />
-      ) : (
-        <Loaded query={stored} height={22}>
-          {(document) => !(off && unused) && children(document)}
-        </Loaded>
-      )}
-      {off && <Text c="dimmed">{off}</Text>}
+    <Section title={setting.title} description={off ?? description} actions={actions}>
+      {error && <Failure error={error} retry={refetch} />}
+      {data && !(isOn && isEmpty(data)) && children?.(data)}
     </Section>
   );
 }
 
-export function EditButton<T extends object>({ label, ...setting }: Editable<T> & { label?: string }) {
+/** The address `?do=` with the store's name opens its dialog. */
+export function EditButton<T extends object>(
+  props: Editable<T> & { before: T; label?: string; switchedOff?: boolean },
+) {
+  const { label, switchedOff, ...setting } = props;
   const [dialog, open] = useDialog();
-  const { data, error } = useStored(setting.store);
+  // The permissions omit a feature that is switched off, although the bucket's administrators can still remove it.
+  const allowed = useMay("Put", switchedOff ? undefined : setting.store.action);
+  const edit = () => open((close) => <EditDialog {...setting} onClose={close} />);
+  useRequestedAction(setting.store.name, edit);
   return (
-    <>
-      {data && !error && (
-        <Button
-          variant="default"
-          size="xs"
-          aria-label={label ?? t.editSetting(setting.title)}
-          onClick={() => open((close) => <EditDialog {...setting} before={data} onClose={close} />)}
-        >
+    allowed && (
+      <>
+        <Button variant="default" size="xs" aria-label={label ?? t.editSetting(setting.title)} onClick={edit}>
           {label ?? common.edit}
         </Button>
-      )}
-      {dialog}
-    </>
+        {dialog}
+      </>
+    )
   );
 }

@@ -28,7 +28,7 @@ export const tagText = ({ Key, Value }: Tag) => `${Key} = ${Value}`;
 export function Tags() {
   return (
     <SettingCard title={t.tags} description={t.tagsText} store={store} form={Form}>
-      {({ TagSet = [] }) => <Lines lines={TagSet.map(tagText)} none={t.none} />}
+      {({ TagSet = [] }) => <Lines lines={TagSet.map(tagText)} />}
     </SettingCard>
   );
 }

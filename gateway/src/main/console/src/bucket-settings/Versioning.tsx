@@ -25,11 +25,12 @@ export function Versioning() {
       description={t.versioningText}
       store={versioning}
       form={Form}
+      isOn={({ Status }) => Status === "Enabled"}
       feature="features.versioning"
     >
       {({ Status, MfaDelete }) => (
         <>
-          <Text>{Status === "Enabled" ? t.on : Status ? t.suspended : t.off}</Text>
+          {Status === "Suspended" && <Text>{t.suspended}</Text>}
           {MfaDelete === "Enabled" && <Text>{t.mfaDelete}</Text>}
         </>
       )}

@@ -1,8 +1,10 @@
 import { Group, SimpleGrid, Text } from "@mantine/core";
+import { useBucket } from "../buckets/useBucket";
+import { usePermissions } from "../session/usePermissions";
 import { Facts } from "../ui/values";
 import type { Fields } from "./EditDialog";
 import { ChoiceField, FlagField, RuleList, SelectField, TextField, unlessEmpty } from "./fields";
-import { EditButton, SettingCard } from "./SettingCard";
+import { EditButton, SettingCard, useStored } from "./SettingCard";
 import { CheckTypes, SiteCheck } from "./SiteCheck";
 import { inProfile, inS3, type Switches } from "./stores";
 import { t } from "./texts";
@@ -41,32 +43,38 @@ const LISTING = "website.listing";
 const options = inProfile(SINGLE_PAGE, LISTING);
 
 export function Website() {
+  const before = useStored(options).data;
+  const can = usePermissions(useBucket());
   return (
     <SettingCard title={t.website} description={t.websiteText} store={store} form={Form} feature="features.website">
-      {({ IndexDocument, ErrorDocument, RedirectAllRequestsTo, RoutingRules }) =>
-        IndexDocument || RedirectAllRequestsTo ? (
-          <>
-            <Facts
-              facts={[
-                RedirectAllRequestsTo
-                  ? [t.redirectsTo, RedirectAllRequestsTo.HostName]
-                  : [t.startPage, IndexDocument?.Suffix],
-                ErrorDocument ? [t.errorPage, ErrorDocument.Key] : false,
-                RoutingRules ? [t.redirects, RoutingRules.length] : false,
-              ]}
-            />
-            <SiteCheck />
-            {IndexDocument && (
-              <Group gap="xs">
-                <EditButton title={t.siteOptions} label={t.siteOptions} store={options} form={Options} />
-                <CheckTypes />
-              </Group>
-            )}
-          </>
-        ) : (
-          <Text>{t.off}</Text>
-        )
-      }
+      {({ IndexDocument, ErrorDocument, RedirectAllRequestsTo, RoutingRules }) => (
+        <>
+          <Facts
+            facts={[
+              RedirectAllRequestsTo
+                ? [t.redirectsTo, RedirectAllRequestsTo.HostName]
+                : [t.startPage, IndexDocument?.Suffix],
+              ErrorDocument ? [t.errorPage, ErrorDocument.Key] : false,
+              RoutingRules ? [t.redirects, RoutingRules.length] : false,
+            ]}
+          />
+          <SiteCheck />
+          {IndexDocument && (
+            <Group gap="xs">
+              {before && (
+                <EditButton
+                  title={t.siteOptions}
+                  label={t.siteOptions}
+                  store={options}
+                  form={Options}
+                  before={before}
+                />
+              )}
+              {can.manage("CorrectTypes") && <CheckTypes />}
+            </Group>
+          )}
+        </>
+      )}
     </SettingCard>
   );
 }

@@ -11,6 +11,7 @@ const REPEATED: Record<string, string> = {
   "Rule.Transition": "Transitions",
   "Rule.NoncurrentVersionTransition": "NoncurrentVersionTransitions",
   "And.Tag": "Tags",
+  "OwnershipControls.Rule": "Rules",
   "CORSConfiguration.CORSRule": "CORSRules",
   "CORSRule.AllowedHeader": "AllowedHeaders",
   "CORSRule.AllowedMethod": "AllowedMethods",

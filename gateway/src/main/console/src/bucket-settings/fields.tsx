@@ -152,7 +152,7 @@ export function RuleList<T>({ value: rules, onChange, fresh, summary, form }: Ru
 const LINES_SHOWN = 5;
 
 /** The first lines of a card's list. */
-export function Lines({ lines, none }: { lines: string[]; none: string }) {
+export function Lines({ lines, none }: { lines: string[]; none?: string }) {
   return (
     <Stack gap={4} className="wraps">
       {lines.length === 0 && <Text>{none}</Text>}

@@ -1,11 +1,12 @@
-import { SimpleGrid, Stack, Text } from "@mantine/core";
+import { Paper, SimpleGrid, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
-import { isRefusal } from "../api/http";
+import { seesSettings } from "../buckets/seesSettings";
 import { useBucket } from "../buckets/useBucket";
 import { AutomaticCuts } from "../hardware/AutomaticCuts";
 import { LimitCards } from "../limits/LimitCards";
 import { IndexCard } from "../search/IndexCard";
-import { Failure } from "../ui/Failure";
+import { usePermissions } from "../session/usePermissions";
+import { Withheld } from "../ui/Failure";
 import { AccessLogs } from "./AccessLogs";
 import { Compression } from "./Compression";
 import { Cors } from "./Cors";
@@ -16,59 +17,66 @@ import { Inventories } from "./Inventories";
 import { Lifecycle } from "./Lifecycle";
 import { Notifications } from "./Notifications";
 import { ObjectLock } from "./ObjectLock";
+import { Ownership } from "./Ownership";
 import { Policy } from "./Policy";
 import { PublicAccess } from "./PublicAccess";
 import { Replication } from "./Replication";
-import { useStored } from "./SettingCard";
 import { Tags } from "./Tags";
 import { t } from "./texts";
-import { Versioning, versioning } from "./Versioning";
+import { Versioning } from "./Versioning";
 import { Website } from "./Website";
 
 export default function BucketSettings() {
   const bucket = useBucket();
-  const { error } = useStored(versioning);
-  if (isRefusal(error, "NoSuchBucket")) return <Failure error={error} />;
+  const can = usePermissions(bucket);
+  if (!can.known) return null;
+  if (!seesSettings(can)) return <Withheld permission={undefined} />;
+  const seesUse = can.manage("GetBucketQuota");
   return (
-    <Stack gap="lg">
-      <Cards title={t.dataGroup}>
-        <Versioning />
-        <ObjectLock />
-        <Lifecycle />
-        <Encryption />
-        <Replication />
-        <DefaultClass />
-      </Cards>
-      <Cards title={t.accessGroup}>
-        <Policy />
-        <PublicAccess />
-        <Cors />
-        <AccessLogs />
-      </Cards>
-      <Cards title={t.publishingGroup}>
-        <Website />
-        <Delivery />
-      </Cards>
-      <Cards title={t.otherGroup}>
-        <LimitCards kind="bucket" name={bucket} />
-        <Notifications />
-        <Inventories />
-        <IndexCard />
-        <Compression />
-        <AutomaticCuts bucket={bucket} />
-        <Tags />
-      </Cards>
-    </Stack>
+    <SimpleGrid cols={{ base: 1, lg: 2 }}>
+      <Stack miw={0}>
+        <Cards title={t.dataGroup}>
+          <Versioning />
+          <ObjectLock />
+          <Encryption />
+          {can.manage("ListBucketReplications") && <Replication />}
+        </Cards>
+        <Cards title={t.spaceGroup}>
+          {seesUse && <LimitCards kind="bucket" name={bucket} />}
+          <Lifecycle />
+          <Compression />
+          <DefaultClass />
+          {seesUse && <AutomaticCuts bucket={bucket} />}
+        </Cards>
+      </Stack>
+      <Stack miw={0}>
+        <Cards title={t.accessGroup}>
+          <Policy />
+          <PublicAccess />
+          <Ownership />
+          <Delivery />
+          <Website />
+          <Cors />
+        </Cards>
+        <Cards title={t.reportsGroup}>
+          <Notifications />
+          <AccessLogs />
+          <Inventories />
+          <IndexCard />
+          <Tags />
+        </Cards>
+      </Stack>
+    </SimpleGrid>
   );
 }
 
 function Cards({ title, children }: { title: string; children: ReactNode }) {
   return (
-    <Stack gap="xs">
-      <Text c="dimmed" fw={500}>
+    <div className="setting-group">
+      <Text c="dimmed" fw={500} mb={6}>
         {title}
       </Text>
-      <SimpleGrid cols={{ base: 1, md: 2 }}>{children}</SimpleGrid>
-    </Stack>
+      <Paper withBorder>{children}</Paper>
+    </div>
   );
 }

@@ -7,6 +7,8 @@ import { asXml, fromXml } from "./documents";
 /** The place where one setting of a bucket is kept, as a JSON document. */
 export interface Store<T> {
   name: string;
+  /** The IAM actions are `s3:Get…` and `s3:Put…`. A profile setting has none of its own. */
+  action?: string;
   read(bucket: string): Promise<T>;
   write(bucket: string, document: T, before: T): Promise<unknown>;
   command(bucket: string, document: T, before: T): string;
@@ -51,6 +53,7 @@ export function inS3<T extends object>(subresource: Subresource): Store<T> {
   };
   return {
     name,
+    action,
     reversible,
     hasAuthor,
     async read(bucket) {

@@ -1,29 +1,22 @@
-import { Anchor, Button, Group, Menu, Skeleton, Text, TextInput } from "@mantine/core";
+import { Button, Group, SegmentedControl, Skeleton, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { Database, Plus, Search } from "lucide-react";
+import { Plus, Search } from "lucide-react";
 import { lazy, Suspense, useState } from "react";
-import { Link, useNavigate } from "react-router";
+import { useNavigate } from "react-router";
 import { rowsOf } from "../api/queries";
-import { bytes, count } from "../language/format";
+import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
-import { type Column, DataTable } from "../ui/DataTable";
-import { useDialog } from "../ui/Dialog";
-import { Empty } from "../ui/Empty";
+import { useDialog, useRequestedAction } from "../ui/Dialog";
 import { Page } from "../ui/Page";
-import { menuColumn } from "../ui/RowMenu";
-import { common } from "../ui/texts";
 import { useParameter } from "../ui/useParameter";
-import { Name, State, Time } from "../ui/values";
-import { withKept } from "./keptColumn";
+import { BucketTable } from "./BucketTable";
 import { t } from "./texts";
-import { type Bucket, bucketAddress, useBuckets, useDeletedBuckets } from "./useBuckets";
+import { bucketAddress, useBuckets, useDeletedBuckets } from "./useBuckets";
 
 const AllBuckets = lazy(() => import("./AllBuckets"));
 const CreateBucket = lazy(() => import("./CreateBucket"));
-const DeleteBucket = lazy(() => import("./DeleteBucket"));
 const DeletedBuckets = lazy(() => import("../recovery/DeletedBuckets"));
 const Greeting = lazy(() => import("./Greeting"));
-const MisnamedBuckets = lazy(() => import("./MisnamedBuckets"));
 const OpenBucket = lazy(() => import("./OpenBucket"));
 
 export function BucketList() {
@@ -33,30 +26,22 @@ export function BucketList() {
   const [filter, setFilter] = useParameter("filter");
   const [settled] = useDebouncedValue(filter.trim(), 200);
   const oversees = useSession().may("GetUsage");
-  const misnamed = oversees && view === "misnamed";
-  const all = misnamed || (oversees && view === "all");
+  const all = oversees && ["all", "misnamed"].includes(view);
+  const can = usePermissions();
   const create = () =>
     open((close) => <CreateBucket onClose={close} onCreated={(name) => navigate(bucketAddress(name))} />);
+  useRequestedAction("create", create);
   const actions = (
     <>
       <Button variant="default" onClick={() => open((close) => <OpenBucket onClose={close} />)}>
         {t.openByName}
       </Button>
-      <Button leftSection={<Plus />} onClick={create}>
-        {t.createBucket}
-      </Button>
+      {can("s3:CreateBucket") && (
+        <Button leftSection={<Plus />} onClick={create}>
+          {t.createBucket}
+        </Button>
+      )}
     </>
-  );
-  const choice = (title: string, value: string, chosen: boolean) => (
-    <Button
-      variant="default"
-      bg={chosen ? undefined : "transparent"}
-      c={chosen ? undefined : "dimmed"}
-      aria-pressed={chosen}
-      onClick={() => setView(value)}
-    >
-      {title}
-    </Button>
   );
   return (
     <Page title={t.buckets} actions={actions}>
@@ -71,52 +56,22 @@ export function BucketList() {
           onChange={(event) => setFilter(event.target.value)}
         />
         {oversees && (
-          <Button.Group>
-            {choice(t.mine, "", !all)}
-            {choice(t.all, "all", all && !misnamed)}
-            {choice(t.misnamed, "misnamed", misnamed)}
-          </Button.Group>
+          <SegmentedControl
+            aria-label={t.owner}
+            data={[
+              { value: "", label: t.mine },
+              { value: "all", label: t.all },
+            ]}
+            value={all ? "all" : ""}
+            onChange={setView}
+          />
         )}
       </Group>
       <Suspense fallback={<Skeleton height={168} />}>
-        {misnamed ? (
-          <MisnamedBuckets prefix={settled} />
-        ) : all ? (
-          <AllBuckets prefix={settled} />
-        ) : (
-          <OwnBuckets contains={settled} />
-        )}
+        {all ? <AllBuckets prefix={settled} /> : <OwnBuckets contains={settled} />}
       </Suspense>
       <Suspense>{dialog}</Suspense>
     </Page>
-  );
-}
-
-const known = (value: number | null, format: (value: number) => string) => (value === null ? "–" : format(value));
-
-const columns: Column<Bucket>[] = [
-  { title: common.name, cell: (bucket) => <BucketName bucket={bucket} /> },
-  { title: t.size, width: 100, alignRight: true, cell: (bucket) => known(bucket.bytes, bytes) },
-  { title: t.objects, width: 120, alignRight: true, wideOnly: true, cell: (bucket) => known(bucket.objects, count) },
-  { title: t.region, width: 120, wideOnly: true, cell: (bucket) => bucket.region },
-  { title: t.protection, width: 120, wideOnly: true, cell: (bucket) => bucket.protection },
-  { title: t.created, width: 140, wideOnly: true, cell: (bucket) => <Time at={bucket.created} /> },
-];
-
-function BucketName({ bucket: { name, prefixes, deleting } }: { bucket: Bucket }) {
-  const [prefix] = prefixes;
-  return (
-    <Group gap="xs" wrap="nowrap">
-      <Anchor component={Link} to={bucketAddress(name, prefix)} fw={500} miw={0} display="flex">
-        <Name>{name}</Name>
-      </Anchor>
-      {prefix && (
-        <Text c="dimmed" truncate flex={1}>
-          {prefixes.join(", ")}
-        </Text>
-      )}
-      {deleting && <State tone="neutral">{t.deleting}</State>}
-    </Group>
   );
 }
 
@@ -128,41 +83,16 @@ function OwnBuckets({ contains }: { contains: string }) {
       ({ owner, name }) => owner === sender.accountId && name.toLowerCase().includes(contains.toLowerCase()),
     ),
   );
-  const [dialog, open] = useDialog();
   // The greeting outlasts its first step, which fills the list.
   const [greeting, setGreeting] = useState(false);
   const empty = rows.items?.length === 0 && !contains;
   if (empty && !greeting) setGreeting(true);
-  const menu = menuColumn<Bucket>(
-    (bucket) => bucket.name,
-    ({ name, objects }) => (
-      <>
-        <Menu.Item component={Link} to={`${bucketAddress(name)}/settings`}>
-          {t.settings}
-        </Menu.Item>
-        <Menu.Item
-          color="red"
-          onClick={() => open((close) => <DeleteBucket name={name} filled={Boolean(objects)} onClose={close} />)}
-        >
-          {common.delete}
-        </Menu.Item>
-      </>
-    ),
-  );
+  const items = rows.items?.map((row) => ({ ...row, ownName: row.name }));
   return (
     <>
-      {!empty && (
-        <DataTable
-          label={t.buckets}
-          rows={rows}
-          rowKey={(bucket) => bucket.name}
-          columns={withKept([...columns, menu], rows.items)}
-          empty={<Empty icon={Database} title={t.noMatch} />}
-        />
-      )}
+      {!empty && <BucketTable label={t.buckets} rows={{ ...rows, items }} empty={t.noMatch} />}
       <Suspense>{deleted.items?.length || deleted.error ? <DeletedBuckets rows={deleted} /> : null}</Suspense>
       <Suspense fallback={<Skeleton height={168} />}>{greeting && <Greeting bucket={rows.items?.[0]} />}</Suspense>
-      <Suspense>{dialog}</Suspense>
     </>
   );
 }

@@ -1,15 +1,23 @@
-import { Anchor, Group, Skeleton } from "@mantine/core";
+import { Anchor, Box, Group, Skeleton, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { SearchX } from "lucide-react";
 import { lazy, Suspense } from "react";
 import { Link, Navigate, Route, Routes, useMatch } from "react-router";
 import { useAdmin } from "../api/admin";
+import { isRefusal } from "../api/http";
+import { s3 } from "../api/s3";
 import { explorerAt } from "../explorer/names";
 import { bytes } from "../language/format";
+import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
-
+import { Empty } from "../ui/Empty";
+import { Fill } from "../ui/Fill";
 import { Page } from "../ui/Page";
 import { common } from "../ui/texts";
 import { useParameter } from "../ui/useParameter";
 import { Name } from "../ui/values";
+import { Badges, fillOf } from "./Status";
+import { seesSettings } from "./seesSettings";
 import { t } from "./texts";
 import { formerName, isDeleted, useBucket } from "./useBucket";
 import { type Bucket, bucketAddress, recoveryAddress } from "./useBuckets";
@@ -17,44 +25,58 @@ import { type Bucket, bucketAddress, recoveryAddress } from "./useBuckets";
 const Explorer = lazy(() => import("../explorer"));
 const BucketSearch = lazy(() => import("../search"));
 const BucketUsage = lazy(() => import("../usage/BucketUsage"));
+const Size = lazy(() => import("./Size"));
 const Recovery = lazy(() => import("../recovery"));
 const PastFiles = lazy(() => import("../recovery/PastFiles"));
 const Sharing = lazy(() => import("../sharing"));
 const Connect = lazy(() => import("../keys/Connect"));
 const BucketSettings = lazy(() => import("../bucket-settings"));
 
-export function BucketPage() {
+export default function BucketPage() {
   const name = useBucket();
   const { may, regions } = useSession();
   const query = { prefix: name, limit: 1, usage: true };
-  const bucket = useAdmin("get", "/v1/own-buckets", { params: { query } }).data?.items.find(
-    (item) => item.name === name,
-  );
-
+  const listed = useAdmin("get", "/v1/own-buckets", { params: { query } }).data?.items;
+  const bucket = listed?.find((item) => item.name === name);
+  const can = usePermissions(name);
+  const lists = can("s3:ListBucket");
+  const missing = useMissing(name, !!listed && !bucket && !isDeleted(name) && (lists || !may("GetUsage")));
+  // The recovery page also finds a deleted bucket by its former name.
+  const inRecovery = useMatch("/buckets/:bucket/recovery");
   const at = bucketAddress(name);
   const [moment] = useParameter("at");
   const inPast = useMatch("/buckets/:bucket") && moment;
+
+  const usable = lists || can("s3:GetObject") || can("s3:PutObject");
   const tabs = [
-    { title: t.files, to: at },
-    { title: t.searchTab, to: `${at}/search` },
-    { title: t.links, to: `${at}/links` },
-    ...(bucket && may("GetUsageSeries") ? [{ title: common.usageReport, to: `${at}/usage` }] : []),
-    { title: t.recovery, to: recoveryAddress(name) },
-    { title: t.connectTab, to: `${at}/connect` },
-    { title: t.settings, to: `${at}/settings` },
-  ];
+    (usable || !can.known) && { title: t.files, to: at },
+    lists && { title: t.searchTab, to: `${at}/search` },
+    (can.manage("ListDeliveryLinks") || can("s3:GetObject")) && { title: t.links, to: `${at}/links` },
+    (can.manage("GetBucketSize") || can("s3:ListBucketMultipartUploads")) && { title: t.size, to: `${at}/size` },
+    bucket && may("GetUsageSeries") && { title: common.usageReport, to: `${at}/usage` },
+    can.manage("GetRecoveryWindow") && { title: t.recovery, to: recoveryAddress(name) },
+    usable && { title: t.connectTab, to: `${at}/connect` },
+    seesSettings(can) && { title: t.settings, to: `${at}/settings` },
+  ].filter((tab) => !!tab);
+  const head = { title: formerName(name), parent: { title: t.buckets, to: "/buckets" } };
+  if (missing && !inRecovery)
+    return (
+      <Page {...head}>
+        <Empty icon={SearchX} title={t.missing} text={t.missingText} />
+      </Page>
+    );
   return (
     <Page
-      title={formerName(name)}
-      description={isDeleted(name) ? t.deletedBucket : summary(inPast ? undefined : bucket)}
-      parent={{ title: t.buckets, to: "/buckets" }}
-      tabs={isDeleted(name) ? undefined : tabs}
+      {...head}
+      aside={isDeleted(name) ? t.deletedBucket : bucket && !inPast && <Summary {...bucket} />}
+      tabs={missing || isDeleted(name) ? undefined : tabs}
     >
       <Suspense key={name} fallback={<Skeleton height={200} />}>
         <Routes>
           <Route index element={<Files name={name} prefixes={bucket?.prefixes ?? []} />} />
           <Route path="search" element={<BucketSearch />} />
           <Route path="recovery" element={<Recovery listed={!!bucket} />} />
+          <Route path="size" element={<Size />} />
           <Route path="links" element={<Sharing />} />
           <Route path="usage" element={<BucketUsage />} />
           <Route path="connect" element={<Connect bucket={bucket ?? { name, region: regions[0] ?? "" }} />} />
@@ -65,12 +87,34 @@ export function BucketPage() {
   );
 }
 
-/** An unknown bucket keeps the line's height, so that the page does not jump when the answer arrives. */
-function summary(bucket: Bucket | undefined): string {
-  if (!bucket) return "\u00a0";
-  const usage = bucket.objects !== null && bucket.bytes !== null ? [t.usage(bucket.objects, bucket.bytes)] : [];
-  const kept = bucket.keptBytes ? [`${common.kept}: ${bytes(bucket.keptBytes)}`] : [];
-  return [...usage, ...kept, bucket.region, bucket.protection].join(" · ");
+/** A bucket that is not listed may still be shared by another account, or be a view. */
+function useMissing(bucket: string, enabled: boolean) {
+  const queryFn = async () => (await s3({ method: "HEAD", bucket, action: "s3:ListBucket" })).ok;
+  const { error } = useQuery({ queryKey: ["bucket-exists", bucket], queryFn, enabled });
+  return enabled && isRefusal(error) && error.status === 404;
+}
+
+function Summary({ status, objects, bytes: size, keptBytes, roomBytes, region, protection }: Bucket) {
+  const fill = fillOf(status);
+  const figures = [
+    objects !== null && size !== null && t.usage(objects, size),
+    keptBytes && `${common.kept}: ${bytes(keptBytes)}`,
+    roomBytes !== null && t.room(bytes(roomBytes)),
+  ];
+  return (
+    <>
+      <Badges status={status} />
+      <Text size="sm" c="dimmed">
+        {figures.filter(Boolean).join(" · ")}
+      </Text>
+      {fill && (
+        <Box w={130}>
+          <Fill {...fill} />
+        </Box>
+      )}
+      <Text size="sm" c="dimmed" ml="auto" visibleFrom="md">{`${region} · ${protection}`}</Text>
+    </>
+  );
 }
 
 /** A person who may not list the top of the bucket begins in the first of their folders. */

@@ -4,12 +4,14 @@ import { useState } from "react";
 import { admin, answer, useAdmin } from "../api/admin";
 import { s3 } from "../api/s3";
 import { toXml } from "../api/xml";
+import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { Failure } from "../ui/Failure";
 import { showDone, showFailure } from "../ui/notices";
 import { common } from "../ui/texts";
+import { useForm } from "../ui/useForm";
 import { checkName } from "./names";
 import { t } from "./texts";
 
@@ -21,10 +23,9 @@ interface Props {
 export default function CreateBucket({ onClose, onCreated }: Props) {
   const { regions } = useSession();
   const { data: options, error, refetch } = useAdmin("get", "/v1/bucket-options");
-  const [name, setName] = useState("");
-  const [region, setRegion] = useState(regions[0] ?? "");
-  const [policy, setPolicy] = useState("");
-  const [versioning, setVersioning] = useState(false);
+  const can = usePermissions();
+  const form = useForm({ name: "", region: regions[0] ?? "", policy: "", versioning: false });
+  const { name, region, policy, versioning } = form.values;
   const [lockChoice, setLock] = useState<boolean>();
   const lock = lockChoice ?? options?.lockedByDefault ?? false;
   const { rules, fault } = checkName(name, options?.naming);
@@ -57,40 +58,35 @@ export default function CreateBucket({ onClose, onCreated }: Props) {
         error={name && name === settledName && fault}
         required
         data-autofocus
-        value={name}
-        onChange={(event) => setName(event.target.value)}
+        {...form.text("name")}
       />
       {regions.length > 1 && (
         <NativeSelect
           label={t.region}
           data={regions}
           value={region}
-          onChange={(event) => {
-            setRegion(event.target.value);
-            setPolicy("");
-          }}
+          onChange={(event) => form.set({ region: event.target.value, policy: "" })}
         />
       )}
       <NativeSelect
         label={t.protection}
-        description={t.protectionHint}
+        description={inWords(protections.find((each) => (policy ? each.policy === policy : each.isDefault))?.scheme)}
         data={protections.map(({ policy, scheme, isDefault }) => {
           const label = policy === scheme ? policy : `${policy}: ${scheme}`;
           return isDefault ? { value: "", label: t.asDefault(label) } : { value: policy, label };
         })}
-        value={policy}
-        onChange={(event) => setPolicy(event.target.value)}
+        {...form.text("policy")}
       />
-      {options?.versioning !== false && (
+      {can("s3:PutBucketVersioning") && (
         <Checkbox
           label={t.versioning}
           description={t.versioningHint}
           checked={versioning || lock}
           disabled={lock}
-          onChange={(event) => setVersioning(event.target.checked)}
+          onChange={(event) => form.set({ versioning: event.target.checked })}
         />
       )}
-      {options?.objectLock !== false && (
+      {(options?.lockedByDefault || can("s3:PutBucketObjectLockConfiguration")) && (
         <Checkbox
           label={t.lock}
           description={t.lockHint}
@@ -100,6 +96,12 @@ export default function CreateBucket({ onClose, onCreated }: Props) {
       )}
     </FormDialog>
   );
+}
+
+function inWords(scheme = ""): string {
+  const [, copies, data, parity] = (/^(?:replica-(\d+)|ec-(\d+)\+(\d+))$/.exec(scheme) ?? []).map(Number);
+  if (copies) return copies === 1 ? t.oneCopy : t.copies(copies);
+  return data && parity ? t.coded(parity, (data + parity) / data) : t.protectionHint;
 }
 
 interface Wanted {

@@ -1,10 +1,11 @@
 import { Alert, Checkbox, Text } from "@mantine/core";
 import { TriangleAlert } from "lucide-react";
 import { useState } from "react";
-import { admin, useAdmin } from "../api/admin";
+import { admin } from "../api/admin";
 import { isRefusal } from "../api/http";
 import { s3 } from "../api/s3";
 import { Finality } from "../recovery/Finality";
+import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
@@ -22,11 +23,11 @@ interface Props {
 
 export default function DeleteBucket({ name, filled, byRole = false, onClose }: Props) {
   const { s3Address, regions } = useSession();
-  const options = useAdmin("get", "/v1/bucket-options", {}, { enabled: !byRole }).data;
+  const can = usePermissions(name);
   const [refused, setRefused] = useState(false);
   const [force, setForce] = useState(false);
   const notEmpty = filled || refused;
-  const mayForce = byRole || options?.forceDelete !== false;
+  const mayForce = byRole || can("s3:ForceDeleteBucket");
   const remove = async () => {
     try {
       const continues = await (byRole ? deleteByRole : deleteThroughS3)(name, force);
@@ -59,7 +60,7 @@ export default function DeleteBucket({ name, filled, byRole = false, onClose }: 
       <Text>{t.deleteText(name)}</Text>
       {notEmpty && (
         <Alert color="yellow" icon={<TriangleAlert />} title={t.notEmpty}>
-          {t.notEmptyText} {!mayForce && t.emptyFirst}
+          {t.notEmptyText} {can.known && !mayForce && t.emptyFirst}
         </Alert>
       )}
       {notEmpty && mayForce && (

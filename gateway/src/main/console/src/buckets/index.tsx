@@ -1,6 +1,9 @@
+import { lazy } from "react";
 import { Route, Routes } from "react-router";
 import { BucketList } from "./BucketList";
-import { BucketPage } from "./BucketPage";
+import "./buckets.css";
+
+const BucketPage = lazy(() => import("./BucketPage"));
 
 export default function Buckets() {
   return (

@@ -5,6 +5,12 @@ import { address } from "../ui/useParameter";
 
 export type Bucket = Schema["OwnBucket"];
 
+/** A row of either list. `ownName` is its name within the person's account, and absent for those of others. */
+export type ListedBucket = Pick<Bucket, "name" | "status" | "keptBytes"> &
+  Partial<Bucket & Pick<Schema["BucketUsage"], "owner" | "deleted" | "versions" | "deleteMarkers">> & {
+    ownName?: string;
+  };
+
 /** The server counts each bucket's usage separately, so pages with usage are short. */
 export const PAGE_WITH_USAGE = 100;
 

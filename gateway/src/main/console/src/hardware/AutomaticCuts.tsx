@@ -1,6 +1,7 @@
 import { Button, Text } from "@mantine/core";
 import { admin, type Schema, useAdmin } from "../api/admin";
-import { useSession } from "../session/useSession";
+import { usePermissions } from "../session/usePermissions";
+
 import { shell } from "../ui/Command";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { act } from "../ui/notices";
@@ -11,7 +12,7 @@ type State = Schema["BucketPartitions"]["automaticCuts"];
 
 /** Forbids or allows the cuts of a bucket. */
 export function CutButtons({ bucket, state, size }: { bucket: string; state: State; size?: "xs" }) {
-  const { may } = useSession();
+  const can = usePermissions(bucket);
   const [dialog, open] = useDialog();
   const params = { path: { bucket } };
   const keepWhole = () => act(() => admin.PUT("/v1/buckets/{bucket}/keep-whole", { params }));
@@ -27,7 +28,7 @@ export function CutButtons({ bucket, state, size }: { bucket: string; state: Sta
         <Text size="sm">{t.allowCutsText}</Text>
       </FormDialog>
     ));
-  if (!may("KeepBucketWhole")) return null;
+  if (!can.manage("KeepBucketWhole")) return null;
   return (
     <>
       {state !== "OFF_KEPT_WHOLE" && (

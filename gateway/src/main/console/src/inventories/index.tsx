@@ -1,16 +1,15 @@
-import { Menu, Text } from "@mantine/core";
+import { Menu } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { ClipboardList } from "lucide-react";
 import { admin, answer } from "../api/admin";
 import { allItems, rowsOf } from "../api/queries";
-import { count } from "../language/format";
 import { useSession } from "../session/useSession";
+import { numberColumn, textColumn, timeColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
 import { Page } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
-import { Name, Time } from "../ui/values";
 import { LIVE, order, type Report } from "./reports";
 import { t } from "./texts";
 
@@ -31,25 +30,18 @@ export default function Inventories() {
   );
   return (
     <Page title={t.inventories} description={t.pageText}>
-      <DataTable
+      <DataTable<Report>
         label={t.inventories}
         rows={rowsOf(query, (items) => items)}
         rowKey={({ bucket, id }) => `${bucket}/${id}`}
         empty={<Empty icon={ClipboardList} title={t.none} />}
         columns={[
-          { title: t.bucket, cell: ({ bucket }) => <Name>{bucket}</Name> },
-          { title: common.name, cell: ({ id }) => <Name>{id}</Name> },
-          { title: t.state, width: 130, cell: ({ state }) => t.states[state] ?? state },
-          { title: t.lastReport, width: 140, wideOnly: true, cell: ({ lastReport }) => <Time at={lastReport} /> },
-          { title: t.rows, width: 110, alignRight: true, wideOnly: true, cell: ({ rows }) => count(rows) },
-          {
-            title: t.failure,
-            cell: ({ failure }) => (
-              <Text size="sm" truncate title={failure}>
-                {failure || "–"}
-              </Text>
-            ),
-          },
+          textColumn(t.bucket, (row) => row.bucket),
+          textColumn(common.name, (row) => row.id),
+          textColumn(t.state, ({ state }) => t.states[state] ?? state, { width: 130 }),
+          timeColumn(t.lastReport, (row) => row.lastReport),
+          numberColumn(t.rows, (row) => row.rows, { wideOnly: true }),
+          textColumn(t.failure, (row) => row.failure),
           ...(may("RunInventory") ? [menu] : []),
         ]}
       />

@@ -1,6 +1,7 @@
 import { Button, Group, Text } from "@mantine/core";
 import { isRefusal } from "../api/http";
 import { bytes, percent } from "../language/format";
+import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
 import { useDialog } from "../ui/Dialog";
 import { Withheld } from "../ui/Failure";
@@ -27,9 +28,12 @@ function Card(subject: Subject) {
   const { texts } = subject.family;
   const query = useLimits(subject);
   const mayChange = useMayChange();
+  const bucket = subject.holder.kind === "bucket" ? subject.holder.name : undefined;
+  const allowed =
+    usePermissions(bucket).manage(subject.family === QUOTA ? "PatchBucketQuota" : "PatchBucketRateLimit") || !bucket;
   const [dialog, open] = useDialog();
   const { data: limits, error } = query;
-  const actions = limits !== undefined && !error && mayChange(subject, limits) && (
+  const actions = limits !== undefined && !error && allowed && mayChange(subject, limits) && (
     <>
       {limits && (
         <Button

@@ -1,11 +1,11 @@
 import { Button, Text } from "@mantine/core";
 import { admin, useAdmin } from "../api/admin";
 import { isRefusal } from "../api/http";
+import { OnOff } from "../bucket-settings/SettingCard";
 import { useBucket } from "../buckets/useBucket";
-import { useSession } from "../session/useSession";
+import { usePermissions } from "../session/usePermissions";
 import { shell } from "../ui/Command";
 import { FormDialog, useDialog } from "../ui/Dialog";
-import { Withheld } from "../ui/Failure";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { t } from "./texts";
@@ -20,6 +20,7 @@ export function useIndex(bucket: string) {
     INDEX,
     { params: { path: { bucket } } },
     {
+      enabled: usePermissions(bucket).manage("GetSearchIndex"),
       refetchInterval: ({ state }) =>
         ["building", "removing"].includes(state.data?.state ?? "") ? POLL_MILLIS : false,
     },
@@ -29,7 +30,7 @@ export function useIndex(bucket: string) {
 export function IndexCard() {
   const bucket = useBucket();
   const query = useIndex(bucket);
-  const { may } = useSession();
+  const can = usePermissions(bucket);
   const [dialog, open] = useDialog();
   const params = { path: { bucket } };
   const changes = {
@@ -52,30 +53,39 @@ export function IndexCard() {
   const on = ["building", "ready"].includes(query.data?.state ?? "");
   const verbs = on ? (["rebuild", "disable"] as const) : (["enable"] as const);
   const actions =
-    query.data &&
-    may("EnableSearchIndex") &&
+    can.manage("EnableSearchIndex") &&
     verbs.map((verb) => (
       <Button key={verb} variant="default" size="xs" onClick={() => ask(verb)}>
         {t.verbs[verb]}
       </Button>
     ));
+  if (!query.isEnabled || isRefusal(query.error, "AccessDenied")) return null;
   return (
-    <Section title={t.index} description={t.indexText} actions={actions}>
-      {isRefusal(query.error, "AccessDenied") ? (
-        <Withheld permission={undefined} />
-      ) : (
-        <Loaded query={query} height={22}>
-          {({ state, objects, indexedObjects, waitingChanges, failure }) => (
+    <Section
+      title={t.index}
+      description={t.indexText}
+      actions={
+        query.data && (
+          <>
+            <OnOff on={on} />
+            {actions}
+          </>
+        )
+      }
+    >
+      <Loaded query={query} height={22}>
+        {({ state, objects, indexedObjects, waitingChanges, failure }) =>
+          state !== "off" && (
             <Text>
               {state === "ready" && t.ready(indexedObjects, waitingChanges)}
               {state === "building" && t.building(Math.min(indexedObjects, objects), objects)}
               {state === "removing" && t.removing}
-              {state === "off" && t.off}
+
               {failure && ` ${failure}`}
             </Text>
-          )}
-        </Loaded>
-      )}
+          )
+        }
+      </Loaded>
       {dialog}
     </Section>
   );

@@ -1,16 +1,15 @@
-import { Anchor, Button, Group, NativeSelect, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
+import { Button, Group, NativeSelect, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
 import { Search, SearchX } from "lucide-react";
 import type { FormEvent } from "react";
-import { Link, useSearchParams } from "react-router";
+import { useSearchParams } from "react-router";
 import { admin, answer, type Schema } from "../api/admin";
 import { queries, usePages } from "../api/queries";
 import { useBucket } from "../buckets/useBucket";
 import { explorerAt, parentOf, visible } from "../explorer/names";
-import { bytes } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
+import { bytesColumn, textColumn, timeColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
-import { Name, Time } from "../ui/values";
 import { useIndex } from "./IndexCard";
 import { t } from "./texts";
 
@@ -119,27 +118,19 @@ function Results({ bucket, query }: { bucket: string; query: ReturnType<typeof q
     ),
   );
   const columns: Column<Schema["FoundObject"]>[] = [
-    {
-      title: t.path,
-      cell: ({ key }) => (
-        <Anchor component={Link} to={explorerAt(bucket, { prefix: parentOf(key), key })} aria-label={visible(key)}>
-          <Name>{visible(key)}</Name>
-        </Anchor>
-      ),
-    },
-    {
-      title: t.fields.tag,
-      wideOnly: true,
-      cell: ({ tags }) => (
-        <Name>
-          {Object.entries(tags)
-            .map(([name, value]) => `${name}=${value}`)
-            .join(", ")}
-        </Name>
-      ),
-    },
-    { title: t.size, width: 92, alignRight: true, cell: ({ sizeBytes }) => bytes(sizeBytes) },
-    { title: t.modified, width: 136, wideOnly: true, cell: ({ modified }) => <Time at={modified} /> },
+    textColumn(t.path, ({ key }) => visible(key), {
+      to: ({ key }) => explorerAt(bucket, { prefix: parentOf(key), key }),
+    }),
+    textColumn(
+      t.fields.tag,
+      ({ tags }) =>
+        Object.entries(tags)
+          .map((tag) => tag.join("="))
+          .join(", "),
+      { wideOnly: true },
+    ),
+    bytesColumn(t.size, (row) => row.sizeBytes),
+    timeColumn(t.modified, (row) => row.modified),
   ];
   const options = [["name", "--name"], ...FIELDS, ["sort", "--sort"]] as const;
   const words = options.map(([name, option]) => [query[name] ?? []].flat().map((value) => [option, value]));

@@ -1,4 +1,4 @@
-import { useAdmin } from "../api/admin";
+import { type RouteName, useAdmin } from "../api/admin";
 
 /**
  * Tells whether an action of S3 is worth offering: on a file, in a folder (`""` is the top), anywhere in a bucket, or
@@ -13,5 +13,7 @@ export function usePermissions(bucket?: string, key?: string) {
     { staleTime: 10_000, retryOnMount: false },
   );
   const can = (action: string) => data?.actions.includes(action) ?? !!error;
-  return Object.assign(can, { known: !!(data || error) });
+  /** The same for an admin route about the whole bucket. */
+  const manage = (route: RouteName) => data?.routes.includes(route) ?? !!error;
+  return Object.assign(can, { manage, known: !!(data || error) });
 }

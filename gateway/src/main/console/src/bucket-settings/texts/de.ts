@@ -2,10 +2,6 @@ import { count, plural } from "../../language/format";
 import type { en } from "./en";
 
 export const de: typeof en = {
-  dataGroup: "Daten",
-  accessGroup: "Zugriff",
-  publishingGroup: "Veröffentlichung",
-  otherGroup: "Sonstiges",
   on: "An",
   off: "Aus",
   none: "Keine",
@@ -16,7 +12,6 @@ export const de: typeof en = {
   years: (years) => `${plural(years, "Jahr", "Jahren")}`,
   andMore: (more) => `und ${count(more)} weitere`,
   addRule: "Regel hinzufügen",
-  noRules: "Keine Regeln",
   editSetting: (title) => `Bearbeiten: ${title}`,
   saved: (title) => `Gespeichert: ${title}`,
   document: "Dokument",
@@ -110,8 +105,6 @@ export const de: typeof en = {
   customerKeysBlocked: "SSE-C wird abgelehnt",
   policy: "Bucket-Richtlinie",
   policyText: "Öffnet den Bucket für andere Benutzer, andere Konten oder die Öffentlichkeit, oder schränkt ihn ein.",
-  noPolicy: "Keine Richtlinie",
-  isPublic: "Öffentlich",
   everyone: "alle",
   allows: (actions, who) => `Erlaubt ${actions} für ${who}`,
   denies: (actions, who) => `Verweigert ${actions} für ${who}`,
@@ -216,4 +209,14 @@ export const de: typeof en = {
   defaultClass: "Standard-Speicherklasse",
   defaultClassText: "Neue Objekte erhalten diese Klasse, wenn ihr Upload keine andere nennt.",
   defaultClassHint: "STANDARD oder eine Klasse, die der Betreiber angelegt hat.",
+  dataGroup: "Schutz der Daten",
+  spaceGroup: "Platz und Grenzen",
+  accessGroup: "Zugriff und Veröffentlichung",
+  reportsGroup: "Überwachung und Suche",
+  ownership: "Objekteigentum",
+  ownerEnforced: "Alle Dateien gehören dem Konto des Buckets. ACLs gelten nicht.",
+  ownerPreferred: "Eine Datei gehört dem Hochladenden, sofern er sie nicht übergibt. ACLs gelten.",
+  objectWriter: "Eine Datei gehört dem Hochladenden. ACLs gelten.",
+  principalByName: "Name oder ID eines Kontos, oder ein ARN wie arn:aws:iam::123456789012:user/ann",
+  needsId: "Sie dürfen Konten nicht nach Namen suchen. Fragen Sie den Inhaber nach der zwölfstelligen ID.",
 };

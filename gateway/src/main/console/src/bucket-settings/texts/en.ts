@@ -1,10 +1,6 @@
 import { count, plural } from "../../language/format";
 
 export const en = {
-  dataGroup: "Data",
-  accessGroup: "Access",
-  publishingGroup: "Publishing",
-  otherGroup: "Other",
   on: "On",
   off: "Off",
   none: "None",
@@ -15,7 +11,6 @@ export const en = {
   years: (years: number) => `${plural(years, "year", "years")}`,
   andMore: (more: number) => `and ${count(more)} more`,
   addRule: "Add rule",
-  noRules: "No rules",
   editSetting: (title: string) => `Edit: ${title}`,
   saved: (title: string) => `Saved: ${title}`,
   document: "Document",
@@ -107,8 +102,6 @@ export const en = {
   customerKeysBlocked: "SSE-C is refused",
   policy: "Bucket policy",
   policyText: "Opens the bucket to other users, other accounts or the public, or restricts it.",
-  noPolicy: "No policy",
-  isPublic: "Public",
   everyone: "everyone",
   allows: (actions: string, who: string) => `Allows ${actions} to ${who}`,
   denies: (actions: string, who: string) => `Denies ${actions} to ${who}`,
@@ -212,4 +205,14 @@ export const en = {
   defaultClass: "Default storage class",
   defaultClassText: "New objects get this class unless their upload names another.",
   defaultClassHint: "STANDARD, or a class that the operator has defined.",
+  dataGroup: "Data protection",
+  spaceGroup: "Space and limits",
+  accessGroup: "Access and publishing",
+  reportsGroup: "Monitoring and search",
+  ownership: "Object ownership",
+  ownerEnforced: "The bucket's account owns all files. ACLs are ignored.",
+  ownerPreferred: "The uploader owns a file, unless it hands the file over. ACLs apply.",
+  objectWriter: "The uploader owns a file. ACLs apply.",
+  principalByName: "An account's name or id, or an ARN such as arn:aws:iam::123456789012:user/ann",
+  needsId: "You may not look up accounts by name. Ask the account's owner for its id, which has 12 digits.",
 };

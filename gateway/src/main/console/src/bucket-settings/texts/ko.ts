@@ -2,10 +2,6 @@ import { count } from "../../language/format";
 import type { en } from "./en";
 
 export const ko: typeof en = {
-  dataGroup: "데이터",
-  accessGroup: "접근",
-  publishingGroup: "게시",
-  otherGroup: "기타",
   on: "켜짐",
   off: "꺼짐",
   none: "없음",
@@ -16,7 +12,6 @@ export const ko: typeof en = {
   years: (years) => `${count(years)}년`,
   andMore: (more) => `외 ${count(more)}개`,
   addRule: "규칙 추가",
-  noRules: "규칙 없음",
   editSetting: (title) => `편집: ${title}`,
   saved: (title) => `저장됨: ${title}`,
   document: "문서",
@@ -107,8 +102,6 @@ export const ko: typeof en = {
   customerKeysBlocked: "SSE-C 거부됨",
   policy: "버킷 정책",
   policyText: "다른 사용자나 계정, 모든 사람에게 버킷을 열거나 접근을 제한합니다.",
-  noPolicy: "정책 없음",
-  isPublic: "공개",
   everyone: "모든 사람",
   allows: (actions, who) => `${who}에게 ${actions} 허용`,
   denies: (actions, who) => `${who}에게 ${actions} 거부`,
@@ -209,4 +202,14 @@ export const ko: typeof en = {
   defaultClass: "기본 스토리지 클래스",
   defaultClassText: "업로드에서 다른 클래스를 지정하지 않으면 새 객체에 이 클래스가 적용됩니다.",
   defaultClassHint: "STANDARD 또는 운영자가 정의한 클래스입니다.",
+  dataGroup: "데이터 보호",
+  spaceGroup: "공간 및 한도",
+  accessGroup: "접근 및 게시",
+  reportsGroup: "모니터링 및 검색",
+  ownership: "객체 소유권",
+  ownerEnforced: "버킷의 계정이 모든 파일을 소유합니다. ACL은 무시됩니다.",
+  ownerPreferred: "넘겨주지 않는 한 업로드한 계정이 파일을 소유합니다. ACL이 적용됩니다.",
+  objectWriter: "업로드한 계정이 파일을 소유합니다. ACL이 적용됩니다.",
+  principalByName: "계정 이름이나 ID, 또는 arn:aws:iam::123456789012:user/ann 같은 ARN",
+  needsId: "이름으로 계정을 찾을 권한이 없습니다. 계정 소유자에게 12자리 ID를 문의하세요.",
 };

@@ -1,4 +1,4 @@
-import { bytes, plural } from "../../language/format";
+import { bytes, count, percent, plural } from "../../language/format";
 import type { en } from "./en";
 
 export const de: typeof en = {
@@ -7,7 +7,6 @@ export const de: typeof en = {
   all: "Alle Konten",
   files: "Dateien",
   connectTab: "Verbinden",
-  misnamed: "Regelwidrige Namen",
   brokenRule: "Verletzte Regel",
   noneMisnamed: "Alle Namen entsprechen den geltenden Regeln",
   searchTab: "Suche",
@@ -18,7 +17,6 @@ export const de: typeof en = {
   settings: "Einstellungen",
   size: "Größe",
   objects: "Objekte",
-  versions: "Versionen",
   region: "Region",
   protection: "Schutz",
   created: "Erstellt",
@@ -30,6 +28,57 @@ export const de: typeof en = {
   none: "Noch keine Buckets",
   usage: (objects, size) => `${plural(objects, "Objekt", "Objekte")}, ${bytes(size)}`,
   yourFolders: "Ihre Ordner:",
+  allEncrypted: "Alle verschlüsseln neue Dateien",
+  misnamed: "Nur Namen, die gegen die aktuellen Regeln verstoßen",
+  emptyFirst: "Löschen Sie zuerst den Inhalt, denn Sie dürfen einen Bucket nicht samt Inhalt löschen.",
+  state: "Status",
+  quota: "Kontingent",
+  folders: "Ihre Ordner",
+  traits: {
+    isPublic: "Öffentlich",
+    objectLock: "Object Lock",
+    versioned: "Versioniert",
+    encrypted: "Verschlüsselt",
+  },
+  recoverable: (time: string) => `Rückholbar: ${time}`,
+  quotaUse: (used: string, limit: string) => `Kontingent: ${used} von ${limit}`,
+  room: (size: string) => `${size} frei`,
+  total: (buckets: number, usage: string) => `${count(buckets)} Buckets: ${usage}`,
+  partialTotal: (usage: string) => `Summe der gezeigten Werte: ${usage}`,
+  missing: "Diesen Bucket gibt es nicht",
+  missingText:
+    "Prüfen Sie den Namen. Wurde er gelöscht und ist wiederherstellbar, steht er unter der Liste der Buckets.",
+  oneCopy: "Keine Redundanz: Fällt eine Platte aus, sind ihre Dateien verloren.",
+  copies: (copies: number) =>
+    `${copies} Kopien: Dateien überstehen den Verlust von ${plural(copies - 1, "Platte", "Platten")}.`,
+  coded: (disks: number, factor: number) =>
+    `Große Dateien überstehen den Verlust von ${plural(disks, "Platte", "Platten")} und belegen ${percent(factor)} ihrer Größe.`,
+  inAll: (size: string) => `Insgesamt ${size}`,
+  allCount: "Alle vier Teile zählen für Kontingente.",
+  inexact:
+    "Die Summe ist genau, aber nur ein Teil des Buckets wurde untersucht. Der Rest steht bei den aktuellen Dateien. Ein Inventar listet jede Version auf.",
+  counted: (title: string, number: number) => `${title} (${count(number)})`,
+  currentFiles: "Aktuelle Dateien",
+  olderVersions: "Ältere Versionen",
+  unfinished: "Unfertige Uploads",
+  findLargest: "Die größten finden",
+  expireVersions: "Mit einer Regel löschen",
+  expireUploads: "Mit einer Regel entfernen",
+  seeWindow: "Aufbewahrungsdauer ansehen",
+  unfinishedText: "Ihre Teile belegen Platz, bis der Upload abgeschlossen oder entfernt wird.",
+  noUnfinished: "Es gibt keine unfertigen Uploads.",
+  mayRun: "Läuft vielleicht noch",
+  idle: "Inaktiv",
+  begun: "Begonnen",
+  lastActive: "Zuletzt aktiv",
+  removeAll: "Alle entfernen",
+  removeOneText: (name: string) => `Dies löscht die hochgeladenen Teile von ${name}. Fertige Dateien bleiben.`,
+  removeAllText:
+    "Dies löscht die Teile aller Uploads, die seit einer Stunde inaktiv sind. Sie lassen sich nicht fortsetzen. Fertige Dateien bleiben.",
+  alsoRunning: "Auch die entfernen, die vielleicht noch laufen",
+  runningFails: "Ein Programm lädt vielleicht noch hoch. Es würde scheitern und müsste neu beginnen.",
+  removedUploads: (number: number) => `${plural(number, "Upload", "Uploads")} entfernt.`,
+  keptUploads: (number: number) => `Behalten, da vielleicht noch aktiv: ${count(number)}.`,
   createBucket: "Bucket erstellen",
   openByName: "Per Name öffnen",
   openHint:
@@ -54,7 +103,6 @@ export const de: typeof en = {
     `Dies löscht ${name} mit seinen Einstellungen und Links. Danach kann jeder den Namen verwenden.`,
   notEmpty: "Der Bucket ist nicht leer",
   notEmptyText: "Auch ältere Versionen und Löschmarkierungen zählen als Inhalt.",
-  emptyFirst: "Löschen Sie zuerst den Inhalt, denn dieses Konto darf einen Bucket nicht mitsamt Inhalt löschen.",
   force: "Auch alle Dateien und Versionen löschen",
   forceHint: "Gesperrte Versionen bleiben erhalten, und mit ihnen der Bucket.",
   wasDeleted: (name) => `${name} wurde gelöscht.`,

@@ -7,7 +7,6 @@ export const de: typeof en = {
   cardText: "Überträgt Versionen und ihre Änderungen in andere Buckets.",
   replicated: "Replizierte Buckets",
   noReplications: "Kein Bucket wird repliziert",
-  notReplicated: "Nicht repliziert",
   bucket: "Bucket",
   destination: "Ziel",
   destinationHint: "REMOTE/BUCKET oder ein Bucket dieses Clusters.",

@@ -6,7 +6,6 @@ export const en = {
   cardText: "Sends versions and their changes to other buckets.",
   replicated: "Replicated buckets",
   noReplications: "No bucket is replicated",
-  notReplicated: "Not replicated",
   bucket: "Bucket",
   destination: "Destination",
   destinationHint: "REMOTE/BUCKET, or a bucket of this cluster.",

@@ -7,7 +7,6 @@ export const ko: typeof en = {
   cardText: "버전과 그 변경 사항을 다른 버킷으로 보냅니다.",
   replicated: "복제되는 버킷",
   noReplications: "복제되는 버킷 없음",
-  notReplicated: "복제되지 않음",
   bucket: "버킷",
   destination: "대상",
   destinationHint: "REMOTE/BUCKET 또는 이 클러스터의 버킷입니다.",

@@ -29,7 +29,6 @@ export const de: typeof en = {
 
   index: "Suchindex",
   indexText: "Beschleunigt in einem großen Bucket die Suche nach Tags, Metadaten, Größe, Datum und Name.",
-  off: "Aus",
   removing: "Aus. Der Index wird gelöscht.",
   building: (done: number, all: number) => `Im Aufbau: ${count(done)} von ${plural(all, "Datei", "Dateien")}`,
   ready: (files: number, waiting: number) =>

@@ -27,7 +27,6 @@ export const en = {
 
   index: "Search index",
   indexText: "Makes searches by tags, metadata, size, date and name fast in a large bucket.",
-  off: "Off",
   removing: "Off. The index is being deleted.",
   building: (done: number, all: number) => `Being built: ${count(done)} of ${plural(all, "file", "files")}`,
   ready: (files: number, waiting: number) =>

@@ -27,7 +27,6 @@ export const ko: typeof en = {
 
   index: "검색 인덱스",
   indexText: "큰 버킷에서 태그, 메타데이터, 크기, 날짜, 이름으로 빠르게 검색할 수 있습니다.",
-  off: "꺼짐",
   removing: "꺼짐. 인덱스를 삭제하는 중입니다.",
   building: (done: number, all: number) => `만드는 중: 파일 ${count(all)}개 중 ${count(done)}개`,
   ready: (files: number, waiting: number) =>

@@ -96,8 +96,8 @@ final class AdminRoutes {
                 features.usageReports));
         routes.addAll(SessionRoutes.of(
                 admin, routes, access.federation, access.browsers, access.addresses, features.branding));
-        routes.addAll(
-                StorageRoutes.of(admin, reach, store.objects, store.keys, features.rewraps, delivery, store.tiers));
+        routes.addAll(StorageRoutes.of(
+                admin, reach, store.objects, store.keys, features.rewraps, delivery, store.tiers, routes));
         routes.addAll(ProfileRoutes.of(admin, reach));
         routes.addAll(RateLimitRoutes.of(admin, reach, features.rateLimits, features.rateShares));
         routes.addAll(QuotaRoutes.of(admin, reach, features.quotas));

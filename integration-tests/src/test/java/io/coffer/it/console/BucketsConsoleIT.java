@@ -4,8 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.store.RawResponse;
@@ -109,7 +107,9 @@ class BucketsConsoleIT {
                     "PUT",
                     "accounts/" + account.accountId() + "/profile",
                     "{'switches':{'naming.bucket':'b2style'}}");
-            console.go("/buckets?filter=" + good).button("Misnamed").click();
+            console.go("/buckets?view=all&filter=" + good)
+                    .field("Only names that break the current rules")
+                    .click();
             assertThat(console.row(good + ".x")).containsText("6 to 63");
             assertThat(console.row(good)).hasCount(1);
             console.assertAccessible();
@@ -153,12 +153,8 @@ class BucketsConsoleIT {
                 console.row(homes).getByRole(AriaRole.LINK).click();
                 assertThat(console.row("notes.txt")).isVisible();
 
-                console.link("Settings").click();
-                Locator versioning =
-                        console.page().getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Versioning"));
-                assertThat(versioning).containsText("You may not see this.");
-                console.link("Files").click();
-                assertThat(console.row("notes.txt")).isVisible();
+                assertThat(console.link("Connect")).isVisible();
+                assertThat(console.link("Settings")).isHidden();
             }
         }
     }
@@ -169,6 +165,91 @@ class BucketsConsoleIT {
                 store.adminEndpoint(),
                 console.find(AriaRole.FIGURE, "Access key").innerText().strip(),
                 console.find(AriaRole.FIGURE, "Secret key").innerText().strip());
+    }
+
+    @Test
+    void anOwnerSeesThatABucketIsNearlyFullAndRemovesTheUploadsThatFillIt(Store store) {
+        try (Store account = store.newAccount();
+                Console console = CHROMIUM.signedIn(account)) {
+            String bucket = account.newBucket();
+            account.s3()
+                    .putBucketVersioning(put -> put.bucket(bucket).versioningConfiguration(it -> it.status("Enabled")));
+            admin(account, "PUT", "buckets/" + bucket + "/quota", "{'bytes':100}");
+            for (String key : List.of("a b.iso", "c.iso", "d.iso")) {
+                String id = account.s3()
+                        .createMultipartUpload(create -> create.bucket(bucket).key(key))
+                        .uploadId();
+                account.s3()
+                        .uploadPart(
+                                put -> put.bucket(bucket).key(key).uploadId(id).partNumber(1),
+                                RequestBody.fromBytes(new byte[30]));
+            }
+            assertThat(console.go("/buckets/" + bucket + "-x").text("This bucket does not exist"))
+                    .isVisible();
+            assertThat(console.button("Upload")).isHidden();
+            assertThat(console.go("/buckets").row(bucket)).containsText("Versioned");
+            assertThat(console.row(bucket)).containsText("90%");
+
+            console.go("/buckets/" + bucket + "/size").choose("a b.iso", "Remove");
+            assertThat(console.text("A program may still be uploading.")).isVisible();
+            console.button("Remove").click();
+            assertThat(console.find(AriaRole.GROUP, "Unfinished uploads")).containsText("60\u00a0B");
+            console.button("Remove all").click();
+            console.button("Remove").click();
+            assertThat(console.text("Kept 2 that may be running.")).isVisible();
+            console.assertAccessible();
+            console.button("Remove all").click();
+            console.field("Also remove those that may be running").check();
+            console.button("Remove").click();
+            assertThat(console.text("There are no unfinished uploads.")).isVisible();
+            assertThat(account.s3()
+                            .listMultipartUploads(list -> list.bucket(bucket))
+                            .uploads())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aReaderSeesTheSettingsButCanChangeNone(Store store) {
+        try (Store account = store.newAccount()) {
+            String bucket = account.newBucket();
+            admin(account, "POST", "accounts/-/users", "{'name':'ann'}");
+            admin(account, "PUT", "accounts/-/users/ann/policies/AmazonS3ReadOnlyAccess", "");
+            JsonNode key = admin(account, "POST", "keys", "{'account':'-','user':'ann'}");
+            try (Console console = CHROMIUM.open(store.adminEndpoint())
+                    .signIn(
+                            key.get("accessKey").asString(),
+                            key.get("secretKey").asString())
+                    .go("/buckets/" + bucket + "/settings")) {
+                for (String card : List.of("Versioning", "Compression", "Search index", "Tags")) {
+                    assertThat(console.find(AriaRole.REGION, card)).containsText("Off");
+                }
+                assertThat(console.page().locator("main section button")).hasCount(0);
+            }
+        }
+    }
+
+    @Test
+    void anOperatorSharesABucketByAnAccountsNameAndChoosesTheOwnership(Store store) {
+        String bucket = store.newBucket();
+        try (Store other = store.newAccount();
+                Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket + "/settings?do=policy")) {
+            console.field("Account or user")
+                    .fill(admin(other, "GET", "whoami", "").get("account").asString());
+            console.button("Add to the policy").click();
+            console.button("Save").click();
+            await().until(() -> other.request("GET", "/" + bucket).send().status() == 200);
+            assertThat(console.button("Save")).isHidden();
+
+            console.button("Edit: Object ownership").click();
+            console.field("The uploader owns a file, unless it hands the file over. ACLs apply.")
+                    .check();
+            console.button("Save").click();
+            await().until(() -> store.request("GET", "/" + bucket + "?ownershipControls")
+                    .send()
+                    .text()
+                    .contains("BucketOwnerPreferred"));
+        }
     }
 
     private static JsonNode admin(Store caller, String method, String path, String body) {

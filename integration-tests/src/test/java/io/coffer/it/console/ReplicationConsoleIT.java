@@ -81,7 +81,7 @@ final class ReplicationConsoleIT {
                 .toList();
         store.s3().deleteObjects(delete -> delete.bucket("photos").delete(keys -> keys.objects(earlier)));
         console.go("/buckets/photos/settings");
-        assertThat(console.find(AriaRole.REGION, "Replication")).containsText("Not replicated");
+        assertThat(console.find(AriaRole.REGION, "Replication")).containsText("Off");
         console.button("Replicate a bucket").click();
         console.field("Destination").fill("self/copies");
         console.button("Start").click();

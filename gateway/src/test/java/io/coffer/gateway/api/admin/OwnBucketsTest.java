@@ -99,6 +99,20 @@ final class OwnBucketsTest extends TenantsFixture {
         assertThat(items.at("/1/status").values()).isNotEmpty().allMatch(JsonNode::isNull);
     }
 
+    @Test
+    void aRoleOpensTheRoutesOfAnotherAccountsBucketButNotItsFiles() {
+        assertThat(call("GET own-permissions?bucket=inbox").toString())
+                .contains("PatchBucketQuota")
+                .doesNotContain("s3:GetObject");
+        grant("lab", "ann", "{'Effect':'Allow','Action':'s3:ListBucket','Resource':'*'}");
+        use(ann);
+
+        assertThat(call("GET own-permissions?bucket=inbox").toString())
+                .contains("GetBucketQuota")
+                .doesNotContain("PatchBucketQuota");
+        assertThat(call("GET own-permissions?bucket=letters").toString()).doesNotContain("GetBucketQuota");
+    }
+
     private List<String> shown() {
         return call("GET own-buckets?usage=true")
                 .get("items")

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.auth.BucketAccess;
 import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.IdentityAccess;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -12,6 +13,7 @@ import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.policy.Prospects;
@@ -45,8 +47,10 @@ final class OwnPermissions {
 
     private final AdminParts parts;
     private final BucketAccess access;
+    private final List<Route> routes;
 
-    OwnPermissions(AdminParts parts, DeliveryParts delivery) {
+    OwnPermissions(AdminParts parts, DeliveryParts delivery, List<Route> routes) {
+        this.routes = routes;
         this.parts = parts;
         this.access = new BucketAccess(delivery.access(), parts.resources());
     }
@@ -54,7 +58,10 @@ final class OwnPermissions {
     record S3Permissions(
             @Meaning(
                     "Such as s3:PutObject. Locks, quotas and conditions on headers or tags may still refuse a request.")
-            List<String> actions) {}
+            List<String> actions,
+
+            @Meaning("The admin routes that the caller's role or policies open for this bucket as a whole.")
+            List<String> routes) {}
 
     Route route() {
         return Route.route(
@@ -111,18 +118,48 @@ final class OwnPermissions {
                 actions.add(action);
             }
         }
-        return new S3Permissions(actions);
+        List<String> open = new ArrayList<>();
+        for (Route route : routes) {
+            if (route.pattern().contains("{bucket}") && opens(route, caller, bucket)) {
+                open.add(route.name());
+            }
+        }
+        return new S3Permissions(actions, open);
     }
 
-    /** Another account's bucket counts as missing unless the caller can work in it, so that strangers learn nothing about its policy. */
+    private boolean opens(Route route, Caller caller, @Nullable Bucket bucket) throws RequestException {
+        String action = route.access().action();
+        try {
+            return Scope.of(route, caller) != Scope.ACCOUNT
+                    || action.isEmpty()
+                    || (bucket != null
+                            && bucket.owner().equals(caller.account().id())
+                            && caller.verdictOn(bucket, null, action, parts.resources())
+                                    .isAllowed());
+        } catch (AdminException _) {
+            return false;
+        }
+    }
+
+    /** Another account's bucket counts as missing unless the caller oversees it or can work in it, so that strangers learn nothing about its policy. */
     private @Nullable Bucket known(AdminRequest request, String name) throws RequestException {
         Account account = request.caller().account();
         Bucket bucket = parts.resources().bucket(name, account.tenant());
         return bucket != null
                         && (bucket.owner().equals(account.id())
+                                || oversees(request.caller(), bucket)
                                 || !access.prefixes(request.signed(), bucket).isEmpty())
                 ? bucket
                 : null;
+    }
+
+    private boolean oversees(Caller caller, Bucket bucket) throws RequestException {
+        return caller.operator().isOfCluster()
+                || parts.identities()
+                        .tenants()
+                        .findAccount(bucket.owner().value())
+                        .filter(owner -> IdentityAccess.administers(caller, owner))
+                        .isPresent();
     }
 
     private static boolean isOffered(String action, Switches switches, @Nullable Bucket bucket) {

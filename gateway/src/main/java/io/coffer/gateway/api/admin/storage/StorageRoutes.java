@@ -30,7 +30,8 @@ public final class StorageRoutes {
             KeyStore keys,
             KeyRewraps rewraps,
             DeliveryParts delivery,
-            Tiers tiers) {
+            Tiers tiers,
+            List<Route> all) {
         Supplier<BucketSurvey> surveys = () -> new BucketSurvey(parts, delivery.openness(), keys);
         return Stream.of(
                         buckets(new BucketOperations(parts, reach, surveys)),
@@ -38,7 +39,7 @@ public final class StorageRoutes {
                         new SizeRoutes(parts, reach, objects, delivery).all(),
                         new WebsiteRoutes(parts, reach, objects, delivery).all(),
                         new ConversionRoutes(parts, reach, tiers).all(),
-                        List.of(new OwnPermissions(parts, delivery).route()),
+                        List.of(new OwnPermissions(parts, delivery, all).route()),
                         protection(
                                 new ProtectionOperations(parts, reach, tiers),
                                 new PlanOperations(parts.metadata(), parts.protections(), parts.disks())),
