@@ -2,9 +2,11 @@ package io.coffer.gateway.core.xml;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Reply.Entry;
+import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.tier.VersionRestore;
 import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.header.TaggingHeader;
@@ -89,7 +91,7 @@ final class ListingXml {
         }
     }
 
-    /** MinIO's elements for the content headers, user metadata and tags. A version has them only if its listing has asked for them. */
+    /** MinIO's elements for the content headers, user metadata and tags, and Coffer's for the lock. A version has them only if its listing has asked for them. */
     void attributes(ObjectVersion object) {
         ObjectAttributes attributes = object.attributes();
         int classes = attributes.headers().containsKey(STORAGE_CLASS) ? 1 : 0;
@@ -107,6 +109,22 @@ final class ListingXml {
         }
         if (!attributes.tags().isEmpty()) {
             xml.element("UserTags", TaggingHeader.format(new TagSet(new TreeMap<>(attributes.tags()))));
+        }
+        lock(attributes.lock());
+    }
+
+    private void lock(VersionLock lock) {
+        RetentionMode mode = lock.mode();
+        if (mode != null) {
+            xml.element("LockMode", mode.name());
+            if (lock.isUnderEventHold()) {
+                xml.element("EventHold", "ON");
+            } else {
+                xml.timestamp("RetainUntilDate", lock.untilMillis());
+            }
+        }
+        if (lock.hold()) {
+            xml.element("LegalHold", "ON");
         }
     }
 

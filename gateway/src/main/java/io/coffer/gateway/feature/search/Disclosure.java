@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.search;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.search.Search;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
@@ -19,8 +20,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the tags and metadata of objects from a sender who could not get them by GetObjectTagging and HeadObject. */
-public record Disclosure(Permissions permissions) {
+/**
+ * Keeps the tags, metadata and locks of objects from a sender who could not get them by requests for each object.
+ *
+ * @param ofLocks whether it shows locks in place of tags and metadata
+ */
+public record Disclosure(Permissions permissions, boolean ofLocks) {
     private static final String READ = "s3:GetObject";
     private static final String READ_TAGS = "s3:GetObjectTagging";
     private static final String STORAGE_CLASS = "x-amz-storage-class";
@@ -37,6 +42,10 @@ public record Disclosure(Permissions permissions) {
             return null;
         }
     });
+
+    public Disclosure(Permissions permissions) {
+        this(permissions, false);
+    }
 
     /** One sender's permissions on the objects of one bucket. */
     public interface Permissions {
@@ -95,6 +104,9 @@ public record Disclosure(Permissions permissions) {
         if (version.deleteMarker()) {
             return version;
         }
+        if (ofLocks) {
+            return withVisibleLock(version, versionId);
+        }
         ObjectAttributes all = version.attributes();
         boolean tags = !all.tags().isEmpty() && allows(READ_TAGS, version, versionId);
         boolean head = !Search.hidesMetadata(all) && allows(READ, version, versionId);
@@ -104,6 +116,19 @@ public record Disclosure(Permissions permissions) {
         ObjectAttributes shown = new ObjectAttributes(headers, head ? all.userMetadata() : Map.of())
                 .withTags(tags ? all.tags() : Map.of());
         return version.with(version.owner(), shown, version.provenance());
+    }
+
+    /** The version with its storage class, and with its retention and legal hold as far as the sender may read them. */
+    private ObjectVersion withVisibleLock(ObjectVersion version, @Nullable String versionId) throws RequestException {
+        VersionLock lock = version.attributes().lock();
+        if (lock.mode() != null && !allows("s3:GetObjectRetention", version, versionId)) {
+            lock = lock.withRetention(null, 0);
+        }
+        lock = lock.withHold(lock.hold() && allows("s3:GetObjectLegalHold", version, versionId));
+        return version.with(
+                version.owner(),
+                NOTHING.visible(version, versionId).attributes().withLock(lock),
+                version.provenance());
     }
 
     private boolean allows(String action, ObjectVersion version, @Nullable String versionId) throws RequestException {

@@ -107,9 +107,13 @@ record ObjectListing(String prefix, @Nullable String delimiter, boolean urlEncod
         return objects.lookup().restores().ofAll(bucket, versions);
     }
 
-    /** Null unless the request asks for tags and metadata, as MinIO's clients do. */
+    /** Null unless the request asks for tags and metadata, as MinIO's clients do, or for the locks of a bucket that can have any. */
     static @Nullable Disclosure disclosure(Request request, Bucket bucket, AccessCheck access) {
-        return "true".equals(request.query().first("metadata")) ? Disclosure.to(request, bucket, access) : null;
+        String asked = request.query().first("metadata");
+        if ("locks".equals(asked) && bucket.settings().partition().lock().enabled()) {
+            return new Disclosure(Disclosure.to(request, bucket, access).permissions(), true);
+        }
+        return "true".equals(asked) ? Disclosure.to(request, bucket, access) : null;
     }
 
     /** Removes the attributes that the sender has not asked for or may not read. */
