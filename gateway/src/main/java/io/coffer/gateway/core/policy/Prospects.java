@@ -104,22 +104,35 @@ public final class Prospects {
 
     /** Buckets that stand for all that could be created. */
     public Set<Resource> newBuckets() throws RequestException {
+        return bucketNames().stream().map(name -> new Resource.InS3(name, null)).collect(Collectors.toSet());
+    }
+
+    /** Objects that stand for those of all buckets. */
+    public Set<Resource> objectsAnywhere() throws RequestException {
+        Set<Resource> samples = new HashSet<>();
+        for (String name : bucketNames()) {
+            if (samples.size() <= MAX_SAMPLES) {
+                samples.addAll(objectsIn(new Resource.InS3(name, ""), true));
+            }
+        }
+        return samples;
+    }
+
+    private List<String> bucketNames() throws RequestException {
         Set<String> names = new HashSet<>(Set.of(ANY));
         for (ResourcePattern pattern : widening()) {
             switch (pattern) {
                 case ResourcePattern.TheBucket(String name) -> names.add(name);
                 case ResourcePattern.Buckets(String prefix) -> names.add(prefix + ANY);
-                case ResourcePattern.Everything _, ResourcePattern.Keys _ -> {}
+                case ResourcePattern.Keys keys -> names.add(keys.bucket());
+                case ResourcePattern.Everything _ -> {}
                 case ResourcePattern.Names _, ResourcePattern.Arn _ -> {
                     Glob glob = pattern.templates().getLast().resolve(facts, Keys.MAX_BYTES);
                     names.addAll(glob == null ? List.of() : glob.rests("", 0, ANY));
                 }
             }
         }
-        return names.stream()
-                .filter(name -> !name.contains("/"))
-                .map(name -> new Resource.InS3(name, null))
-                .collect(Collectors.toSet());
+        return names.stream().map(name -> name.split("/", 2)[0]).toList();
     }
 
     /** The patterns on whose matches more is allowed than elsewhere. */

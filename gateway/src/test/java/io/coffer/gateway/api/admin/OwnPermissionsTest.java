@@ -30,6 +30,7 @@ final class OwnPermissionsTest extends TenantsFixture {
         assertThat(actions("bucket=homes&key=ann%2Fa.txt")).containsExactly("s3:GetObject");
         assertThat(actions("bucket=homes&key=secret%2F")).isEmpty();
         assertThat(actions("")).isEmpty();
+        assertThat(actions("subfolders=true")).containsExactly("s3:GetObject", "s3:PutObject");
     }
 
     @Test

@@ -73,7 +73,9 @@ final class OwnPermissions {
                         Field.text("bucket", "Default: a new bucket."),
                         Field.text(
                                 "key", "An object, or a folder with its final slash. Default: the top of the bucket."),
-                        Field.flag("subfolders", "Also counts the objects in the folder's subfolders."))
+                        Field.flag(
+                                "subfolders",
+                                "Also counts the objects in the folder's subfolders, or without a bucket those of any bucket."))
                 .answers(S3Permissions.class, this::show);
     }
 
@@ -97,6 +99,9 @@ final class OwnPermissions {
         Set<Resource> objects = key.isEmpty() || key.endsWith("/")
                 ? prospects.objectsIn(object, request.switchedOn("subfolders"))
                 : Set.of(object);
+        if (name.isEmpty() && request.switchedOn("subfolders")) {
+            objects = prospects.objectsAnywhere();
+        }
         Set<Resource> buckets = name.isEmpty()
                 ? prospects.newBuckets()
                 : Set.of(new Resource.InS3(object.bucket(), null, object.anyCase()));
