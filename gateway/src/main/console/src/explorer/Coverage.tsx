@@ -2,6 +2,7 @@ import { Button, Group, Loader, Paper, Text } from "@mantine/core";
 import { Info } from "lucide-react";
 import type { ReactNode } from "react";
 import { Failure } from "../ui/Failure";
+import { Remark } from "./details/Part";
 import { visible } from "./names";
 import { t } from "./texts";
 import type { Listing } from "./useListing";
@@ -10,11 +11,10 @@ interface Props {
   listing: Listing;
   /** The whole prefix that was searched for; empty without a search. */
   searched: string;
-  sorted: boolean;
 }
 
 /** Says which files a search or an order covers, so that nobody takes a part for the whole. */
-export function Coverage({ listing, searched, sorted }: Props) {
+export function Coverage({ listing, searched }: Props) {
   const { scan, rows } = listing;
   const shown = rows.items?.length ?? 0;
   const running = scan?.state === "running";
@@ -30,7 +30,8 @@ export function Coverage({ listing, searched, sorted }: Props) {
           {t.searched(visible(searched))}
         </Text>
       )}
-      {sorted && (scan || !listing.complete) && (
+      {listing.frozen && <Remark>{t.frozen}</Remark>}
+      {listing.sorting.order.id && (scan || !listing.complete) && (
         <Note busy={running} text={scan ? sentences[scan.state] : t.sortedPartly(shown)}>
           <Button size="xs" variant="default" onClick={running ? listing.stopScan : listing.startScan}>
             {running ? t.stop : scan ? t.scanAgain : t.scan}
@@ -42,12 +43,12 @@ export function Coverage({ listing, searched, sorted }: Props) {
   );
 }
 
-function Note({ busy, text, children }: { busy: boolean; text: string; children: ReactNode }) {
+export function Note({ busy, text, children }: { busy?: boolean; text: string; children: ReactNode }) {
   return (
     <Paper px="sm" py="xs" bg="var(--subtle)">
       <Group gap="xs">
         {busy ? <Loader size={16} /> : <Info />}
-        <Text size="sm" flex="1 1 220px" role={busy ? undefined : "status"}>
+        <Text size="sm" flex="1 1 220px" className="wraps" role={busy ? undefined : "status"}>
           {text}
         </Text>
         {children}

@@ -54,6 +54,7 @@ export function PathForm({ bucket, prefix, onClose }: Props & { onClose?: () => 
     <Group component="form" gap="xs" wrap="nowrap" flex={onClose && "1 1 260px"} onSubmit={go}>
       <TextInput
         flex={1}
+        size="xs"
         aria-label={t.path}
         placeholder={t.pathExample}
         autoFocus={!!onClose}
@@ -61,7 +62,7 @@ export function PathForm({ bucket, prefix, onClose }: Props & { onClose?: () => 
         onChange={(event) => setTyped(event.target.value)}
         onKeyDown={(event) => event.key === "Escape" && onClose?.()}
       />
-      <Button type="submit" variant="default">
+      <Button type="submit" size="xs" variant="default">
         {t.open}
       </Button>
     </Group>

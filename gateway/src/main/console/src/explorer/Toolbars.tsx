@@ -16,7 +16,7 @@ import { type Past, usePast } from "./past";
 import { folderEntry } from "./store/listing";
 import { useMayHaveVersions } from "./store/objects";
 import { t } from "./texts";
-import type { Actions } from "./useActions";
+import type { Action, Actions } from "./useActions";
 import type { Selection } from "./useSelection";
 
 /** The buttons that act on the open folder. */
@@ -25,22 +25,26 @@ export function FolderButtons({ bucket, prefix, actions }: { bucket: string; pre
   const [, setOrder] = useParameter("sort");
   const newFolder = () => actions.open((close) => <NewFolderDialog bucket={bucket} prefix={prefix} onClose={close} />);
   return (
-    <Group gap="xs">
-      <Button variant="default" leftSection={<FolderPlus />} onClick={newFolder}>
-        {t.newFolder}
-      </Button>
-      <UploadButton bucket={bucket} prefix={prefix} />
+    <Group gap="xs" wrap="nowrap">
+      {actions.can("s3:PutObject") && (
+        <>
+          <ActionButton label={t.newFolder} icon={FolderPlus} run={newFolder} />
+          <UploadButton bucket={bucket} prefix={prefix} />
+        </>
+      )}
       <Menu position="bottom-end">
         <Menu.Target>
-          <ActionIcon variant="default" size={36} aria-label={t.folderActions}>
+          <ActionIcon variant="default" size={30} aria-label={t.folderActions}>
             <Ellipsis />
           </ActionIcon>
         </Menu.Target>
         <Menu.Dropdown>
-          <Menu.Item leftSection={<Download />} onClick={actions.downloadFolder}>
-            {t.downloadZip}
-          </Menu.Item>
-          {prefix && (
+          {actions.can("s3:GetObject") && (
+            <Menu.Item leftSection={<Download />} onClick={actions.downloadFolder}>
+              {t.downloadZip}
+            </Menu.Item>
+          )}
+          {prefix && actions.can("s3:GetObject") && (
             <Menu.Item leftSection={<Link />} onClick={() => actions.share(folderEntry(prefix))}>
               {t.share}
             </Menu.Item>
@@ -48,7 +52,7 @@ export function FolderButtons({ bucket, prefix, actions }: { bucket: string; pre
           <Menu.Item leftSection={<ArrowDownWideNarrow />} onClick={() => setOrder("newest")}>
             {t.newestFirst}
           </Menu.Item>
-          {versioned && (
+          {versioned && actions.mayDeleteVersions && (
             <Menu.Item leftSection={<ArchiveRestore />} onClick={() => actions.restore([folderEntry(prefix)])}>
               {t.restoreDeleted}
             </Menu.Item>
@@ -63,11 +67,9 @@ export function FolderButtons({ bucket, prefix, actions }: { bucket: string; pre
 export function PastButtons({ past, prefix, actions }: { past: Past; prefix: string; actions: Actions }) {
   return (
     <Group gap="xs">
-      <Button variant="default" leftSection={<Download />} onClick={actions.downloadFolder}>
-        {t.downloadZip}
-      </Button>
+      <ActionButton label={t.downloadZip} icon={Download} run={actions.downloadFolder} />
       {past.restoreDialog && (
-        <Button leftSection={<ArchiveRestore />} onClick={() => actions.rollBack(folderEntry(prefix))}>
+        <Button size="xs" leftSection={<ArchiveRestore />} onClick={() => actions.rollBack(folderEntry(prefix))}>
           {prefix ? t.restoreFolder : t.restoreAll}
         </Button>
       )}
@@ -75,17 +77,17 @@ export function PastButtons({ past, prefix, actions }: { past: Past; prefix: str
   );
 }
 
-export function Filters({ bucket, frozen, refresh }: { bucket: string; frozen: boolean; refresh: () => void }) {
+export function Filters({ bucket, actions, refresh }: { bucket: string; actions: Actions; refresh: () => void }) {
   const [search, setSearch] = useParameter("search");
   const [deleted, setDeleted] = useParameter("deleted");
   const past = usePast();
-  const versioned = useMayHaveVersions(bucket);
+  const versioned = useMayHaveVersions(bucket) && actions.can("s3:ListBucketVersions");
   return (
-    <Group gap="sm">
+    <Group gap="xs" wrap="nowrap" className="explorer-filters">
       <TextInput
         type="search"
-        flex="1 1 160px"
-        maw={320}
+        size="xs"
+        flex={1}
         leftSection={<Search />}
         aria-label={t.search}
         placeholder={t.search}
@@ -93,11 +95,14 @@ export function Filters({ bucket, frozen, refresh }: { bucket: string; frozen: b
         onChange={(event) => setSearch(event.target.value)}
       />
       {(versioned || deleted) && !past && (
-        <Switch label={t.showDeleted} checked={!!deleted} onChange={() => setDeleted(deleted ? "" : "true")} />
+        <Switch
+          size="xs"
+          label={t.showDeleted}
+          checked={!!deleted}
+          onChange={() => setDeleted(deleted ? "" : "true")}
+        />
       )}
-      <Text size="xs" c="dimmed" ml="auto">
-        {frozen && t.frozen}
-      </Text>
+
       <Tooltip label={t.refresh}>
         <ActionIcon variant="subtle" color="gray" aria-label={t.refresh} onClick={refresh}>
           <RefreshCw />
@@ -107,24 +112,30 @@ export function Filters({ bucket, frozen, refresh }: { bucket: string; frozen: b
   );
 }
 
-/** Takes the place of the filters while rows are selected, and stays in view in a long list. */
+/** Takes the place of the filters and buttons while rows are selected. */
 export function SelectionBar({ selection, actions }: { selection: Selection; actions: Actions }) {
   return (
     <Group gap={4} className="explorer-selection" role="group" aria-label={t.selection}>
       <CloseButton aria-label={t.clearSelection} onClick={selection.clear} />
-      <Text size="sm" fw={500} mr="auto" role="status">
+      <Text size="sm" fw={500} mr="auto" pr="xs" role="status">
         {t.selected(selection.entries.length)}
       </Text>
-      {actions.for(selection.entries).map(({ label, icon: Icon, run }) => (
-        <Button key={label} size="xs" px="xs" variant="default" aria-label={label} onClick={run}>
-          <span className="with-icon">
-            <Icon />
-            <Box component="span" visibleFrom="sm">
-              {label}
-            </Box>
-          </span>
-        </Button>
+      {actions.for(selection.entries).map((action) => (
+        <ActionButton key={action.label} {...action} />
       ))}
     </Group>
+  );
+}
+
+function ActionButton({ label, icon: Icon, run }: Action) {
+  return (
+    <Button size="xs" px={7} variant="default" aria-label={label} title={label} onClick={run}>
+      <span className="with-icon">
+        <Icon />
+        <Box component="span" visibleFrom="lg">
+          {label}
+        </Box>
+      </span>
+    </Button>
   );
 }

@@ -1,37 +1,30 @@
-import { Anchor, Badge, Checkbox, UnstyledButton } from "@mantine/core";
-import { ArrowDown, ArrowUp, File, Folder } from "lucide-react";
+import { Anchor, Badge, Checkbox } from "@mantine/core";
+import { Trash2 } from "lucide-react";
 import { Link } from "react-router";
 import { bytes } from "../language/format";
+import { timeColumn } from "../ui/columns";
 import type { Column } from "../ui/DataTable";
 import { menuColumn } from "../ui/RowMenu";
-import { common } from "../ui/texts";
-import { Name, Time } from "../ui/values";
+import { Name } from "../ui/values";
+import { EntryIcon, FolderSize, LockBadge } from "./cells";
 import { visible } from "./names";
 import type { Entry } from "./store/listing";
 import { t } from "./texts";
 import { ActionItems, type Actions } from "./useActions";
-import type { Order } from "./useListing";
+import { MODIFIED, NAME, SIZE } from "./useListing";
 import type { Selection } from "./useSelection";
 
 interface Options {
+  bucket: string;
   prefix: string;
   selection: Selection;
   actions: Actions;
-  order: Order | undefined;
-  setOrder: (order: Order | "") => void;
+  openKey: string;
   addressOf: (entry: Entry) => string;
 }
 
-export function columnsOf({ prefix, selection, actions, order, setOrder, addressOf }: Options): Column<Entry>[] {
+export function columnsOf({ bucket, prefix, selection, actions, openKey, addressOf }: Options): Column<Entry>[] {
   const nameOf = (entry: Entry) => visible(entry.key.slice(prefix.length)) || t.folderContent;
-  const sortable = (title: string, label: string, descending: Order, ascending: Order) => ({
-    title,
-    header: (
-      <Heading title={title} label={label} onClick={() => setOrder(order === descending ? ascending : descending)}>
-        {order === descending ? <ArrowDown /> : order === ascending && <ArrowUp />}
-      </Heading>
-    ),
-  });
   return [
     {
       title: t.selection,
@@ -57,20 +50,21 @@ export function columnsOf({ prefix, selection, actions, order, setOrder, address
       ),
     },
     {
-      title: common.name,
-      header: (
-        <Heading title={common.name} label={t.sortByName} onClick={() => setOrder("")}>
-          {!order && <ArrowUp />}
-        </Heading>
-      ),
+      ...NAME,
       cell: (entry) => (
         <span className="explorer-entry" data-deleted={entry.deleted || undefined}>
-          {entry.folder ? <Folder className="folder" /> : <File />}
-          <Anchor component={Link} to={addressOf(entry)} aria-label={nameOf(entry)}>
+          <EntryIcon bucket={bucket} entry={entry} readable={actions.can("s3:GetObject")} />
+          <Anchor
+            component={Link}
+            to={addressOf(entry)}
+            aria-label={nameOf(entry)}
+            aria-current={entry.key === openKey}
+          >
             <Name>{nameOf(entry)}</Name>
           </Anchor>
+          {entry.lock && <LockBadge lock={entry.lock} />}
           {entry.deleted && (
-            <Badge component="span" variant="light" color="gray" flex="none">
+            <Badge component="span" variant="light" color="gray" flex="none" leftSection={<Trash2 />}>
               {t.deleted}
             </Badge>
           )}
@@ -78,26 +72,15 @@ export function columnsOf({ prefix, selection, actions, order, setOrder, address
       ),
     },
     {
-      ...sortable(t.size, t.sortBySize, "largest", "smallest"),
-      width: 92,
+      ...SIZE,
+      width: 100,
       alignRight: true,
-      cell: (entry) => (entry.folder || entry.deleted ? "–" : bytes(entry.size)),
+      cell: (entry) => {
+        if (entry.deleted) return "–";
+        return entry.folder ? <FolderSize bucket={bucket} entry={entry} name={nameOf(entry)} /> : bytes(entry.size);
+      },
     },
-    {
-      ...sortable(t.modified, t.sortByDate, "newest", "oldest"),
-      width: 136,
-      wideOnly: true,
-      cell: (entry) => <Time at={entry.modified} />,
-    },
+    timeColumn(MODIFIED.title, MODIFIED.sortBy),
     menuColumn(nameOf, (entry) => <ActionItems actions={actions.for([entry])} />),
   ];
-}
-
-function Heading(props: { title: string; label: string; onClick: () => void; children: React.ReactNode }) {
-  return (
-    <UnstyledButton className="with-icon" fz="inherit" fw="inherit" aria-label={props.label} onClick={props.onClick}>
-      {props.title}
-      {props.children}
-    </UnstyledButton>
-  );
 }

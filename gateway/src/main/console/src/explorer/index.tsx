@@ -5,21 +5,24 @@ import { useEffect, useRef } from "react";
 import { useSearchParams } from "react-router";
 import { isRefusal } from "../api/http";
 import { useBucket } from "../buckets/useBucket";
+import { usePermissions } from "../session/usePermissions";
 import { DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
 import { useParameter } from "../ui/useParameter";
+import { Leftovers } from "../uploads/Leftovers";
 import { DropArea, UploadButton } from "../uploads/UploadControls";
 import { Coverage } from "./Coverage";
 import { columnsOf } from "./columns";
 import { Details } from "./details/Details";
+import { Viewer } from "./details/Viewer";
 import { asFolder } from "./names";
 import { PathBar, PathForm } from "./PathBar";
 import { useExplorerAt, usePast } from "./past";
 import type { Entry } from "./store/listing";
 import { Filters, FolderButtons, PastButtons, SelectionBar } from "./Toolbars";
 import { t } from "./texts";
-import { useActions } from "./useActions";
-import { isOrder, useListing } from "./useListing";
+import { type Can, useActions } from "./useActions";
+import { useListing } from "./useListing";
 import { useSelection } from "./useSelection";
 import "./explorer.css";
 
@@ -28,20 +31,22 @@ const TYPING_MILLIS = 250;
 export default function Explorer() {
   const prefix = asFolder(useParameter("prefix")[0]);
   const bucket = useBucket();
-  return <Folder key={prefix} bucket={usePast()?.view ?? bucket} prefix={prefix} />;
+  const can = usePermissions(bucket, prefix);
+  return <Folder can={can} key={prefix} bucket={usePast()?.view ?? bucket} prefix={prefix} />;
 }
 
-function Folder({ bucket, prefix }: { bucket: string; prefix: string }) {
+function Folder({ bucket, prefix, can }: { bucket: string; prefix: string; can: Can }) {
   const past = usePast();
   const explorerAt = useExplorerAt();
   const [parameters] = useSearchParams();
   const [openKey, setOpenKey] = useParameter("key");
-  const [sort, setOrder] = useParameter("sort");
+  const [large, setLarge] = useParameter("large");
+  const [sort] = useParameter("sort");
   const [deleted] = useParameter("deleted");
   const [search] = useDebouncedValue(useParameter("search")[0], TYPING_MILLIS);
-  const order = isOrder(sort) ? sort : undefined;
+
   const withDeleted = deleted !== "" && !past;
-  const listing = useListing(bucket, prefix + search, withDeleted, order);
+  const listing = useListing(bucket, prefix + search, withDeleted);
   const selection = useSelection(listing.rows.items);
   const onRemoved = useLatest((entries: Entry[], removed: boolean) => {
     listing.setRemoved(entries, removed);
@@ -49,7 +54,9 @@ function Folder({ bucket, prefix }: { bucket: string; prefix: string }) {
     selection.clear();
     if (!withDeleted && entries.some((entry) => entry.key === openKey)) setOpenKey("");
   });
-  const actions = useActions({ bucket, prefix, withDeleted, onRemoved });
+  const actions = useActions({ bucket, prefix, withDeleted, can, onRemoved });
+  const writable = !past && can("s3:PutObject");
+  const place = { bucket, key: openKey };
   const folderAt = (folder: string) => explorerAt({ prefix: folder, deleted, sort });
   const addressOf = ({ key, folder }: Entry) =>
     folder ? folderAt(key) : explorerAt({ ...Object.fromEntries(parameters), key });
@@ -58,35 +65,40 @@ function Folder({ bucket, prefix }: { bucket: string; prefix: string }) {
   ) : past ? (
     <Empty icon={FolderOpen} title={t.emptyThen} />
   ) : (
-    <Empty icon={FolderOpen} title={prefix ? t.emptyFolder : t.emptyBucket} text={t.emptyText}>
-      <UploadButton bucket={bucket} prefix={prefix} />
+    <Empty icon={FolderOpen} title={prefix ? t.emptyFolder : t.emptyBucket} text={writable ? t.emptyText : undefined}>
+      {writable && <UploadButton bucket={bucket} prefix={prefix} />}
     </Empty>
   );
-  const content = (
+  return (
     <>
-      <Stack gap="sm">
-        <Group justify="space-between" gap="sm">
+      <Stack gap={0}>
+        <div className="explorer-toolbar">
           <PathBar bucket={bucket} prefix={prefix} folderAt={folderAt} />
-          {past ? (
-            <PastButtons past={past} prefix={prefix} actions={actions} />
+          {selection.entries.length > 0 ? (
+            <SelectionBar selection={selection} actions={actions} />
           ) : (
-            <FolderButtons bucket={bucket} prefix={prefix} actions={actions} />
+            <>
+              <Filters bucket={bucket} actions={actions} refresh={listing.refresh} />
+              {past ? (
+                <PastButtons past={past} prefix={prefix} actions={actions} />
+              ) : (
+                <FolderButtons bucket={bucket} prefix={prefix} actions={actions} />
+              )}
+            </>
           )}
-        </Group>
-        {selection.entries.length > 0 ? (
-          <SelectionBar selection={selection} actions={actions} />
-        ) : (
-          <Filters bucket={bucket} frozen={listing.frozen} refresh={listing.refresh} />
-        )}
+        </div>
         <Group align="flex-start" wrap="nowrap">
           <Stack gap="sm" flex={1} miw={0}>
-            <Coverage listing={listing} searched={search && prefix + search} sorted={!!order} />
+            <Coverage listing={listing} searched={search && prefix + search} />
+            <Leftovers bucket={bucket} mayDiscard={can("s3:AbortMultipartUpload")} />
             <DataTable
               label={t.files}
+              dense
+              sorting={listing.sorting}
               rows={listing.rows}
               rowKey={(entry) => entry.key}
               isSelected={(entry) => selection.has(entry) || (!entry.folder && entry.key === openKey)}
-              columns={columnsOf({ prefix, selection, actions, order, setOrder, addressOf })}
+              columns={columnsOf({ bucket, prefix, selection, actions, openKey, addressOf })}
               empty={empty}
             />
             {isRefusal(listing.rows.error, "AccessDenied") && !withDeleted && (
@@ -97,20 +109,23 @@ function Folder({ bucket, prefix }: { bucket: string; prefix: string }) {
               </Paper>
             )}
           </Stack>
-          {openKey && (
-            <Details key={openKey} place={{ bucket, key: openKey }} actions={actions} onClose={() => setOpenKey("")} />
+          {openKey && !large && (
+            <Details
+              key={openKey}
+              place={place}
+              onEnlarge={() => setLarge("true")}
+              actions={actions}
+              onClose={() => setOpenKey("")}
+            />
           )}
         </Group>
       </Stack>
+      {openKey && large && (
+        <Viewer place={place} rows={listing.rows} onOpen={setOpenKey} onClose={() => setLarge("")} />
+      )}
+      {writable && <DropArea bucket={bucket} prefix={prefix} />}
       {actions.dialog}
     </>
-  );
-  return past ? (
-    content
-  ) : (
-    <DropArea bucket={bucket} prefix={prefix}>
-      {content}
-    </DropArea>
   );
 }
 

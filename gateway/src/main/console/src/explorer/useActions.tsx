@@ -1,5 +1,6 @@
 import { Menu } from "@mantine/core";
 import { ArchiveRestore, Copy, Download, FolderInput, Link, type LucideIcon, Shredder, Trash2 } from "lucide-react";
+import { usePermissions } from "../session/usePermissions";
 import { ShareDialog } from "../sharing/ShareDialog";
 import { useDialog } from "../ui/Dialog";
 import { showFailure } from "../ui/notices";
@@ -21,20 +22,28 @@ export interface Action {
   destructive?: boolean;
 }
 
+export const offer = (when: unknown, label: string, icon: LucideIcon, run: () => unknown, destructive?: boolean) =>
+  when ? [{ label, icon, destructive, run: () => void Promise.resolve(run()).catch(showFailure) }] : [];
+
+export type Can = (action: string) => boolean;
 export type Actions = ReturnType<typeof useActions>;
 
 interface Options {
   bucket: string;
   prefix: string;
   withDeleted: boolean;
+  can: Can;
   /** Is told when entries have left the folder, or have come back. */
   onRemoved: (entries: Entry[], removed: boolean) => void;
 }
 
 /** Everything that can be done with files and folders. Row menus, the selection and the details offer the same list. */
-export function useActions({ bucket, prefix, withDeleted, onRemoved }: Options) {
+export function useActions({ bucket, prefix, withDeleted, can, onRemoved }: Options) {
   const [dialog, open] = useDialog();
   const past = usePast();
+  const canAnywhere = usePermissions();
+  const mayRead = !!past || can("s3:GetObject");
+  const mayDeleteVersions = can("s3:ListBucketVersions") && can("s3:DeleteObjectVersion");
 
   const download = async (entries: Entry[]) => {
     const [first] = entries;
@@ -56,7 +65,7 @@ export function useActions({ bucket, prefix, withDeleted, onRemoved }: Options) 
       title: t.deleting,
       work: (job) => deleteEntries(bucket, entries, job, reversible ? markers : undefined),
       done: reversible ? t.deletedKeepingVersions : t.deletedFiles,
-      undo: reversible ? undo : undefined,
+      undo: reversible && can("s3:DeleteObjectVersion") ? undo : undefined,
     });
     if (whole) onRemoved(entries, true);
   };
@@ -98,10 +107,12 @@ export function useActions({ bucket, prefix, withDeleted, onRemoved }: Options) 
     const present = entries.filter((entry) => !entry.deleted);
     const restorable = entries.filter((entry) => entry.deleted || (withDeleted && entry.folder));
     const single = entries.length === 1 ? present[0] : undefined;
-    const offer = (when: unknown, label: string, icon: LucideIcon, run: () => unknown, destructive?: boolean) =>
-      when ? [{ label, icon, destructive, run: () => void Promise.resolve(run()).catch(showFailure) }] : [];
     const saving = single && !single.folder ? t.download : t.downloadZip;
-    const reading = offer(present.length, saving, Download, () => download(present));
+    const readable = present.length > 0 && mayRead;
+    const copyable = readable && (can("s3:PutObject") || canAnywhere("s3:PutObject"));
+    const deletable = present.length > 0 && can("s3:DeleteObject");
+    const purgeable = withDeleted && mayDeleteVersions && entries.some((entry) => !entry.lock);
+    const reading = offer(readable, saving, Download, () => download(present));
     if (past) {
       return [
         ...reading,
@@ -110,18 +121,20 @@ export function useActions({ bucket, prefix, withDeleted, onRemoved }: Options) 
     }
     return [
       reading,
-      offer(single, t.share, Link, () => single && share(single)),
-      offer(present.length, single ? t.renameOrMove : t.move, FolderInput, () => transfer(present, true)),
-      offer(present.length, common.copy, Copy, () => transfer(present, false)),
-      offer(restorable.length, t.restore, ArchiveRestore, () => restore(restorable)),
-      offer(present.length, common.delete, Trash2, () => remove(present), true),
-      offer(withDeleted, t.deletePermanently, Shredder, () => purge(entries), true),
+      offer(single && readable, t.share, Link, () => single && share(single)),
+      offer(copyable && deletable, single ? t.renameOrMove : t.move, FolderInput, () => transfer(present, true)),
+      offer(copyable, common.copy, Copy, () => transfer(present, false)),
+      offer(restorable.length && mayDeleteVersions, t.restore, ArchiveRestore, () => restore(restorable)),
+      offer(deletable, common.delete, Trash2, () => remove(present), true),
+      offer(purgeable, t.deletePermanently, Shredder, () => purge(entries), true),
     ].flat();
   };
 
   return {
     dialog,
     open,
+    can,
+    mayDeleteVersions,
     for: actionsFor,
     share,
     restore,
@@ -131,6 +144,7 @@ export function useActions({ bucket, prefix, withDeleted, onRemoved }: Options) 
 }
 
 export function ActionItems({ actions }: { actions: Action[] }) {
+  if (actions.length === 0) return <Menu.Item disabled>{t.noActions}</Menu.Item>;
   return actions.map(({ label, icon: Icon, run, destructive }) => (
     <Menu.Item key={label} leftSection={<Icon />} color={destructive ? "red" : undefined} onClick={run}>
       {label}

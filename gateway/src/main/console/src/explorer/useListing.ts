@@ -1,20 +1,28 @@
 import { useEffect, useMemo, useState } from "react";
 import { queries, type Rows, usePages } from "../api/queries";
+import { common } from "../ui/texts";
+import { useParameter } from "../ui/useParameter";
+import { inOrder } from "../ui/useSorted";
 import { type Entry, listFolder, pagesOf } from "./store/listing";
+import { t } from "./texts";
 
-/** The orders besides the server's own, which is by name. */
-export const ORDERS = {
-  newest: (one: Entry, other: Entry) => other.modified - one.modified,
-  oldest: (one: Entry, other: Entry) => one.modified - other.modified,
-  largest: (one: Entry, other: Entry) => other.size - one.size,
-  smallest: (one: Entry, other: Entry) => one.size - other.size,
-};
+export const NAME = { title: common.name, sortBy: (entry: Entry) => entry.key };
+export const SIZE = { title: t.size, sortBy: (entry: Entry) => (entry.folder || entry.deleted ? null : entry.size) };
+export const MODIFIED = { title: t.modified, sortBy: (entry: Entry) => entry.modified || null };
 
-export type Order = keyof typeof ORDERS;
+const BY_NAME = { ...NAME, id: "", descending: false };
 
-export function isOrder(name: string): name is Order {
-  return Object.hasOwn(ORDERS, name);
-}
+/** The `id` stands in the page's address. A heading chooses the first of its orders that is not the present one. */
+const ORDERS = [
+  BY_NAME,
+  { ...NAME, id: "reversed", descending: true },
+  { ...SIZE, id: "largest", descending: true },
+  { ...SIZE, id: "smallest", descending: false },
+  { ...MODIFIED, id: "newest", descending: true },
+  { ...MODIFIED, id: "oldest", descending: false },
+];
+
+type Order = (typeof ORDERS)[number];
 
 export interface Scan {
   state: "running" | "stopped" | "complete";
@@ -24,13 +32,18 @@ export interface Scan {
   error?: unknown;
 }
 
+const PAGE = 1000;
 const KEPT_BY_SCAN = 1000;
 const MAX_RELOADED_PAGES = 3;
 
 export type Listing = ReturnType<typeof useListing>;
 
 /** The rows under a prefix. S3 lists only by name, so another order covers the loaded rows, or else the result of a scan. */
-export function useListing(bucket: string, prefix: string, withDeleted: boolean, order: Order | undefined) {
+export function useListing(bucket: string, prefix: string, withDeleted: boolean) {
+  const [sort, setSort] = useParameter("sort");
+  const order = ORDERS.find(({ id }) => id === sort) ?? BY_NAME;
+  const toggle = ({ title }: { title: string }) =>
+    setSort(ORDERS.find((other) => other.title === title && other !== order)?.id ?? "");
   const queryKey = ["objects", bucket, "list", prefix, withDeleted];
   const pages = usePages(
     queryKey,
@@ -40,17 +53,20 @@ export function useListing(bucket: string, prefix: string, withDeleted: boolean,
   const { scan, ...scanning } = useScan(bucket, prefix, withDeleted, order);
   const [gone, setGone] = useState<ReadonlySet<string>>(new Set());
   const frozen = pages.frozen || scan !== undefined;
+  const complete = !pages.loadMore;
   const source = scan?.best.length ? scan.best : pages.items;
   const items = useMemo(() => {
     const present = frozen ? source?.filter((entry) => !gone.has(entry.key)) : source;
-    return order
-      ? present?.toSorted((one, other) => Number(one.folder) - Number(other.folder) || ORDERS[order](one, other))
-      : present;
-  }, [source, frozen, gone, order]);
-  const rows: Rows<Entry> = { ...pages, items, loadMore: order ? undefined : pages.loadMore };
+    // Rows must not move while further pages arrive.
+    if (!present || (order === BY_NAME && (!complete || present.length > PAGE))) return present;
+    const sorted = inOrder(present, order.sortBy, order.descending);
+    return order.title === NAME.title ? sorted.sort((one, other) => Number(other.folder) - Number(one.folder)) : sorted;
+  }, [source, frozen, gone, order, complete]);
+  const rows: Rows<Entry> = { ...pages, items, loadMore: order.id ? undefined : pages.loadMore };
   return {
     rows,
-    complete: !pages.loadMore,
+    sorting: { order, toggle },
+    complete,
     /** Whether the rows are too costly to reload after every change. */
     frozen,
     scan,
@@ -69,10 +85,10 @@ export function useListing(bucket: string, prefix: string, withDeleted: boolean,
 }
 
 /** Reads a whole folder, and keeps only its first files in the given order. A change of the view ends it. */
-function useScan(bucket: string, prefix: string, withDeleted: boolean, order: Order | undefined) {
+function useScan(bucket: string, prefix: string, withDeleted: boolean, order: Order) {
   const [scan, setScan] = useState<Scan>();
   const [stopper, setStopper] = useState<AbortController>();
-  const view = JSON.stringify([bucket, prefix, withDeleted, order]);
+  const view = JSON.stringify([bucket, prefix, withDeleted, order.id]);
   const [scannedView, setScannedView] = useState(view);
   const forgetScan = () => {
     setScan(undefined);
@@ -85,7 +101,6 @@ function useScan(bucket: string, prefix: string, withDeleted: boolean, order: Or
   useEffect(() => () => stopper?.abort(), [stopper]);
 
   const startScan = async () => {
-    if (!order) return;
     const controller = new AbortController();
     const { signal } = controller;
     const update = (change: Partial<Scan>) => signal.aborted || setScan((before) => before && { ...before, ...change });
@@ -96,7 +111,7 @@ function useScan(bucket: string, prefix: string, withDeleted: boolean, order: Or
       for await (const page of pagesOf((after) => listFolder(bucket, prefix, withDeleted, after, signal))) {
         const files = page.filter((entry) => !entry.folder);
         seen += files.length;
-        best = [...best, ...files].sort(ORDERS[order]).slice(0, KEPT_BY_SCAN);
+        best = inOrder([...best, ...files], order.sortBy, order.descending).slice(0, KEPT_BY_SCAN);
         update({ seen, best });
       }
       update({ state: "complete" });

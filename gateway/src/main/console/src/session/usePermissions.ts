@@ -10,7 +10,8 @@ export function usePermissions(bucket?: string, key?: string) {
     "get",
     "/v1/own-permissions",
     { params: { query } },
-    { staleTime: 10_000, retryOnMount: false },
+    // The buttons of one folder stay until the answer for the next arrives.
+    { staleTime: 10_000, retryOnMount: false, placeholderData: (last) => (key === undefined ? undefined : last) },
   );
   const can = (action: string) => data?.actions.includes(action) ?? !!error;
   /** The same for an admin route about the whole bucket. */

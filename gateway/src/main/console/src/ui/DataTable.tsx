@@ -33,6 +33,8 @@ interface Props<T> {
   empty: ReactNode;
   /** Lower rows, for lists whose cells have one line. */
   dense?: boolean;
+  /** For a list that keeps its order itself, and passes its rows sorted. */
+  sorting?: Omit<ReturnType<typeof useSorted<T>>, "items">;
 }
 
 const ALWAYS_RENDERED = 100;
@@ -41,9 +43,9 @@ const ALWAYS_RENDERED = 100;
  * A list in its four states: loading, empty, failed and filled. In a long list, only the rows near the viewport are
  * rendered.
  */
-export function DataTable<T>({ label, rows, columns, rowKey, isSelected, empty, dense }: Props<T>) {
+export function DataTable<T>({ label, rows, columns, rowKey, isSelected, empty, dense, sorting }: Props<T>) {
   const { error, retry, loadMore } = rows;
-  const { items, order, toggle } = useSorted(rows, columns);
+  const { items, order, toggle } = { ...useSorted(rows, columns), ...sorting };
   const height = dense ? 34 : 44;
   const body = useRef<HTMLTableSectionElement>(null);
   const narrow = useMediaQuery("(max-width: 62em)", false, { getInitialValueInEffect: false });
@@ -78,7 +80,7 @@ export function DataTable<T>({ label, rows, columns, rowKey, isSelected, empty, 
     );
   return (
     <>
-      {order && loadMore && (
+      {!sorting && order && loadMore && (
         <Text size="sm" c="dimmed" role="status">
           {common.sortedInPart(count)}
         </Text>

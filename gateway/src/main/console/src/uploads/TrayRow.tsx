@@ -43,6 +43,7 @@ export function TrayRow({ upload, explained, explain }: { upload: Upload; explai
         {!isFinished(upload) && <IconButton label={t.cancelOne(upload.key)} icon={X} onClick={() => cancel(upload)} />}
       </Group>
       {explained && <Failure error={upload.error} retry={mayRetry(upload) ? () => retry([upload]) : undefined} />}
+      {upload.status === "failed" && upload.progress && <Text size="xs">{t.partsKept}</Text>}
     </li>
   );
 }

@@ -1,7 +1,7 @@
 import { Button, Menu } from "@mantine/core";
 import { useWindowEvent } from "@mantine/hooks";
 import { ChevronDown, FileUp, FolderUp, Upload } from "lucide-react";
-import { type ChangeEvent, type ReactNode, useRef, useState } from "react";
+import { type ChangeEvent, useRef, useState } from "react";
 import { useSession } from "../session/useSession";
 import { Empty } from "../ui/Empty";
 import { type Choice, dropped, picked } from "./chosen";
@@ -36,7 +36,7 @@ export function UploadButton(folder: Folder) {
     <>
       <Menu position="bottom-end">
         <Menu.Target>
-          <Button leftSection={<Upload />} rightSection={<ChevronDown />}>
+          <Button size="xs" leftSection={<Upload />} rightSection={<ChevronDown />}>
             {t.upload}
           </Button>
         </Menu.Target>
@@ -56,7 +56,7 @@ export function UploadButton(folder: Folder) {
 }
 
 /** Takes files that are dropped anywhere in the window, because the browser would open a file that misses its target. */
-export function DropArea({ children, ...folder }: Folder & { children: ReactNode }) {
+export function DropArea(folder: Folder) {
   const upload = useUpload(folder);
   // Each element that the pointer crosses reports its own entering and leaving.
   const [depth, setDepth] = useState(0);
@@ -91,13 +91,10 @@ export function DropArea({ children, ...folder }: Folder & { children: ReactNode
     }),
   );
   return (
-    <>
-      {children}
-      {depth > 0 && (
-        <div className="drop-target">
-          <Empty icon={Upload} title={t.dropToUpload} text={`${folder.bucket}/${folder.prefix}`} />
-        </div>
-      )}
-    </>
+    depth > 0 && (
+      <div className="drop-target">
+        <Empty icon={Upload} title={t.dropToUpload} text={`${folder.bucket}/${folder.prefix}`} />
+      </div>
+    )
   );
 }

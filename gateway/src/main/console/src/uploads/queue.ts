@@ -63,6 +63,7 @@ export async function enqueue(holder: string, bucket: string, prefix: string, ch
     }
   }
   queue.reading.delete(batch);
+  void refreshLeftovers();
 }
 
 function startWaiting() {
@@ -96,13 +97,15 @@ async function run(upload: Upload) {
   startWaiting();
 }
 
+const refreshLeftovers = () => queries.invalidateQueries({ queryKey: ["leftovers"] });
+
 const IF_EXISTING = { ask: "exists", replace: "waiting", skip: "skipped" } as const;
 
 function settle(upload: Upload, status: Status) {
   upload.status = status === "exists" ? IF_EXISTING[upload.batch.existing] : status;
   if (upload.status === "waiting") cursor = 0;
   if (running.has(upload)) running.get(upload)?.abort();
-  else if (upload.progress && isFinished(upload)) discard(upload).catch(showFailure);
+  else if (upload.progress && isFinished(upload)) discard(upload).catch(showFailure).then(refreshLeftovers);
 }
 
 /** The buckets that are being refreshed, with whether a file has arrived since. */
@@ -160,6 +163,7 @@ export function cancelAll() {
 export function clear() {
   cancelAll();
   queue.uploads = [];
+  void refreshLeftovers();
   cursor = 0;
   resume();
 }

@@ -29,7 +29,7 @@ export const traffic = { bytes: 0 };
 
 class Interrupted extends Error {}
 
-function isTransient(error: unknown): boolean {
+export function isTransient(error: unknown): boolean {
   if (!isRefusal(error)) return error instanceof Interrupted;
   return TRANSIENT_CODES.includes(error.code) || TRANSIENT_STATUSES.includes(error.status);
 }

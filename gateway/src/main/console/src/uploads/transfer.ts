@@ -1,11 +1,13 @@
-import { md5 } from "@noble/hashes/legacy.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { isRefusal } from "../api/http";
 import { contentMd5 } from "../api/s3";
 import { parseXml, text, toXml } from "../api/xml";
 import { bytes } from "../language/format";
+import { showFailure } from "../ui/notices";
 import { contentType } from "./contentType";
-import { request } from "./request";
+import { md5InPieces } from "./md5";
+import { isTransient, request } from "./request";
+import { inPlainWords, requireRoom } from "./room";
 import { t } from "./texts";
 import { forget, recall, remember } from "./unfinished";
 import type { Multipart, Upload } from "./upload";
@@ -33,14 +35,20 @@ async function inSlot<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Hashes in small pieces, between which the page can react. */
+const idleWorkers: Worker[] = [];
+
+/** If a worker cannot be loaded or cannot read the file, the page does the work, and so also learns the error. */
 async function md5Of(blob: Blob, signal: AbortSignal): Promise<Uint8Array> {
-  const hash = md5.create();
-  for (let at = 0; at < blob.size; at += MIB) {
-    signal.throwIfAborted();
-    hash.update(new Uint8Array(await blob.slice(at, at + MIB).arrayBuffer()));
-  }
-  return hash.digest();
+  signal.throwIfAborted();
+  const worker = idleWorkers.pop() ?? new Worker(new URL("./md5Worker.ts", import.meta.url), { type: "module" });
+  const digest = await new Promise<Uint8Array | null>((resolve) => {
+    worker.onmessage = ({ data }) => resolve(data);
+    worker.onerror = () => resolve(null);
+    worker.postMessage(blob);
+  });
+  if (digest) idleWorkers.push(worker);
+  else worker.terminate();
+  return digest ?? md5InPieces(blob);
 }
 
 const mayReplace = (upload: Upload) => upload.batch.existing === "replace";
@@ -57,6 +65,12 @@ async function storedEtag(upload: Upload, signal: AbortSignal): Promise<string |
   }
 }
 
+const mayExist = (upload: Upload, signal: AbortSignal) =>
+  request(upload, { method: "HEAD" }, signal).then(
+    () => true,
+    (error) => !isRefusal(error) || error.status !== 404,
+  );
+
 /** Stores the file, unless its key is taken and may not be replaced. */
 export async function transfer(upload: Upload, signal: AbortSignal): Promise<"done" | "exists"> {
   if (upload.size > MAX_SIZE) throw new Error(t.tooLarge(bytes(MAX_SIZE)));
@@ -64,8 +78,11 @@ export async function transfer(upload: Upload, signal: AbortSignal): Promise<"do
     return await (upload.size > USUAL_PART ? sendInParts(upload, signal) : inSlot(() => sendWhole(upload, signal)));
   } catch (error) {
     if (isRefusal(error, "PreconditionFailed")) return "exists";
+    // After a pause or a bad connection, the stored parts serve the next attempt.
+    const resumable = signal.aborted || (isTransient(error) && upload.progress?.verified.size);
+    if (!resumable) await discard(upload).catch(showFailure);
     const unreadable = error instanceof DOMException && ["NotReadableError", "NotFoundError"].includes(error.name);
-    throw unreadable ? new Error(t.unreadable) : error;
+    throw unreadable ? new Error(t.unreadable) : inPlainWords(error);
   }
 }
 
@@ -75,6 +92,8 @@ async function sendWhole(upload: Upload, signal: AbortSignal) {
   const outcome = (etag: string | undefined) => (etag?.includes(bytesToHex(digest)) ? "done" : "exists");
   const taken = upload.size > MIB && !mayReplace(upload) && (await storedEtag(upload, signal));
   if (taken) return outcome(taken);
+  // The store refuses a small file as quickly as it tells the room, and it alone knows whether a replacement frees any.
+  if (upload.size > MIB) await requireRoom(upload, () => mayExist(upload, signal));
   const headers = { "Content-MD5": contentMd5(digest), "Content-Type": contentType(upload.file), ...condition(upload) };
   try {
     await request(upload, { method: "PUT", headers, body: upload.file }, signal);
@@ -92,7 +111,7 @@ async function sendInParts(upload: Upload, signal: AbortSignal) {
   } catch (error) {
     // A lifecycle rule or another client has ended or changed the upload.
     if (!isRefusal(error, "NoSuchUpload", "InvalidPart", "ConditionalRequestConflict")) throw error;
-    await discard(upload).catch(() => {});
+    await discard(upload).catch(() => forget(upload));
     await sendAndComplete(upload, signal);
   }
   forget(upload);
@@ -108,6 +127,8 @@ async function open(upload: Upload, count: number, signal: AbortSignal): Promise
     return earlier;
   }
   if (earlier) await abort(upload, earlier).catch(() => {});
+  // Parts need room beside the file that they will replace.
+  await requireRoom(upload);
   const headers = { "Content-Type": contentType(upload.file) };
   const { responseText } = await request(upload, { method: "POST", query: { uploads: "" }, headers }, signal);
   const multipart = { id: text(parseXml(responseText), "UploadId"), size: upload.size, began: Date.now(), parts: {} };
@@ -168,11 +189,12 @@ async function abort(upload: Upload, { id }: Multipart) {
   }
 }
 
-/** Deletes the stored parts of an upload that is not running. */
+/** Deletes the stored parts of an upload that is not running. If that fails, it stays among the leftovers. */
 export async function discard(upload: Upload) {
   const multipart = upload.progress?.multipart;
   if (!multipart) return;
   upload.progress = undefined;
-  forget(upload);
+  upload.sent = 0;
   await abort(upload, multipart);
+  if (recall(upload)?.id === multipart.id) forget(upload);
 }

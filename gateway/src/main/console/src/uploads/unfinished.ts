@@ -24,6 +24,15 @@ export const remember = (upload: Upload, multipart: Multipart) =>
 
 export const forget = (upload: Upload) => storage.remove(nameOf(upload));
 
+/** The unfinished uploads that a person began in a bucket with this browser. */
+export function unfinishedIn(holder: string, bucket: string) {
+  const start = PREFIX + JSON.stringify([holder, bucket]).slice(0, -1);
+  return storage.names().flatMap((name) => {
+    const multipart = name.startsWith(start) && read(name);
+    return multipart ? [{ name, key: String(JSON.parse(name.slice(PREFIX.length))[2]), uploadId: multipart.id }] : [];
+  });
+}
+
 export function forgetExpired() {
   for (const name of storage.names()) {
     if (name.startsWith(PREFIX) && !read(name)) storage.remove(name);

@@ -5,6 +5,8 @@ export interface Batch {
   holder: string;
   /** The treatment of keys that are taken. */
   existing: "ask" | "replace" | "skip";
+  /** The bucket was found to have no quota of bytes. */
+  unlimited?: boolean;
 }
 
 /** An unfinished multipart upload. */

@@ -1,17 +1,19 @@
-import { ActionIcon, Button, CloseButton, Drawer, Group, Menu, Paper, Stack, Title } from "@mantine/core";
+import { ActionIcon, Alert, Button, CloseButton, Drawer, Group, Menu, Paper, Stack, Title } from "@mantine/core";
 import { useMediaQuery } from "@mantine/hooks";
-import { useQuery } from "@tanstack/react-query";
-import { Ellipsis } from "lucide-react";
+import { ArchiveRestore, Ellipsis, LockKeyhole, Maximize2 } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
-import { isRefusal } from "../../api/http";
+import { usePages } from "../../api/queries";
 import { bytes, count, exactTime } from "../../language/format";
+import { usePermissions } from "../../session/usePermissions";
 import { Snippet } from "../../ui/Command";
 import { Loaded } from "../../ui/Loaded";
 import { common } from "../../ui/texts";
 import { Facts } from "../../ui/values";
+import { describeLock } from "../cells";
 import { nameOf, visible } from "../names";
 import { usePast } from "../past";
-import { type Head, head, type Place, useMayHaveVersions } from "../store/objects";
+import { listVersionsOfFile } from "../store/listing";
+import { type Head, type Place, useHead, useMayHaveVersions } from "../store/objects";
 import { t } from "../texts";
 import { type Action, ActionItems, type Actions } from "../useActions";
 import { Lock } from "./Lock";
@@ -24,14 +26,15 @@ import { Versions } from "./Versions";
 interface Props {
   place: Place;
   actions: Actions;
+  onEnlarge: () => void;
   onClose: () => void;
 }
 
 /** The open file: a panel beside the list, or a drawer where there is no room for one. */
-export function Details({ place, actions, onClose }: Props) {
+export function Details({ place, actions, onEnlarge, onClose }: Props) {
   const wide = useMediaQuery("(min-width: 75em)", true, { getInitialValueInEffect: false });
   const title = visible(nameOf(place.key));
-  const content = <Content place={place} actions={actions} />;
+  const content = <Content place={place} onEnlarge={onEnlarge} actions={actions} />;
   return wide ? (
     <Panel title={title} onClose={onClose}>
       {content}
@@ -54,10 +57,9 @@ export function Details({ place, actions, onClose }: Props) {
 /** Takes the focus, because the rest of a long list would lie between the file's row and its buttons. */
 function Panel({ title, onClose, children }: { title: string; onClose: () => void; children: ReactNode }) {
   const panel = useRef<HTMLElement>(null);
-  const opener = useRef(document.activeElement);
   useEffect(() => panel.current?.focus({ preventScroll: true }), []);
   const close = () => {
-    if (opener.current instanceof HTMLElement) opener.current.focus({ preventScroll: true });
+    document.querySelector<HTMLElement>(".explorer-entry [aria-current=true]")?.focus({ preventScroll: true });
     onClose();
   };
   return (
@@ -82,21 +84,33 @@ function Panel({ title, onClose, children }: { title: string; onClose: () => voi
   );
 }
 
-function Content({ place, actions }: Omit<Props, "onClose">) {
+function Content({ place, actions, onEnlarge }: Omit<Props, "onClose">) {
   const { bucket, key } = place;
-  const query = useQuery({
-    queryKey: ["objects", bucket, "head", key],
-    queryFn: () => head(place).catch((error) => (isRefusal(error, "NoSuchKey") ? null : Promise.reject(error))),
-    gcTime: 0,
-  });
-  const versioned = useMayHaveVersions(bucket);
-  const { open } = actions;
+  const query = useHead(place);
+  const can = usePermissions(bucket, key);
   const past = usePast();
-  const entry = { key, folder: false, size: query.data?.size ?? 0, modified: 0, deleted: false };
+  const versioned = useMayHaveVersions(bucket) && !past && can("s3:ListBucketVersions");
+  const versions = usePages(["objects", bucket, "versions", key, versioned], async (after, signal) =>
+    versioned ? listVersionsOfFile(bucket, key, after, signal) : { items: [], next: null },
+  );
+  const newest = versions.items?.[0];
+  const restorable = query.data === null && newest?.deleted && versions.items?.some((version) => !version.deleted);
+  const part = { place, can, open: actions.open };
+  const entry = { key, folder: false, size: query.data?.size ?? 0, modified: 0, deleted: false, lock: newest?.lock };
   return (
     <Stack gap="sm">
       {past && <Remark>{t.asOf(past.moment)}</Remark>}
-      {query.data !== null && <Buttons actions={actions.for([entry])} />}
+      {query.data !== null && <Buttons actions={actions.for([entry])} onEnlarge={query.data && onEnlarge} />}
+      {restorable && can("s3:DeleteObjectVersion") && (
+        <Button leftSection={<ArchiveRestore />} onClick={() => actions.restore([newest])}>
+          {t.restore}
+        </Button>
+      )}
+      {newest?.lock && (
+        <Alert role="note" p="xs" icon={<LockKeyhole />}>
+          {describeLock(newest.lock)} {t.lockText}
+        </Alert>
+      )}
       <Loaded query={query} height={240}>
         {(file) =>
           file ? (
@@ -104,23 +118,25 @@ function Content({ place, actions }: Omit<Props, "onClose">) {
               <Preview key={file.etag + file.type} place={place} file={file} />
               <FileFacts file={file} />
               {!past && <Snippet text={`s3://${bucket}/${key}`} label={t.path} />}
-              <Metadata place={place} file={file} open={open} />
-              {!past && <Tags place={place} file={file} open={open} />}
-              {!past && <Lock place={place} file={file} open={open} />}
+              <Metadata {...part} file={file} />
+              {!past && can("s3:GetObjectTagging") && <Tags {...part} file={file} />}
+              {!past && <Lock {...part} file={file} />}
             </>
           ) : (
-            <Remark>{past ? t.noSuchFileThen : t.noSuchFile}</Remark>
+            <Remark>
+              {past ? t.noSuchFileThen : newest?.deleted ? t.deletedOn(exactTime(newest.modified)) : t.noSuchFile}
+            </Remark>
           )
         }
       </Loaded>
-      {versioned && !past && !query.isPending && <Versions place={place} open={open} />}
+      {versioned && !query.isPending && <Versions {...part} rows={versions} />}
     </Stack>
   );
 }
 
 const SHOWN_AS_BUTTONS = 2;
 
-function Buttons({ actions }: { actions: Action[] }) {
+function Buttons({ actions, onEnlarge }: { actions: Action[]; onEnlarge?: () => void }) {
   return (
     <Group gap="xs">
       {actions.slice(0, SHOWN_AS_BUTTONS).map(({ label, icon: Icon, run }) => (
@@ -139,6 +155,11 @@ function Buttons({ actions }: { actions: Action[] }) {
             <ActionItems actions={actions.slice(SHOWN_AS_BUTTONS)} />
           </Menu.Dropdown>
         </Menu>
+      )}
+      {onEnlarge && (
+        <ActionIcon variant="default" size={30} ml="auto" aria-label={t.enlarge} title={t.enlarge} onClick={onEnlarge}>
+          <Maximize2 />
+        </ActionIcon>
       )}
     </Group>
   );

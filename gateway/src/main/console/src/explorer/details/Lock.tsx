@@ -40,7 +40,7 @@ function describe({ mode, until, eventHold }: Retention): string {
 }
 
 /** The retention and the legal hold of the current version. */
-export function Lock({ place, file, open }: PartProps) {
+export function Lock({ place, file, open, can }: PartProps) {
   const lockable = useHasObjectLock(place.bucket);
   const mode = file.headers.get("x-amz-object-lock-mode");
   const until = Date.parse(file.headers.get("x-amz-object-lock-retain-until-date") ?? "");
@@ -63,11 +63,16 @@ export function Lock({ place, file, open }: PartProps) {
       held ? t.holdReleased : t.holdSet,
       () => setHold(held),
     );
-  const edit = () => open((close) => <RetentionDialog version={version} before={retention} onClose={close} />);
+  const edit = () =>
+    open((close) => <RetentionDialog version={version} can={can} before={retention} onClose={close} />);
   return (
-    <Part title={t.lock} edit={[t.editRetention, edit]}>
-      <Facts facts={[[t.retention, retention ? describe(retention) : t.none]]} />
-      <Switch label={t.legalHold} checked={held} onChange={toggle} />
+    <Part title={t.lock} edit={can("s3:PutObjectRetention") && [t.editRetention, edit]}>
+      <Facts
+        facts={[
+          [t.retention, retention ? describe(retention) : can("s3:GetObjectRetention") ? t.none : common.withheld],
+        ]}
+      />
+      <Switch label={t.legalHold} checked={held} disabled={!can("s3:PutObjectLegalHold")} onChange={toggle} />
     </Part>
   );
 }
@@ -77,7 +82,8 @@ function localTime(moment: number): string {
   return new Date(moment - new Date(moment).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 }
 
-function RetentionDialog({ version, before, onClose }: { version: Place; before?: Retention; onClose: () => void }) {
+function RetentionDialog(props: { version: Place; before?: Retention; can: PartProps["can"]; onClose: () => void }) {
+  const { version, before, can, onClose } = props;
   const [mode, setMode] = useState(before?.mode ?? "GOVERNANCE");
   const [typed, setTyped] = useState<string>();
   const [bypass, setBypass] = useState(false);
@@ -95,7 +101,7 @@ function RetentionDialog({ version, before, onClose }: { version: Place; before?
     EventHoldDuration: held ? { [duration.unit]: duration.length } : undefined,
   };
   const retention = mode === "NONE" ? {} : wanted;
-  const final = before?.mode === "COMPLIANCE";
+  const final = before && (before.mode === "COMPLIANCE" || !can("s3:BypassGovernanceRetention"));
   const { bucket, key, versionId } = version;
   const save = () =>
     s3({
@@ -124,8 +130,18 @@ function RetentionDialog({ version, before, onClose }: { version: Place; before?
       <Radio.Group aria-label={t.retention} value={mode} onChange={setMode}>
         <Stack gap="xs">
           {before && <Radio value="NONE" label={t.none} disabled={final} />}
-          <Radio value="GOVERNANCE" label={t.governance} description={t.governanceText} disabled={final} />
-          <Radio value="COMPLIANCE" label={t.compliance} description={t.complianceText} />
+          <Radio
+            value="GOVERNANCE"
+            label={t.governance}
+            description={t.governanceText}
+            disabled={final && mode !== "GOVERNANCE"}
+          />
+          <Radio
+            value="COMPLIANCE"
+            label={t.compliance}
+            description={t.complianceText}
+            disabled={final && mode !== "COMPLIANCE"}
+          />
         </Stack>
       </Radio.Group>
       {mode !== "NONE" && (

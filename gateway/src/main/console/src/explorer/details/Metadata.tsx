@@ -37,12 +37,12 @@ function contentHeadersOf(file: Head): Pair[] {
   return Object.entries(file.attributes).filter(([name]) => !name.startsWith(METADATA));
 }
 
-export function Metadata({ place, file, open }: PartProps) {
+export function Metadata({ place, file, open, can }: PartProps) {
   const headers = contentHeadersOf(file).filter(([name]) => name !== "content-type");
   const facts = [...headers.map(([name, value]): Pair => [name, fromBytes(value)]), ...metadataOf(file)];
   const edit = () => open((close) => <MetadataDialog place={place} file={file} onClose={close} />);
   return (
-    <Part title={t.metadata} edit={usePast() ? undefined : [t.editMetadata, edit]}>
+    <Part title={t.metadata} edit={!usePast() && can("s3:PutObject") && [t.editMetadata, edit]}>
       {facts.length ? <Facts facts={facts} /> : <Remark>{t.none}</Remark>}
     </Part>
   );

@@ -2,18 +2,19 @@ import { Button, Divider, Group, Stack, Text, Title } from "@mantine/core";
 import type { ReactNode } from "react";
 import { common } from "../../ui/texts";
 import type { Head, Place } from "../store/objects";
-import type { Actions } from "../useActions";
+import type { Actions, Can } from "../useActions";
 
 export interface PartProps {
   place: Place;
   file: Head;
   open: Actions["open"];
+  can: Can;
 }
 
 interface Props {
   title: string;
   /** The label and the effect of the part's button. */
-  edit?: [label: string, run: () => void];
+  edit?: [label: string, run: () => void] | false;
   children: ReactNode;
 }
 

@@ -6,6 +6,7 @@ import { bytes } from "../../language/format";
 import { Loaded } from "../../ui/Loaded";
 import { objectUrl, readObject } from "../store/downloads";
 import type { Head, Place } from "../store/objects";
+import { PICTURE } from "../store/thumbnails";
 import { t } from "../texts";
 import { Remark } from "./Part";
 
@@ -31,12 +32,13 @@ export function Preview({ place, file }: Props) {
     onError: () => setFailed(true),
   };
   const player = { ...shown, controls: true, preload: "metadata", "aria-label": t.preview };
-  if (file.size === 0) return null;
+  if (file.size === 0) return <Remark>{t.emptyFile}</Remark>;
   if (failed) return <Remark>{t.previewFailed}</Remark>;
   if (type.startsWith("audio/")) return <audio {...player} />;
   if (type.startsWith("video/")) return <video {...player} />;
   if (TEXT_TYPES.test(type)) return <TextPreview place={place} file={file} />;
-  if (!type.startsWith("image/") && !(isPdf && navigator.pdfViewerEnabled)) return <Remark>{t.noPreview}</Remark>;
+  const isPicture = type.startsWith("image/") || PICTURE.test(place.key);
+  if (!isPicture && !(isPdf && navigator.pdfViewerEnabled)) return <Remark>{t.noPreview}</Remark>;
   if (file.size > LOADED_UNASKED && !asked) {
     return (
       <Button variant="default" leftSection={<Eye />} onClick={() => setAsked(true)}>

@@ -13,7 +13,7 @@ import { t } from "../texts";
 import { hasRepeatedName, PairsInput } from "./PairsInput";
 import { awsTarget, Part, type PartProps, Remark } from "./Part";
 
-export function Tags({ place, open }: PartProps) {
+export function Tags({ place, open, can }: PartProps) {
   const query = useQuery({
     queryKey: ["objects", place.bucket, "tags", place.key],
     queryFn: () => tagsOf(place),
@@ -23,7 +23,13 @@ export function Tags({ place, open }: PartProps) {
   return (
     <Part
       title={t.tags}
-      edit={data && [t.editTags, () => open((close) => <TagsDialog place={place} before={data} onClose={close} />)]}
+      edit={
+        data &&
+        can("s3:PutObjectTagging") && [
+          t.editTags,
+          () => open((close) => <TagsDialog place={place} before={data} onClose={close} />),
+        ]
+      }
     >
       {isRefusal(query.error, "AccessDenied") ? (
         <Remark>{common.withheld}</Remark>

@@ -1,32 +1,30 @@
 import { ActionIcon, Badge, Button, Checkbox, Group, Menu, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { ArchiveRestore, Download, Ellipsis, History, Trash2 } from "lucide-react";
 import { useState } from "react";
 import { isRefusal } from "../../api/http";
-import { usePages } from "../../api/queries";
+import type { Rows } from "../../api/queries";
 import { bytes, exactTime } from "../../language/format";
 import { Finality } from "../../recovery/Finality";
 import { shell } from "../../ui/Command";
 import { FormDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
-import { act, showFailure } from "../../ui/notices";
+import { act } from "../../ui/notices";
 import { common } from "../../ui/texts";
 import { Name } from "../../ui/values";
+import { describeLock, LockBadge } from "../cells";
 import { copyFile } from "../store/copying";
 import { deleteOne } from "../store/deleting";
 import { downloadFile } from "../store/downloads";
-import { listVersionsOfFile, type Version } from "../store/listing";
+import type { Version } from "../store/listing";
 import { head, type Place, versioningOf } from "../store/objects";
 import { t } from "../texts";
+import { ActionItems, offer } from "../useActions";
 import { BYPASS } from "./Lock";
 import { awsTarget, Part, type PartProps, Remark } from "./Part";
 
 /** The history of a file, newest first. */
-export function Versions({ place, open }: Omit<PartProps, "file">) {
-  const { bucket, key } = place;
-  const { items, error, retry, loadMore } = usePages(["objects", bucket, "versions", key], (after, signal) =>
-    listVersionsOfFile(bucket, key, after, signal),
-  );
+export function Versions({ rows, ...part }: Omit<PartProps, "file"> & { rows: Rows<Version> }) {
+  const { items, error, retry, loadMore } = rows;
   return (
     <Part title={t.versions}>
       {isRefusal(error, "AccessDenied") ? (
@@ -35,7 +33,7 @@ export function Versions({ place, open }: Omit<PartProps, "file">) {
         <Loaded query={{ data: items, error, refetch: retry }} height={40}>
           {(versions) =>
             versions.length ? (
-              versions.map((version) => <Row key={version.versionId} place={place} version={version} open={open} />)
+              versions.map((version) => <Row key={version.versionId} {...part} version={version} />)
             ) : (
               <Remark>{t.none}</Remark>
             )
@@ -51,7 +49,7 @@ export function Versions({ place, open }: Omit<PartProps, "file">) {
   );
 }
 
-function Row({ place, version, open }: Omit<PartProps, "file"> & { version: Version }) {
+function Row({ place, version, open, can }: Omit<PartProps, "file"> & { version: Version }) {
   const at = { ...place, versionId: version.versionId };
   const time = exactTime(version.modified);
   const copyBack = async () => copyFile(at, await head(at), place, { overwrite: true });
@@ -66,6 +64,19 @@ function Row({ place, version, open }: Omit<PartProps, "file"> & { version: Vers
       </FormDialog>
     ));
   };
+  const { deleted, latest, lock } = version;
+  const readable = !deleted && can("s3:GetObjectVersion");
+  const deletable =
+    can("s3:DeleteObjectVersion") && (!lock || (lock.bypassable && can("s3:BypassGovernanceRetention")));
+  const purge = () => open((close) => <DeleteVersionDialog at={at} version={version} onClose={close} />);
+  const actions = [
+    offer(readable, t.download, Download, () => downloadFile(at)),
+    offer(readable && !latest && can("s3:PutObject"), t.restoreVersion, History, restore),
+    offer(deletable && deleted, t.removeMarker, ArchiveRestore, () =>
+      act(() => deleteOne(at.bucket, at), t.markerRemoved),
+    ),
+    offer(deletable && !deleted, t.deletePermanently, Trash2, purge, true),
+  ].flat();
   return (
     <Group gap="xs" wrap="nowrap">
       <Text component="div" size="sm" flex={1} className="wraps">
@@ -74,6 +85,7 @@ function Row({ place, version, open }: Omit<PartProps, "file"> & { version: Vers
           {version.deleted ? t.deleteMarker : bytes(version.size)} · <Name>{version.versionId}</Name>
         </Group>
       </Text>
+      {version.lock && <LockBadge lock={version.lock} />}
       {version.latest && (
         <Badge variant="light" color="gray" flex="none">
           {t.current}
@@ -86,32 +98,7 @@ function Row({ place, version, open }: Omit<PartProps, "file"> & { version: Vers
           </ActionIcon>
         </Menu.Target>
         <Menu.Dropdown>
-          {!version.deleted && (
-            <Menu.Item leftSection={<Download />} onClick={() => downloadFile(at).catch(showFailure)}>
-              {t.download}
-            </Menu.Item>
-          )}
-          {!version.deleted && !version.latest && (
-            <Menu.Item leftSection={<History />} onClick={() => restore().catch(showFailure)}>
-              {t.restoreVersion}
-            </Menu.Item>
-          )}
-          {version.deleted ? (
-            <Menu.Item
-              leftSection={<ArchiveRestore />}
-              onClick={() => act(() => deleteOne(at.bucket, at), t.markerRemoved)}
-            >
-              {t.removeMarker}
-            </Menu.Item>
-          ) : (
-            <Menu.Item
-              leftSection={<Trash2 />}
-              color="red"
-              onClick={() => open((close) => <DeleteVersionDialog at={at} version={version} onClose={close} />)}
-            >
-              {t.deletePermanently}
-            </Menu.Item>
-          )}
+          <ActionItems actions={actions} />{" "}
         </Menu.Dropdown>
       </Menu>
     </Group>
@@ -120,31 +107,20 @@ function Row({ place, version, open }: Omit<PartProps, "file"> & { version: Vers
 
 function DeleteVersionDialog({ at, version, onClose }: { at: Place; version: Version; onClose: () => void }) {
   const [bypass, setBypass] = useState(false);
-  const headers = useQuery({
-    queryKey: ["explorer", "version", at],
-    queryFn: () => head(at),
-    staleTime: "static",
-    gcTime: 0,
-  }).data?.headers;
-  const until = Date.parse(headers?.get("x-amz-object-lock-retain-until-date") ?? "");
-  const retained = until > Date.now();
   return (
     <FormDialog
       title={t.deleteVersionTitle}
       submit={t.deletePermanently}
       destructive
+      disabled={version.lock && !bypass}
       command={shell("aws s3api delete-object", awsTarget(at), bypass && "--bypass-governance-retention")}
       onSubmit={() => deleteOne(at.bucket, at, bypass ? BYPASS : undefined)}
       onClose={onClose}
     >
       <Text>{t.deleteVersionText(exactTime(version.modified))}</Text>
       <Finality bucket={at.bucket} />
-      {retained && <Text fw={500}>{t.lockedUntil(exactTime(until))}</Text>}
-      {headers?.get("x-amz-object-lock-event-hold") === "ON" && <Text fw={500}>{t.underEventHold}</Text>}
-      {headers?.get("x-amz-object-lock-legal-hold") === "ON" && <Text fw={500}>{t.underHold}</Text>}
-      {retained && headers?.get("x-amz-object-lock-mode") === "GOVERNANCE" && (
-        <Checkbox label={t.bypass} checked={bypass} onChange={() => setBypass(!bypass)} />
-      )}
+      {version.lock && <Text fw={500}>{describeLock(version.lock)}</Text>}
+      {version.lock && <Checkbox label={t.bypass} checked={bypass} onChange={() => setBypass(!bypass)} />}
     </FormDialog>
   );
 }

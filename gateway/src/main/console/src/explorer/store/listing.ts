@@ -10,6 +10,16 @@ export interface Entry {
   /** In milliseconds; 0 for a folder. */
   modified: number;
   deleted: boolean;
+  /** Its class is not the standard one, so a read may go to a remote tier. */
+  cold?: boolean;
+  /** Absent if nothing keeps it from being deleted, or the person may not know. */
+  lock?: Lock;
+}
+
+export interface Lock {
+  /** In milliseconds; absent during a hold, which has no end. */
+  until?: number;
+  bypassable: boolean;
 }
 
 /** A version of a file. It is `deleted` if it is a delete marker. */
@@ -33,6 +43,14 @@ function decoded(parent: Element, name: string): string {
   return decodeURIComponent(text(parent, name).replaceAll("+", " "));
 }
 
+function lockOf(element: Element): Lock | undefined {
+  const until = Date.parse(text(element, "RetainUntilDate"));
+  const bypassable = text(element, "LockMode") === "GOVERNANCE";
+  if (text(element, "LegalHold")) return { bypassable: false };
+  if (text(element, "EventHold")) return { bypassable };
+  return until > Date.now() ? { until, bypassable } : undefined;
+}
+
 function fileOf(element: Element): Entry {
   return {
     key: decoded(element, "Key"),
@@ -40,6 +58,8 @@ function fileOf(element: Element): Entry {
     size: Number(text(element, "Size")),
     modified: Date.parse(text(element, "LastModified")),
     deleted: element.localName === "DeleteMarker",
+    cold: text(element, "StorageClass") !== "STANDARD",
+    lock: lockOf(element),
   };
 }
 
@@ -98,7 +118,7 @@ export async function listVersionsOfFile(
   after: string | undefined,
   signal: AbortSignal,
 ): Promise<Page<Version>> {
-  const page = await listVersions(bucket, { prefix: key, "max-keys": "100" }, after, signal);
+  const page = await listVersions(bucket, { prefix: key, "max-keys": "100", metadata: "locks" }, after, signal);
   const items = page.items.filter((version) => version.key === key);
   return { items, next: items.length === page.items.length ? page.next : null };
 }
@@ -128,7 +148,8 @@ export async function listFolder(
   after: string | undefined,
   signal: AbortSignal,
 ): Promise<Page<Entry>> {
-  const page = await (withDeleted ? listWithDeleted : listObjects)(bucket, { prefix, delimiter: "/" }, after, signal);
+  const query = { prefix, delimiter: "/", metadata: "locks" };
+  const page = await (withDeleted ? listWithDeleted : listObjects)(bucket, query, after, signal);
   const items = page.items.filter((entry) => !isFolderMarker(entry));
   if (after || page.next) items.sort((one, other) => (one.key < other.key ? -1 : 1));
   return { items, next: page.next };

@@ -57,6 +57,12 @@ export async function head({ bucket, key, versionId }: Place): Promise<Head> {
   };
 }
 
+/** The current version of a file; null if there is none. */
+export function useHead(place: Place) {
+  const queryFn = () => head(place).catch((error) => (isRefusal(error, "NoSuchKey") ? null : Promise.reject(error)));
+  return useQuery({ queryKey: ["objects", place.bucket, "head", place.key], queryFn, gcTime: 0 });
+}
+
 export async function tagsOf({ bucket, key, versionId }: Place): Promise<Pair[]> {
   const action = versionId ? "s3:GetObjectVersionTagging" : "s3:GetObjectTagging";
   const root = await s3Xml({ method: "GET", bucket, key, query: { tagging: "", versionId }, action });

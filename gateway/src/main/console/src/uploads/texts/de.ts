@@ -51,4 +51,14 @@ export const de: typeof en = {
     `Ein Proxy hat ${size} als zu groß abgelehnt (413). Sein Betreiber muss das Limit erhöhen, in nginx client_max_body_size.`,
   tooLarge: (limit) => `Die Datei überschreitet die Höchstgröße von ${limit}.`,
   unreadable: "Die Datei ist nicht lesbar oder wurde seit der Auswahl geändert. Wählen Sie sie erneut aus.",
+  doesNotFit: (size: string, room: string) =>
+    `Diese Datei braucht ${size}, aber das Kontingent lässt nur ${room} frei. Es wurde nichts gesendet.`,
+  quotaOfBytes: "Das Kontingent hat keinen Platz für diese Datei.",
+  quotaOfFiles: "Das Kontingent erlaubt keine weiteren Dateien.",
+  makeRoom: "Löschen Sie Dateien oder ältere Versionen, oder bitten Sie um ein größeres Kontingent.",
+  disksFull: "Die Datenträger des Speichers haben keinen Platz für diese Datei. Informieren Sie den Betreiber.",
+  partsKept: "Ein neuer Versuch macht hier weiter. Abbrechen löscht die gesendeten Teile.",
+  unfinished: (name: string) =>
+    `Der Upload von „${name}“ ist unvollständig und belegt Platz. Laden Sie die Datei erneut hoch, um ihn fortzusetzen.`,
+  discard: "Verwerfen",
 };

@@ -49,4 +49,14 @@ export const en = {
     `A proxy refused ${size} as too large (413). Its operator must raise the body limit, which is client_max_body_size in nginx.`,
   tooLarge: (limit: string) => `The file is larger than the limit of ${limit}.`,
   unreadable: "The file cannot be read, or has changed since you chose it. Choose it again.",
+  doesNotFit: (size: string, room: string) =>
+    `This file needs ${size}, but the quota leaves only ${room}. Nothing was sent.`,
+  quotaOfBytes: "The quota has no room for this file.",
+  quotaOfFiles: "The quota allows no more files.",
+  makeRoom: "Delete files or older versions, or ask for a larger quota.",
+  disksFull: "The store's disks have no room for this file. Tell its operator.",
+  partsKept: "Another try continues from here. Cancelling deletes the parts that were sent.",
+  unfinished: (name: string) =>
+    `The upload of “${name}” is unfinished and takes up room. Upload the file again to continue it.`,
+  discard: "Discard",
 };

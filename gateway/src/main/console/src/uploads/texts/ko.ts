@@ -48,4 +48,14 @@ export const ko: typeof en = {
     `프록시가 ${size} 요청을 너무 크다는 이유로 거부했습니다(413). 운영자가 본문 크기 제한(nginx의 client_max_body_size)을 높여야 합니다.`,
   tooLarge: (limit) => `파일이 최대 크기(${limit})를 초과합니다.`,
   unreadable: "파일을 읽을 수 없거나 선택한 뒤에 변경되었습니다. 파일을 다시 선택하세요.",
+  doesNotFit: (size: string, room: string) =>
+    `이 파일에는 ${size}가 필요하지만 할당량이 ${room}만 남았습니다. 아무것도 전송하지 않았습니다.`,
+  quotaOfBytes: "할당량에 이 파일을 저장할 공간이 없습니다.",
+  quotaOfFiles: "할당량의 파일 수 한도에 도달했습니다.",
+  makeRoom: "파일이나 이전 버전을 삭제하거나 할당량 증설을 요청하세요.",
+  disksFull: "스토리지의 디스크에 이 파일을 저장할 공간이 없습니다. 운영자에게 알리세요.",
+  partsKept: "다시 시도하면 여기서부터 계속합니다. 취소하면 전송된 부분이 삭제됩니다.",
+  unfinished: (name: string) =>
+    `“${name}” 업로드가 끝나지 않아 공간을 차지합니다. 계속하려면 파일을 다시 업로드하세요.`,
+  discard: "버리기",
 };

@@ -10,6 +10,8 @@ import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
+import com.microsoft.playwright.options.KeyboardModifier;
+import com.microsoft.playwright.options.LoadState;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
@@ -19,6 +21,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
@@ -73,15 +76,15 @@ class ExplorerIT {
             assertThat(console.link("0999")).isVisible();
             assertThat(console.text("2,000 shown")).isVisible();
             console.page().keyboard().press("Home");
-            console.button("Sort by size").click();
+            console.button("Sort by Size").click();
             assertThat(console.text("Only the first 2,000 names are sorted")).isVisible();
-            console.button("Sort by date modified").click();
+            console.button("Sort by Modified").click();
             console.button("Scan the whole folder").click();
             assertThat(console.text("Sorted all 2,101 files")).isVisible();
             assertThat(console.page().locator("tbody a").first()).hasText("today");
             console.assertAccessible();
 
-            console.button("Sort by name").click();
+            console.button("Sort by Name").click();
             console.field("Search by prefix").fill("209");
             assertThat(console.text("paths that begin with “large/209”")).isVisible();
             assertThat(console.page().locator("tbody a")).hasCount(10);
@@ -267,8 +270,7 @@ class ExplorerIT {
             assertThat(console.text("This folder is empty")).isVisible();
             assertThat(keys()).containsExactly("home/bob/note.txt");
 
-            console.field("Show deleted files").click();
-            assertThat(console.button("Why?")).isVisible();
+            assertThat(console.field("Show deleted files")).isHidden();
         }
     }
 
@@ -301,7 +303,107 @@ class ExplorerIT {
             console.button("Restore").click();
             assertThat(console.text("Restored 2 files.")).isVisible();
             assertThat(keys()).containsExactly("plan.txt", "trip/b.txt", "trip/day/a.txt");
+
+            console.choose("plan.txt", "Delete");
+            assertThat(console.text("This file was deleted on")).isVisible();
+            console.button("Restore").click();
+            assertThat(console.find(AriaRole.REGION, "Preview")).hasText("first");
         }
+    }
+
+    @Test
+    void theSortedOrderLeadsTheLargePreviewAndARangeAndAFolderTellsItsSize() {
+        put("a", "22");
+        put("b", "1");
+        put("c", "333");
+        put("sub/one", "1234");
+        put("sub/deep/two", "123");
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
+            console.button("Calculate").click();
+            assertThat(console.row("sub/")).containsText("7 B");
+            console.button("Sort by Size").click();
+            assertThat(console.page().locator("tbody a")).hasText(new String[] {"c", "a", "b", "sub/"});
+            console.link("c").click();
+            reach(console.button("Large preview"), "Enter");
+            assertThat(console.button("Next")).isFocused();
+            console.page().keyboard().press("ArrowRight");
+            assertThat(console.find(AriaRole.REGION, "Preview")).hasText("22");
+            console.assertAccessible();
+            console.page().keyboard().press("Escape");
+            assertThat(console.find(AriaRole.COMPLEMENTARY, "Details")).isFocused();
+
+            console.field("Select c").click();
+            console.field("Select b").click(new Locator.ClickOptions().setModifiers(List.of(KeyboardModifier.SHIFT)));
+            assertThat(console.text("3 selected")).isVisible();
+        }
+    }
+
+    @Test
+    void thumbnailsReadOnlySmallStandardPicturesOnTheScreen() {
+        byte[] dot = Base64.getDecoder().decode("R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7");
+        store.s3()
+                .putObject(
+                        put -> put.bucket(bucket).key("cold.gif").storageClass("STANDARD_IA"),
+                        RequestBody.fromBytes(dot));
+        put("huge.gif", "x".repeat(3 << 20));
+        for (int n = 10; n < 50; n++) {
+            String key = "p" + n + ".gif";
+            store.s3().putObject(put -> put.bucket(bucket).key(key), RequestBody.fromBytes(dot));
+        }
+        try (Console console = CHROMIUM.signedIn(store)) {
+            List<String> urls = new ArrayList<>();
+            console.page().onRequest(request -> urls.add(request.url()));
+            console.page().setViewportSize(1440, 900);
+            console.go("/buckets/" + bucket);
+            assertThat(console.row("p25.gif").locator("canvas")).isInViewport();
+            console.page().waitForLoadState(LoadState.NETWORKIDLE);
+            assertThat(String.join(" ", urls)).doesNotContain("cold.gif", "huge.gif", "p49.gif", "/object?");
+            console.page().keyboard().press("End");
+            assertThat(console.row("p49.gif").locator("canvas")).isVisible();
+        }
+    }
+
+    @Test
+    void neitherALockedFileNorAReaderIsOfferedARefusedAction() {
+        enableVersioning();
+        store.s3()
+                .putObjectLockConfiguration(
+                        put -> put.bucket(bucket).objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")));
+        put("free", "1");
+        put("held", "2");
+        store.s3().putObjectLegalHold(put -> put.bucket(bucket).key("held").legalHold(hold -> hold.status("ON")));
+        String version =
+                store.s3().headObject(head -> head.bucket(bucket).key("held")).versionId();
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket + "?deleted=true&key=held")) {
+            assertThat(console.row("Locked")).containsText("held");
+            assertThat(offered(console, "free")).contains("Delete permanently");
+            assertThat(offered(console, "held")).contains("Delete").doesNotContain("Delete permanently");
+            assertThat(offered(console, "version " + version)).containsExactly("Download");
+            console.assertAccessible();
+        }
+
+        String name = store.freshName();
+        call("POST", "accounts/-/users", "{'name':'%s'}".formatted(name));
+        call("PUT", "accounts/-/users/%s/policies/AmazonS3ReadOnlyAccess".formatted(name), "");
+        JsonNode key = call("POST", "keys", "{'account':'-','user':'%s'}".formatted(name));
+        try (Console console = CHROMIUM.open(store.adminEndpoint())
+                .signIn(key.path("accessKey").asString(), key.path("secretKey").asString())
+                .go("/buckets/" + bucket + "?key=free")) {
+            assertThat(offered(console, "free")).contains("Download").isSubsetOf("Download", "Share");
+            assertThat(console.find(AriaRole.HEADING, "Tags")).isVisible();
+            assertThat(console.page().getByRole(AriaRole.BUTTON).allTextContents())
+                    .doesNotContain("Upload", "New folder", "Edit");
+        }
+    }
+
+    private static List<String> offered(Console console, String row) {
+        console.button("Actions for " + row).click();
+        console.find(AriaRole.MENUITEM, "Download").waitFor();
+        Locator items = console.page().getByRole(AriaRole.MENUITEM);
+        List<String> labels = items.allTextContents();
+        console.button("Actions for " + row).click();
+        assertThat(items).hasCount(0);
+        return labels;
     }
 
     @Test

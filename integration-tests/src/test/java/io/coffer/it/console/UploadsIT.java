@@ -79,16 +79,85 @@ final class UploadsIT {
     }
 
     @Test
-    void aProxysBodyLimitIsNamedAndCancellingDeletesTheParts() throws Exception {
+    void aProxysBodyLimitIsNamedAndTheFailureLeavesNoParts() throws Exception {
         try (Nginx nginx = nginx("");
                 Console console = behind(nginx)) {
             choose(console, "Files", randomFile("large.bin", 9));
             assertThat(console.text("client_max_body_size")).isVisible();
             console.assertAccessible();
-            assertThat(unfinishedUploads()).isOne();
-            console.button("Cancel large.bin").click();
-            console.page().waitForCondition(() -> unfinishedUploads() == 0);
+            assertThat(unfinishedUploads()).isZero();
+            assertThat(console.page().workers())
+                    .isNotEmpty()
+                    .allSatisfy(worker ->
+                            assertThat(worker.url()).startsWith(nginx.console().toString()));
         }
+    }
+
+    @Test
+    void aQuotaRefusesInPlainWordsBeforeTheStartOrOnTheWay() throws Exception {
+        store.s3().putObject(put -> put.bucket(bucket).key("same.bin"), RequestBody.fromBytes(new byte[2 << 20]));
+        limitTo(3);
+        try (Console console = open()) {
+            choose(console, "Files", randomFile("same.bin", 2));
+            console.button("Replace").click();
+            assertThat(console.text("1 file uploaded")).hasText("1 file uploaded");
+
+            List<String> methods = new ArrayList<>();
+            console.page().onRequest(request -> methods.add(request.method()));
+            choose(console, "Files", randomFile("large.bin", 17));
+            assertThat(console.text("This file needs 17 MiB, but the quota leaves only 1 MiB."))
+                    .isVisible();
+            assertThat(methods).doesNotContain("PUT", "POST");
+
+            limitTo(20);
+            once(console, Pattern.compile("uploads=&x-coffer-key"), route -> {
+                limitTo(12);
+                route.resume();
+            });
+            console.button("Try again").click();
+            assertThat(console.text("The quota has no room for this file.")).isVisible();
+            assertThat(unfinishedUploads()).isZero();
+        }
+    }
+
+    private void limitTo(int mebibytes) {
+        assertThat(store.admin("PUT", "/v1/buckets/" + bucket + "/quota")
+                        .body("{\"bytes\":" + (mebibytes << 20) + "}")
+                        .send()
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void cancellingOrDiscardingAfterAReloadDeletesTheParts() throws Exception {
+        Path file = randomFile("left.bin", 9);
+        try (Console console = open()) {
+            Page page = console.page();
+            page.route(part(2), _ -> {});
+            page.waitForResponse(part(1), () -> choose(console, "Files", file));
+            console.button("Cancel left.bin").click();
+            page.waitForCondition(() -> unfinishedUploads() == 0);
+
+            page.waitForResponse(part(1), () -> choose(console, "Files", file));
+            page.onDialog(warning -> warning.accept());
+            page.reload();
+            assertThat(console.text("“left.bin” is unfinished")).isVisible();
+            assertThat(unfinishedUploads()).isOne();
+            console.button("Discard").click();
+            assertThat(console.button("Discard")).isHidden();
+            assertThat(unfinishedUploads()).isZero();
+        }
+    }
+
+    @Test
+    void thePageHashesIfNoWorkerLoads() throws Exception {
+        Path file = randomFile("plain.bin", 2);
+        try (Console console = open()) {
+            console.page().context().route(Pattern.compile("md5Worker"), Route::abort);
+            choose(console, "Files", file);
+            assertThat(console.text("1 file uploaded")).isVisible();
+        }
+        assertStored("plain.bin", file);
     }
 
     @Test
