@@ -1,10 +1,11 @@
-import { Box, Button, Group, Paper, Text } from "@mantine/core";
-import { ArrowRight, CircleCheck } from "lucide-react";
+import { ActionIcon, Box, Button, Code, Group, Paper, Text } from "@mantine/core";
+import { ArrowRight, BookOpen } from "lucide-react";
 import { useState } from "react";
-import { Link } from "react-router";
+import { Link, useLocation } from "react-router";
 import type { Schema } from "../api/admin";
 import { recoveryAddress } from "../buckets/useBuckets";
 import { AcknowledgeWeakenings } from "../security/AcknowledgeWeakenings";
+import { manualAt } from "../ui/manual";
 import { address } from "../ui/useParameter";
 import { State, Time, type Tone } from "../ui/values";
 import { t } from "./texts";
@@ -14,7 +15,7 @@ type Cause = Schema["ListedCause"];
 
 const SHOWN_AT_FIRST = 5;
 
-export const TONES: Record<Cause["severity"], Tone> = { CRITICAL: "bad", WARNING: "warning", NOTICE: "neutral" };
+const TONES: Record<Cause["severity"], Tone> = { CRITICAL: "bad", WARNING: "warning", NOTICE: "neutral" };
 
 const HARDWARE = { label: t.open.hardware, path: "/hardware" };
 const BACKUPS = { label: t.open.backups, path: "/backups" };
@@ -22,6 +23,7 @@ const BUCKETS = { label: t.open.buckets, path: "/buckets" };
 const CERTIFICATES = { label: t.open.certificates, path: "/system/certificates" };
 const EVENTS = { label: t.open.events, path: "/events" };
 const REPLICATION = { label: t.open.replication, path: "/replication" };
+const TIERS = { label: t.open.tiers, path: "/tiers" };
 const JOBS = { label: t.open.jobs, path: "/system/jobs" };
 
 /** The pages on which the remedies are applied. All other alarms concern the hardware. */
@@ -33,33 +35,36 @@ const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
   CERTIFICATE_EXPIRED: CERTIFICATES,
   CERTIFICATE_EXPIRING: CERTIFICATES,
   CERTIFICATE_ORDER_FAILED: CERTIFICATES,
+  CLASS_UNUSED: { label: t.open.protection, path: "/protection" },
   EVENTS_SET_ASIDE: EVENTS,
   JOB_FAILING: JOBS,
   JOB_LATE: JOBS,
-  METRICS_EXPOSED: { label: t.open.quotas, path: "/quotas" },
+  LOCKED_VERSIONS_EXPOSED: TIERS,
+  METRICS_EXPOSED: { label: t.open.settings, path: "/system/settings" },
   NO_BACKUP: BACKUPS,
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },
   REPLICATION_LEAVES_SITES: REPLICATION,
   ROOT_KEY_UNUSABLE: JOBS,
   SHARED_ADDRESS_CONFLICT: { ...HARDWARE, path: "/hardware/nodes" },
   SHARED_ADDRESS_UNHELD: { ...HARDWARE, path: "/hardware/nodes" },
-  TIER_OBJECTS_UNREADABLE: { label: t.open.tiers, path: "/tiers" },
+  TIER_OBJECTS_UNREADABLE: TIERS,
   WORK_STOPPED: BUCKETS,
   UPGRADE_UNFINISHED: { label: t.open.upgrade, path: "/system/upgrade" },
 };
 
-/** The pages that list stopped work, by the job with which the subject of its alarm begins. */
+/** The pages that list stopped work, by the job that the id of its alarm names. */
 const STOPS: Record<string, typeof HARDWARE> = {
   adoption: REPLICATION,
   "event-delivery": EVENTS,
   inventory: { label: t.open.inventories, path: "/inventories" },
+  pairing: { label: t.open.pair, path: "/pair" },
   replication: REPLICATION,
 };
 
 /** The subjects of these kinds say nothing that their titles do not. */
 const WITHOUT_SUBJECT: Cause["kind"][] = ["REPAIR_BLOCKED", "REBUILDING", "NO_REDUNDANCY", "NO_BACKUP"];
 
-export function pageOf({ kind, subject, remedy, diskId, nodeId }: Cause) {
+export function pageOf({ id, kind, subject, remedy, diskId, nodeId }: Cause) {
   if (kind === "UNUSUAL_LOSSES" || kind === "WINDOW_SHORTENING") {
     // Only the command in the remedy has the exact moment, and tells a deleted bucket from its successor.
     const [, bucket, at] = /'coffer admin bucket (?:rollback|window) (\S+) (?:--to ([^\s']+))?/.exec(remedy) ?? [];
@@ -69,9 +74,9 @@ export function pageOf({ kind, subject, remedy, diskId, nodeId }: Cause) {
     return { label: t.open.audit, path: address("/audit", { request: /--request ([^\s']+)/.exec(remedy)?.[1] }) };
   }
   if (kind === "HOST_DOWN" || kind === "HOST_IN_MAINTENANCE") {
-    return { label: t.open.host, path: address("/hardware", { host: nodeId }) };
+    return { label: t.open.host, path: address("/hardware", { host: subject }) };
   }
-  const stops = kind === "WORK_STOPPED" && STOPS[subject.split(" ")[0] ?? ""];
+  const stops = kind === "WORK_STOPPED" && STOPS[id.split(" ")[1] ?? ""];
   if (stops) return stops;
   const disk = diskId && { label: t.open.disk, path: address("/hardware", { disk: diskId }) };
   const node = nodeId && { label: t.open.node, path: address("/hardware", { node: nodeId }) };
@@ -83,14 +88,6 @@ export function Alarms({ causes, notices }: { causes: Cause[]; notices: Cause[] 
   const shown = [...(expanded ? causes : causes.slice(0, SHOWN_AT_FIRST)), ...notices];
   return (
     <Paper component="section" aria-label={t.alarms} withBorder className="alarms">
-      {causes.length === 0 && (
-        <Group gap="xs" px="md" py="sm" wrap="nowrap">
-          <CircleCheck color="var(--mantine-color-green-text)" />
-          <Text>
-            <b>{t.noAlarms}</b> {notices.length === 0 && t.noAlarmsText}
-          </Text>
-        </Group>
-      )}
       <ul>
         {shown.map((cause) => (
           <CauseItem key={cause.id} cause={cause} />
@@ -114,8 +111,16 @@ function Title({ of: { kind, subject } }: { of: Pick<Cause, "kind" | "subject"> 
   );
 }
 
+/** The server quotes commands, which are set as code. */
+const withCommands = (text: string) =>
+  text
+    .split(/'((?:coffer|admin|journalctl) [^']+)'/)
+    .map((part, at) => (at % 2 ? <Code key={part}>{part}</Code> : part));
+
 function CauseItem({ cause }: { cause: Cause }) {
   const { label, path } = pageOf(cause);
+  const { pathname } = useLocation();
+  const inManual = t.inManual(t.kinds[cause.kind]);
   return (
     <Group component="li" px="md" py="sm" gap="sm" align="flex-start">
       <Box miw={92}>
@@ -130,7 +135,7 @@ function CauseItem({ cause }: { cause: Cause }) {
         <Text>
           {cause.problem} {cause.impact}
         </Text>
-        <Text c="dimmed">{cause.remedy}</Text>
+        <Text c="dimmed">{withCommands(cause.remedy)}</Text>
         {cause.consequences.length > 0 && (
           <details>
             <summary>{t.consequences(cause.consequences.length)}</summary>
@@ -143,9 +148,23 @@ function CauseItem({ cause }: { cause: Cause }) {
         )}
       </Box>
       {cause.kind === "PROTECTION_WEAKENED" && <AcknowledgeWeakenings />}
-      <Button component={Link} to={path} variant="default" size="xs" rightSection={<ArrowRight />}>
-        {label}
-      </Button>
+      <ActionIcon
+        component="a"
+        href={manualAt(`operate/monitoring#alarms:~:text=${cause.kind}`)}
+        target="_blank"
+        variant="subtle"
+        color="gray"
+        size={30}
+        title={inManual}
+        aria-label={inManual}
+      >
+        <BookOpen />
+      </ActionIcon>
+      {path !== pathname && (
+        <Button component={Link} to={path} variant="default" size="xs" rightSection={<ArrowRight />}>
+          {label}
+        </Button>
+      )}
     </Group>
   );
 }

@@ -1,6 +1,7 @@
 import type { components, operations, paths } from "admin-api";
 import createClient from "openapi-fetch";
 import createQueries from "openapi-react-query";
+import { language } from "../language/catalogue";
 import { common } from "../ui/texts";
 import { base, Refusal, SESSION_HEADER, send } from "./http";
 
@@ -10,6 +11,7 @@ export type Schema = components["schemas"];
 export type RouteName = keyof operations;
 
 async function sendOrThrow(request: Request): Promise<Response> {
+  request.headers.set("x-coffer-language", language);
   const response = await send(request);
   if (response.ok) return response;
   const failure: Partial<Schema["Failure"]> = await response.json().catch(() => ({}));

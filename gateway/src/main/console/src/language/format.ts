@@ -52,4 +52,4 @@ export function relativeTime(moment: Moment): string {
 
 /** A remark of the server as a sentence. A name such as `gateway-1` at its beginning keeps its letter case. */
 export const sentence = (remark: string) =>
-  remark.replace(/^[a-z](?=[a-z]*[ :])/, (first) => first.toUpperCase()).replace(/[^.]$/, "$&.");
+  remark.replace(/^[a-z](?=[a-z']*[ ,]|[a-z]*: )/, (first) => first.toUpperCase()).replace(/[^.?!]$/, "$&.");

@@ -14,8 +14,8 @@ import { CircleCheck, CircleX } from "lucide-react";
 import { useState } from "react";
 import { useSearchParams } from "react-router";
 import { useAdmin } from "../api/admin";
+import { sentence } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
-import { asSentence } from "../ui/Failure";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { Facts } from "../ui/values";
@@ -191,7 +191,7 @@ function Answer({ body }: { body: ReturnType<typeof requestFor> }) {
             title={t.decisions[decision]}
           >
             <Text size="sm" className="wraps">
-              {asSentence(why)}
+              {sentence(why)}
             </Text>
           </Alert>
           <Facts

@@ -3,17 +3,41 @@ import { CircleAlert } from "lucide-react";
 import { lazy, Suspense, useState } from "react";
 import { useAdmin } from "../api/admin";
 import { BrokenResponse, isRefusal, type Permission } from "../api/http";
+import { sentence } from "../language/format";
 import { common } from "./texts";
 
 const Waiting = lazy(() => import("../security/Waiting"));
 
-/** The server's explanations often begin in lower case. Names of settings keep their spelling. */
-export const asSentence = (text: string) => text.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase());
+/** The headings of the common refusals, by their codes. The first match counts. */
+const HEADINGS: [RegExp, string][] = [
+  [/^(NoSuchBucket|BucketDeleted)$/, common.refusals.noBucket],
+  [/^NoSuch(Key|Version)$/, common.refusals.noFile],
+  [/^NoSuch|NotFound/, common.refusals.notFound],
+  [/^(AccessDenied|Forbidden)$/, common.refusals.denied],
+  [/^QuotaExceeded$/, common.refusals.quota],
+  [/^InsufficientStorage$/, common.refusals.full],
+  [/(Exists|Taken|OwnedByYou)$/, common.refusals.taken],
+  [/^BucketNotEmpty$/, common.refusals.notEmpty],
+  [/InUse$|^DeleteConflict$/, common.refusals.inUse],
+  [/^(SlowDown|Throttling|TooManyTries)$/, common.refusals.slowDown],
+  [/^ServiceUnavailable$/, common.refusals.unavailable],
+  [/^Invalid(Argument|BucketName)$|^Malformed/, common.refusals.invalid],
+];
+
+function headingOf(error: unknown): string {
+  if (!isRefusal(error)) return common.failed;
+  // S3 has no code of its own for a lock.
+  if (error.message.includes("protected by object lock")) return common.refusals.locked;
+  // In the admin API, this code stands for an encryption key.
+  if (error.code === "NoSuchKey" && !error.permission) return common.refusals.notFound;
+  const known = HEADINGS.find(([codes]) => codes.test(error.code));
+  return known?.[1] ?? (error.status < 500 ? common.refused : common.failed);
+}
 
 /** The cause of a failure as one sentence. */
 export function causeOf(error: unknown): string {
   if (isRefusal(error)) {
-    return error.code ? asSentence(error.message) : common.answeredWith(error.status);
+    return error.code ? sentence(error.message) : common.answeredWith(error.status);
   }
   if (error instanceof BrokenResponse) return common.brokenResponse;
   if (error instanceof TypeError && /fetch|network|load failed/i.test(error.message)) return common.unreachable;
@@ -32,9 +56,9 @@ export function Failure({ error, retry }: { error: unknown; retry?: () => unknow
     );
   }
   const denied = refusal?.status === 403 && refusal.code !== "QuotaExceeded" ? refusal.permission : undefined;
-  const title = refusal && refusal.status < 500 ? common.refused : common.failed;
+
   return (
-    <Alert color="red" icon={<CircleAlert />} title={title}>
+    <Alert color="red" icon={<CircleAlert />} title={headingOf(error)}>
       <Stack gap="xs" className="wraps">
         <Text size="sm">{causeOf(error)}</Text>
         {denied && asked && <Explanation permission={denied} />}
@@ -83,7 +107,7 @@ function Explanation({ permission }: { permission: Permission }) {
   const why = data?.decision === "ALLOWED" ? common.allowedByPolicies : data?.why;
   return (
     <Text size="sm" fw={500}>
-      {error ? causeOf(error) : asSentence(why ?? common.loading)}
+      {error ? causeOf(error) : why ? sentence(why) : common.loading}
     </Text>
   );
 }

@@ -3,14 +3,14 @@ import type { en } from "./en";
 
 export const de: typeof en = {
   alarms: "Alarme",
-  noAlarms: "Keine Alarme.",
-  noAlarmsText: "Es besteht kein Handlungsbedarf.",
   stateUnknown: "Der Zustand des Clusters ist unbekannt",
   stateUnknownText:
     "Der Server antwortet nicht oder erreicht die Metadaten nicht; Anfragen schlagen daher womöglich fehl. Starten Sie ausgefallene Metaserver, und prüfen Sie deren Protokolle und das Netz. Diese Seite versucht es weiter.",
   showAll: (alarms) => `Alle ${count(alarms)} Alarme anzeigen`,
   consequences: (alarms) => (alarms === 1 ? "1 Folge" : `${count(alarms)} Folgen`),
   showFewer: "Weniger anzeigen",
+  metaservers: "Metaserver",
+  inManual: (kind: string) => `${kind} im Handbuch`,
   severities: { CRITICAL: "Kritisch", WARNING: "Warnung", NOTICE: "Hinweis" },
   kinds: {
     METADATA_UNREACHABLE: "Metadaten nicht erreichbar",
@@ -75,6 +75,9 @@ export const de: typeof en = {
     UPGRADE_UNFINISHED: "Upgrade nicht abgeschlossen",
   },
   open: {
+    protection: "Zur Datensicherheit",
+    pair: "Zum zweiten Standort",
+    settings: "Zu den Einstellungen",
     security: "Zu den Anträgen",
     audit: "Zum Audit-Protokoll",
     host: "Host öffnen",

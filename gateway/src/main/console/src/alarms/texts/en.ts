@@ -2,14 +2,14 @@ import { count } from "../../language/format";
 
 export const en = {
   alarms: "Alarms",
-  noAlarms: "No alarms.",
-  noAlarmsText: "Nothing needs your attention.",
   stateUnknown: "The state of the cluster is unknown",
   stateUnknownText:
     "The server does not answer, or cannot reach the metadata, so requests may be failing. Start the metaservers that are down, and check their logs and the network. This page keeps trying.",
   showAll: (alarms: number) => `Show all ${count(alarms)} alarms`,
   consequences: (alarms: number) => (alarms === 1 ? "1 consequence" : `${count(alarms)} consequences`),
   showFewer: "Show fewer",
+  metaservers: "metaservers",
+  inManual: (kind: string) => `${kind} in the manual`,
   severities: { CRITICAL: "Critical", WARNING: "Warning", NOTICE: "Notice" },
   kinds: {
     METADATA_UNREACHABLE: "Metadata unreachable",
@@ -74,6 +74,9 @@ export const en = {
     UPGRADE_UNFINISHED: "Upgrade unfinished",
   },
   open: {
+    protection: "Go to Protection",
+    pair: "Go to Second site",
+    settings: "Go to Settings",
     security: "Go to Security",
     audit: "Go to Audit log",
     host: "Open the host",

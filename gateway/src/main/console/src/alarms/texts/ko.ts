@@ -3,14 +3,14 @@ import type { en } from "./en";
 
 export const ko: typeof en = {
   alarms: "경보",
-  noAlarms: "경보가 없습니다.",
-  noAlarmsText: "조치가 필요한 항목이 없습니다.",
   stateUnknown: "클러스터 상태를 알 수 없습니다",
   stateUnknownText:
     "서버가 응답하지 않거나 메타데이터에 연결할 수 없어 요청이 실패할 수 있습니다. 중지된 메타서버를 시작하고 로그와 네트워크를 확인하세요. 이 페이지는 계속 다시 시도합니다.",
   showAll: (alarms) => `경보 ${count(alarms)}건 모두 보기`,
   consequences: (alarms) => `파생 경보 ${count(alarms)}건`,
   showFewer: "간단히 보기",
+  metaservers: "메타서버",
+  inManual: (kind: string) => `설명서에서 ${kind} 보기`,
   severities: { CRITICAL: "심각", WARNING: "경고", NOTICE: "참고" },
   kinds: {
     METADATA_UNREACHABLE: "메타데이터 연결 불가",
@@ -75,6 +75,9 @@ export const ko: typeof en = {
     UPGRADE_UNFINISHED: "업그레이드 미완료",
   },
   open: {
+    protection: "데이터 보호 보기",
+    pair: "두 번째 사이트 보기",
+    settings: "설정 보기",
     security: "보안으로 이동",
     audit: "감사 로그로 이동",
     host: "호스트 열기",

@@ -56,7 +56,8 @@ final class DeadHostIT {
             assertThat(store.adminRequest("GET", "/metrics").send().text())
                     .contains("coffer_alarm_causes{kind=\"host_down\",severity=\"warning\",subject=\"node-3\"} 1");
 
-            try (Console console = CHROMIUM.signedIn(store)) {
+            try (Console console = CHROMIUM.signedIn(store);
+                    Console german = CHROMIUM.open(store.adminEndpoint(), options -> options.setLocale("de-DE"))) {
                 console.go("/overview");
                 Locator alarms = console.find(AriaRole.REGION, "Alarms");
                 assertThat(alarms).containsText("The host node-3 has been down since");
@@ -75,6 +76,7 @@ final class DeadHostIT {
                 assertThat(console.find(AriaRole.REGION, "node-1"))
                         .containsText(Pattern.compile("Healthy.*[KM]iB of data"));
 
+                readInGerman(german.signIn(store.accessKey(), store.secretKey()));
                 replaceAndCancel(console, cluster);
 
                 cluster.kill("node-2");
@@ -82,6 +84,8 @@ final class DeadHostIT {
                 await().untilAsserted(() ->
                         assertThatThrownBy(() -> cluster.admin(0, "status")).hasMessageContaining(silent));
                 assertThat(console.text(silent)).isVisible();
+                assertThat(german.text("Von node-2-metaserver und node-3-metaserver kommt keine Antwort."))
+                        .isVisible();
             }
         }
     }
@@ -101,6 +105,13 @@ final class DeadHostIT {
         assertThat(console.button("Drain")).isVisible();
         assertThat(task(cluster)).isEmpty();
         console.button("Close").click();
+    }
+
+    private static void readInGerman(Console german) {
+        Locator alarms = german.go("/overview").find(AriaRole.REGION, "Alarme");
+        assertThat(alarms).containsText("Der Host node-3 ist seit");
+        assertThat(alarms).containsText("weil die anderen Platten keinen Platz dafür bieten");
+        assertThat(german.link("Host öffnen")).hasAttribute("href", "#/hardware?host=node-3");
     }
 
     private static String task(ClusterProcesses cluster) throws Exception {

@@ -70,8 +70,8 @@ final class OverviewIT {
                     .filter(one -> one.path("kind").asString().equals("DISK_MISSING"))
                     .findFirst()
                     .orElseThrow();
-            assertThat(missing).containsText(alarm.path("remedy").asString());
-            missing.getByRole(AriaRole.LINK).click();
+            assertThat(missing).containsText(alarm.path("remedy").asString().replace("'", ""));
+            missing.getByRole(AriaRole.LINK).last().click();
             assertThat(console.page().url())
                     .endsWith("#/hardware?disk=" + alarm.path("diskId").asString());
         }

@@ -133,25 +133,21 @@ final class BucketPermissions implements ResourceRules {
         return switch (hindrance) {
             case DELETED -> "the bucket of this view is deleted, so only its own account can read the view";
             case RESTRICTED ->
-                "the bucket's policy is public, and a public-access block (RestrictPublicBuckets) of the bucket"
-                        + " or of its owner's account, or s3.public-access, lets nobody in but the owner";
+                "the bucket's policy is public, but public access is blocked for the bucket, its account or the store, so only its owner gets in";
             case OBJECT_OF_ANOTHER ->
-                "the object belongs to another account than its bucket, and that hasn't granted " + action;
+                "the object belongs to a different account than its bucket, and that account has not allowed " + action;
             case PUBLIC_GRANT_IGNORED ->
-                nothingAllows(action)
-                        + ", a public-access block (IgnorePublicAcls) or s3.public-access has a public grant ignored";
+                nothingAllows(action) + "; an access list for everybody is ignored, because public access is blocked";
             case NONE -> nothingAllows(action);
         };
     }
 
     private String nothingAllows(String action) {
         String grants = lists != AclMode.DISABLED
-                ? "no grant allows it"
-                : "grants don't count ("
-                        + (isEnforced(bucket) ? "object ownership BucketOwnerEnforced" : "s3.acl-mode")
-                        + ")";
+                ? "no access list allows it"
+                : "access lists are switched off " + (isEnforced(bucket) ? "in its settings" : "by an administrator");
         return "nothing allows " + action + ": the bucket belongs to account " + bucket.owner() + ", "
-                + (policy == null ? "it has no policy" : "no statement of its policy allows it") + ", " + grants;
+                + (policy == null ? "it has no policy" : "no statement of its policy allows it") + ", and " + grants;
     }
 
     /** Whether only the object's owner can grant this action, and that owner is not the bucket's. */

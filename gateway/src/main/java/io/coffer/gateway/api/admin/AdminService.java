@@ -16,6 +16,7 @@ import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Ticket;
 import io.coffer.gateway.api.admin.identity.SecondFactorRoutes;
+import io.coffer.gateway.api.admin.language.Language;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -169,6 +170,7 @@ public final class AdminService implements ExchangeHandler {
                                 .showsMetricsTo(exchange.peer().address().getAddress())
                 ? parts.outage()
                         .get()
+                        .map(Language.of(exchange.head().headers())::sentences)
                         .map(text -> new AdminException(503, e.error().code(), text))
                 : Optional.empty();
     }

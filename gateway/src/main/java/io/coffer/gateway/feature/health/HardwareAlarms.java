@@ -45,7 +45,7 @@ final class HardwareAlarms {
         boolean lost = node.state() == Node.State.LOST;
         String problem = "The " + role + (lost ? " does not respond and counts as lost." : " does not respond.");
         String otherwise = node.role() == Node.Role.DATASERVER && !lost
-                ? "mark it as lost, so that its data are rebuilt now."
+                ? "mark it as lost, so that its data are rebuilt if other disks have a place for them."
                 : "remove it from the cluster.";
         alarms.add(AlarmKind.NODE_DOWN
                 .of(Wording.of(node), problem, "Start it again. If it will not return, " + otherwise)

@@ -113,7 +113,7 @@ final class AuthorizerTest {
     void anOperatorIsToldWhatRefusedARequest() throws RequestException {
         assertThat(whyNot(OTHER, BUCKET, "s3:GetObject"))
                 .isEqualTo("nothing allows s3:GetObject: the bucket belongs to account " + AuthFixture.ACCOUNT.id()
-                        + ", it has no policy, grants don't count (object ownership BucketOwnerEnforced)");
+                        + ", it has no policy, and access lists are switched off in its settings");
         resources.policyOf("bucket", """
                 {"Statement":[
                  {"Effect":"Allow","Principal":"*","Action":"s3:GetObject","Resource":"arn:aws:s3:::bucket/*"},
@@ -124,7 +124,7 @@ final class AuthorizerTest {
         assertThat(whyNot(OTHER, BUCKET, "s3:PutObject")).contains("no statement of its policy allows it");
         assertThat(whyNot(OTHER, BUCKET, "s3:GetObject")).isEmpty();
         resources.accountBlock = new PublicAccessBlock(false, false, false, true);
-        assertThat(whyNot(OTHER, BUCKET, "s3:GetObject")).contains("RestrictPublicBuckets");
+        assertThat(whyNot(OTHER, BUCKET, "s3:GetObject")).contains("public access is blocked");
         assertThat(whyNot(Identity.ANONYMOUS, null, "s3:CreateBucket")).contains("only signed requests");
     }
 

@@ -29,6 +29,7 @@ import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.settings.Profiles;
+import io.coffer.gateway.api.admin.language.Translations;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.api.s3.S3Settings;
 import io.coffer.gateway.core.audit.AuditEvent;
@@ -70,6 +71,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -252,7 +254,11 @@ abstract class AdminFixture {
         FakeExchange exchange = run(method, target, body);
         assertThat(exchange.status()).as(exchange.text()).isEqualTo(200);
         assertThat(exchange.headers().first("Content-Type")).isEqualTo("application/json");
-        return JsonMapper.shared().readTree(exchange.text());
+        JsonNode answer = JsonMapper.shared().readTree(exchange.text());
+        if (Set.of("/v1/health", "/v1/status").contains(target)) {
+            Translations.check(answer);
+        }
+        return answer;
     }
 
     void refused(FakeExchange exchange, int status, String code) {

@@ -428,7 +428,7 @@ final class AlarmsTest extends AdminFixture {
     @Test
     void stoppedWorkLeadsToItsStatus() throws Exception {
         NamedValue.ofText(metadata, ValueNames.JOB_REPORT + GATEWAY)
-                .update(_ -> "1\nevent-delivery\tIDLE\t1\t0\t0\t0\t0\t\t0\tThe work waits.\n");
+                .update(_ -> "1\nevent-delivery\tIDLE\t1\t0\t0\t0\t0\t\t0\tThe work for the bucket logs waits.\n");
         assertThat(expect(AlarmKind.WORK_STOPPED).get("remedy").asString()).contains("'coffer admin event backlog'");
     }
 

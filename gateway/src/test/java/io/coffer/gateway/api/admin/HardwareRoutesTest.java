@@ -90,7 +90,8 @@ final class HardwareRoutesTest extends AdminFixture {
     }
 
     private static DriveHealth failing(Drive drive) {
-        return new DriveHealth(drive, Condition.FAILING, "it is worn", 1, OptionalInt.empty(), List.of(), false);
+        return new DriveHealth(
+                drive, Condition.FAILING, "it predicts its own failure", 1, OptionalInt.empty(), List.of(), false);
     }
 
     @Test
@@ -173,14 +174,14 @@ final class HardwareRoutesTest extends AdminFixture {
                 "the agent is late");
         assertThat(alarms("DISK_FAILING"))
                 .containsExactly(
-                        "/disks/1 on data: SMART warns of the drive (ST4000, serial number Z1Z0, bay 5): it is worn.",
-                        "sda on data: SMART warns of the drive (Boot, serial number B1): it is worn.");
+                        "/disks/1 on data: SMART warns of the drive (ST4000, serial number Z1Z0, bay 5): it predicts its own failure.",
+                        "sda on data: SMART warns of the drive (Boot, serial number B1): it predicts its own failure.");
         assertThat(alarms("CHASSIS_FAULT"))
                 .containsExactly("Fan 2 on data: The management controller reports a critical state (0 RPM).");
         assertThat(alarms("HARDWARE_UNMONITORED")).containsExactly("data: The agent is late.");
         assertThat(first("disks").get("smart").asString()).isEqualTo("FAILING");
         assertThat(first("disks").get("state").asString()).isEqualTo("HEALTHY");
-        assertThat(first("drives").get("reason").asString()).isEqualTo("it is worn");
+        assertThat(first("drives").get("reason").asString()).isEqualTo("it predicts its own failure");
         assertThat(first("sensors").get("reading").asString()).isEqualTo("0 RPM");
 
         map(Node.State.UP, Disk.State.FAILED);

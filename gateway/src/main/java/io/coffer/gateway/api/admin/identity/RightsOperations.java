@@ -115,7 +115,8 @@ final class RightsOperations {
         if (verdict.isAllowed() && bucket != null && isKeptOut(subject.who(), bucket)) {
             String why = "the bucket's policy is public, so it lets no other account in: "
                     + resources.switches(bucket).explain(Switch.PUBLIC_ACCESS);
-            return new Explanation(Decision.IMPLICIT_DENY, why, principal, action, arn, "");
+            return new Explanation(
+                    Decision.IMPLICIT_DENY, request.language().sentences(why), principal, action, arn, "");
         }
         Decision decision = Decision.valueOf(verdict.outcome().name());
         if (decision == Decision.IMPLICIT_DENY
@@ -123,7 +124,13 @@ final class RightsOperations {
                 && !facts.containsKey("s3:prefix")) {
             note += " This is about the whole bucket. To ask about a folder, give s3:prefix=FOLDER/ as context.";
         }
-        return new Explanation(decision, verdict.why(), principal, action, arn, note.strip());
+        return new Explanation(
+                decision,
+                request.language().sentences(verdict.why()),
+                principal,
+                action,
+                arn,
+                request.language().sentences(note.strip()));
     }
 
     private boolean isKeptOut(Principal who, Bucket bucket) throws RequestException {

@@ -68,12 +68,12 @@ final class HealthOperations {
         ClusterHealth.Checked checked = health.check();
         Verdict verdict = checked.verdict();
         return new HealthReport(
-                ListedAlarm.of(verdict),
+                ListedAlarm.of(verdict, request.language()),
                 ToleratedFailures.of(verdict),
                 checked.findings().map(CapacityReport::of).orElse(null),
                 verdict.summary(),
-                ListedCause.of(verdict.causes()),
-                ListedCause.of(verdict.notices()));
+                ListedCause.of(verdict.causes(), request.language()),
+                ListedCause.of(verdict.notices(), request.language()));
     }
 
     Page<ListedCertificate> certificates(AdminRequest request) throws RefusedException, RequestException {

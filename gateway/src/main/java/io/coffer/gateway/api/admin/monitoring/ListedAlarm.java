@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.monitoring;
 
+import io.coffer.gateway.api.admin.language.Language;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
@@ -27,21 +28,21 @@ public record ListedAlarm(
 
         @Meaning("The id of the first cause or notice that has it.")
         String cause) {
-    public static List<ListedAlarm> of(Verdict verdict) {
+    public static List<ListedAlarm> of(Verdict verdict, Language language) {
         Map<Alarm, String> causes = new HashMap<>();
         verdict.all().forEach(cause -> cause.alarms().forEach(alarm -> causes.putIfAbsent(alarm, cause.id())));
         return verdict.alarms().stream()
-                .map(alarm -> of(alarm, Objects.requireNonNull(causes.get(alarm))))
+                .map(alarm -> of(alarm, Objects.requireNonNull(causes.get(alarm)), language))
                 .toList();
     }
 
-    static ListedAlarm of(Alarm alarm, String cause) {
+    static ListedAlarm of(Alarm alarm, String cause, Language language) {
         return new ListedAlarm(
                 alarm.kind(),
                 alarm.kind().severity(),
-                alarm.subject(),
-                alarm.problem(),
-                alarm.remedy(),
+                language.subject(alarm.subject()),
+                language.sentences(alarm.problem()),
+                language.sentences(alarm.remedy()),
                 Objects.toString(alarm.node(), ""),
                 Objects.toString(alarm.disk(), ""),
                 cause);

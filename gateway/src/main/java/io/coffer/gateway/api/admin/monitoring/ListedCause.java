@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.monitoring;
 
+import io.coffer.gateway.api.admin.language.Language;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.feature.health.AlarmKind;
@@ -33,21 +34,21 @@ public record ListedCause(
 
         @Meaning("Empty unless it concerns one disk.") String diskId,
         @Meaning("The alarms that follow from it.") List<ListedAlarm> consequences) {
-    public static List<ListedCause> of(List<Cause> causes) {
+    public static List<ListedCause> of(List<Cause> causes, Language language) {
         return causes.stream()
                 .map(cause -> new ListedCause(
                         cause.id(),
                         cause.kind(),
                         cause.severity(),
-                        cause.subject(),
+                        language.subject(cause.subject()),
                         Times.textOrNever(cause.sinceMillis()),
-                        cause.problem(),
-                        cause.impact(),
-                        cause.remedy(),
+                        language.sentences(cause.problem()),
+                        language.sentences(cause.impact()),
+                        language.sentences(cause.remedy()),
                         Objects.toString(cause.node(), ""),
                         Objects.toString(cause.disk(), ""),
                         cause.consequences().stream()
-                                .map(alarm -> ListedAlarm.of(alarm, cause.id()))
+                                .map(alarm -> ListedAlarm.of(alarm, cause.id(), language))
                                 .toList()))
                 .toList();
     }

@@ -8,6 +8,7 @@ import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.access.safeguard.GuardedCall;
 import io.coffer.gateway.access.safeguard.Safeguards;
+import io.coffer.gateway.api.admin.language.Language;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.error.RequestException;
@@ -187,6 +188,10 @@ public final class AdminRequest {
     /** The request as its signature was checked, for decisions that S3's rules take. */
     public Request signed() {
         return http;
+    }
+
+    public Language language() {
+        return Language.of(http.headers());
     }
 
     public Browser browser() {
