@@ -122,7 +122,14 @@ final class AdminRoutes {
         routes.addAll(PairRoutes.of(store.remotes, features.pairs));
         routes.addAll(InspectionRoutes.of(admin, reach, features.inspection));
         routes.addAll(SupportRoutes.of(admin, routes, features.inspection, settings.version()));
-        routes.addAll(ClusterRoutes.of(admin, own, features.verifier, features.backups, features.health, store.tiers));
+        routes.addAll(ClusterRoutes.of(
+                admin,
+                own,
+                features.verifier,
+                features.backups,
+                features.inspection.peers(),
+                features.health,
+                store.tiers));
         routes.addAll(SplitRoutes.of(admin, reach));
         List<Route> rollbacks = RollbackRoutes.of(
                 admin,

@@ -12,7 +12,6 @@ import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
-import io.coffer.common.relay.Relay;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.browser.ClientAddresses;
@@ -54,6 +53,7 @@ import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.metadata.RequestDeadline;
 import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.peer.Peers;
 import io.coffer.gateway.store.tier.LockSettings;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -347,7 +347,7 @@ public final class Gateway implements Measured {
     }
 
     /** Answers the questions of other nodes about this one's audit log, requests and rate limits. */
-    public Relay.Responder responder() {
+    public Peers peers() {
         return features.inspection.peers();
     }
 

@@ -2,12 +2,15 @@ package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.BackupKey;
+import io.coffer.common.backup.BackupOwner;
+import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.backup.job.BackupOrder;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.ReadOnlyException;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.time.WallClock;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.File;
 import java.io.IOException;
@@ -100,6 +103,12 @@ public record BackupPlace(String location, String key, Access access) {
     /** Opens it; the caller closes it. */
     public BackupTarget open() throws IOException {
         return S3Location.isS3(location) ? bucket() : directory();
+    }
+
+    /** Opens the backups of any cluster, because the key entitles its holder to mark and delete them. */
+    public BackupRepository toChange(BackupTarget target) throws IOException {
+        BackupOwner owner = BackupRepository.openToRead(target, backupKey()).owner();
+        return BackupRepository.open(target, backupKey(), owner, WallClock.SYSTEM);
     }
 
     private BackupTarget bucket() throws BackupException {

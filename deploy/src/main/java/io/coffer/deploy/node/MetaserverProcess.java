@@ -147,7 +147,8 @@ public final class MetaserverProcess implements RoleProcess {
             role.startBackups(
                     gateway,
                     List.of(config.node().directory()),
-                    () -> new TreeMap<>(Map.of(BackupSource.CLUSTER_KEY, key.bytes())));
+                    () -> new TreeMap<>(Map.of(BackupSource.CLUSTER_KEY, key.bytes())),
+                    (backup, states) -> ClusterRestore.Secrets.of(backup, states, context.random()));
             this.admin = gateway.serveAdminOnly();
             resources.add(environment.local().offer(context.node(), context.metrics()));
             environment.local().joined(node, metadata);

@@ -163,7 +163,7 @@ public final class GatewayRole {
         context.metrics().observe(gateway);
         resources.add(
                 homeWriters.apply(gateway.startJobs(context.scheduler(), context.node(), home, settings.packAfter())));
-        resources.add(relay.listen(context.scheduler(), gateway.responder()));
+        resources.add(relay.listen(context.scheduler(), gateway.peers()));
         GatewayEndpoints endpoints = new GatewayEndpoints(
                 settings.s3(),
                 settings.admin(),
@@ -185,7 +185,7 @@ public final class GatewayRole {
         context.resources().add(context.scheduler().start(gateway.identities().jobs()));
         context.resources().add(context.scheduler().start(gateway.certificates().job(context.node())));
         context.resources().add(gateway.startServingJobs(context.scheduler(), Node.Role.METASERVER));
-        context.resources().add(relay.listen(context.scheduler(), gateway.responder()));
+        context.resources().add(relay.listen(context.scheduler(), gateway.peers()));
         context.resources().add(gateway.settings().start(context.scheduler()));
         return Endpoints.listenAdmin(
                 context,

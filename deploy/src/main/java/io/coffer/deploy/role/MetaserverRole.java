@@ -3,14 +3,19 @@ package io.coffer.deploy.role;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.time.Ticker;
+import io.coffer.deploy.backup.BackupProof;
+import io.coffer.deploy.backup.BackupShelf;
 import io.coffer.deploy.backup.BackupSource;
 import io.coffer.deploy.backup.BackupWorker;
 import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.deploy.config.ServerConfig;
+import io.coffer.gateway.feature.inspect.StoredBackups;
+import io.coffer.gateway.store.peer.Peers;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.background.Background;
 import io.coffer.metaserver.background.BackupRetention;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +59,26 @@ public final class MetaserverRole {
      *
      * @param directories the directories of the process, which must not receive a backup
      * @param files the files that a restore needs besides the metadata groups
+     * @param check verifies those files in a backup
      */
-    public void startBackups(GatewayRole admin, List<String> directories, BackupSource.Belongings files) {
+    public void startBackups(
+            GatewayRole admin, List<String> directories, BackupSource.Belongings files, BackupProof.Check check) {
+        BackupProof.Check ofOwnKind = (backup, states) -> {
+            if (backup.isOfSingleNode() != map.get().groups().isEmpty()) {
+                throw new IOException("it is of another kind of deployment: run 'coffer admin backup verify'");
+            }
+            check.verify(backup, states);
+        };
+        BackupShelf shelf =
+                context.resources().add(new BackupShelf(admin.gateway().backups(), ofOwnKind, context.clock()));
+        admin.gateway()
+                .peers()
+                .serve(new Peers.Topic<>(
+                        StoredBackups.TOPIC,
+                        String.class,
+                        StoredBackups.class,
+                        shelf::answer,
+                        Thread::startVirtualThread));
         BackupSource source = new BackupSource(
                 meta,
                 new MetaServerIdentity(context.cluster(), context.node()),

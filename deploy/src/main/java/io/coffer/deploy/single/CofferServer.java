@@ -212,7 +212,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             }
             resources.add(MetadataMarks.start(meta, directories.all()));
             directories.founded();
-            metaserver.startBackups(gateway, paths, storeKeys::belongings);
+            metaserver.startBackups(gateway, paths, storeKeys::belongings, StoreRestore::verify);
             this.endpoints = gateway.listen(storeKeys.files(), HungDirectory::withDeadline);
             declared.apply(context, gateway.gateway(), key);
             gateway.logStartNotes();

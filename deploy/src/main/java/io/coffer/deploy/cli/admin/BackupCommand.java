@@ -1,14 +1,12 @@
 package io.coffer.deploy.cli.admin;
 
 import io.coffer.common.backup.BackupListing;
-import io.coffer.common.backup.BackupOwner;
 import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.backup.ExpiryRule;
 import io.coffer.common.backup.job.BackupSchedule;
-import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.backup.BackupOptions;
 import io.coffer.deploy.backup.BackupPlace;
@@ -281,7 +279,7 @@ final class BackupCommand extends Noun {
         return in(place, target -> {
             BackupProof proof = new BackupProof(target, scratch, RestoreCommand::verify);
             // It marks what is damaged, so that the next backup stores those bytes again.
-            BackupRepository repository = toChange(target, place);
+            BackupRepository repository = place.toChange(target);
             BackupListing listing = repository.list();
             if (id.isEmpty() && !listing.unreadable().isEmpty()) {
                 throw new IOException(listing.unreadable().firstEntry().getValue());
@@ -326,7 +324,7 @@ final class BackupCommand extends Noun {
             throws AdminFailure, IOException {
         confirmation.ask(admin, "Delete the backup " + id + " in " + location + "?");
         BackupPlace place = options.at(location);
-        return in(place, target -> toChange(target, place).delete(id));
+        return in(place, target -> place.toChange(target).delete(id));
     }
 
     @Command(
@@ -343,19 +341,12 @@ final class BackupCommand extends Noun {
         BackupPlace place = options.at(location);
         return in(place, target -> {
             admin.progress("Deleting expired backups");
-            List<String> expired = List.copyOf(toChange(target, place).expire(rule));
+            List<String> expired = List.copyOf(place.toChange(target).expire(rule));
             if (admin.printsJson()) {
                 admin.print(JsonMapper.shared().createObjectNode().putPOJO("deleted", expired));
             } else {
                 expired.forEach(one -> admin.print(one + " is deleted"));
             }
         });
-    }
-
-    /** Whosever they are: who has the key may delete them. */
-    private static BackupRepository toChange(BackupTarget target, BackupPlace place) throws IOException {
-        BackupOwner owner =
-                BackupRepository.openToRead(target, place.backupKey()).owner();
-        return BackupRepository.open(target, place.backupKey(), owner, WallClock.SYSTEM);
     }
 }

@@ -189,6 +189,13 @@ public final class BrowserSessions {
                 .orElseThrow(() -> new RequestException(RequestError.NOT_SIGNED_IN));
     }
 
+    /** Whether a token is genuine and past its time. A forged or revoked one is not. */
+    public boolean hasExpired(String token) {
+        return tokens.open(token, SessionTokens.Use.BROWSER)
+                .filter(session -> clock.millis() >= session.expiresMillis())
+                .isPresent();
+    }
+
     private boolean belongsTo(String token, @Nullable String id) {
         return tokens.open(token, SessionTokens.Use.BROWSER)
                 .filter(session -> session.accessKey().equals(id))

@@ -19,6 +19,7 @@ public interface RequestObserver {
      * @param received bytes of the body that were read
      * @param sent bytes of the body that were sent
      * @param complete whether the whole response was handed to the network
+     * @param claimed the access key that the sender has named without proving it; empty for none
      */
     record Answered(
             String requestId,
@@ -33,5 +34,6 @@ public interface RequestObserver {
             long received,
             long sent,
             long nanos,
-            boolean complete) {}
+            boolean complete,
+            String claimed) {}
 }

@@ -9,8 +9,10 @@ import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.Browser;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.store.payload.PayloadCheck;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,6 +35,16 @@ record AdminSenders(AdminService.Parts parts) {
         SignedIn session = parts.browsers().require(request, secure);
         browser.uses(session);
         return new Authentication(session.identity(), PayloadCheck.UNSIGNED, Authenticator.ofSession(headers));
+    }
+
+    /** Whether a request without a session is that of the sign-in page, or the polling of a page whose session has run out. */
+    boolean isIdlePage(Exchange exchange, Route route) {
+        List<String> tokens = parts.browsers()
+                .cookie()
+                .in(exchange.head().headers(), exchange.peer().secure());
+        return tokens.isEmpty()
+                ? route.name().equals("GetSession")
+                : tokens.stream().allMatch(parts.browsers()::hasExpired);
     }
 
     /** Links, pictures and videos cannot send a header. A proxy may have asked the browser for a password of its own. */

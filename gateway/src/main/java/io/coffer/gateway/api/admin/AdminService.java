@@ -140,17 +140,20 @@ public final class AdminService implements ExchangeHandler {
         AuditNotes audit = new AuditNotes(
                 parts.audit(),
                 AuditEvent.begin(
-                        AuditEvent.Api.ADMIN,
-                        requestId,
-                        parts.clock().millis(),
-                        exchange.peer().address()));
+                                AuditEvent.Api.ADMIN,
+                                requestId,
+                                parts.clock().millis(),
+                                exchange.peer().address())
+                        .operation(exchange.head().method()));
         Answer answer;
         try {
             answer = answer(exchange, requestId, audit, ticket);
             ticket.answerWith(answer.body(), exchange.peer().address().getAddress());
         } catch (AdminException | RequestException | RefusedException | IOException | RuntimeException e) {
             AdminException refusal = outage(e, exchange).orElseGet(() -> refusal(e));
-            audit.refused(refusal, e);
+            if (!audit.isEveryday(refusal, route -> senders.isIdlePage(exchange, route))) {
+                audit.refused(refusal, e);
+            }
             answer = Answer.json(refusal.status(), Failure.of(refusal, requestId));
         }
         ticket.endTurn();

@@ -8,10 +8,12 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.audit.Redaction;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,10 @@ final class AuditNotes {
 
     /** The member of a body with the id of a key at another store. A request that fails may have the secret there, of any length. */
     private static final String FOREIGN_KEY = "accessKey";
+
+    /** These codes only tell a permitted reader that something has not been set up or started. */
+    private static final Set<String> NOT_SET_UP =
+            Set.of("NoSuchAdoption", "NoSuchBackup", "NoSuchRollback", "NoSuchSchedule", "NoSuchVerification");
 
     private static final int SHORTEST_SECRET = 8;
     private static final int FIRST_SERVER_ERROR = 500;
@@ -78,6 +84,15 @@ final class AuditNotes {
 
     private void describe(AdminRequest request) {
         request.auditedValues().forEach(event::detail);
+    }
+
+    /** Whether an error is an everyday answer, which is not recorded. That of a change, a download or a sign-in never is. */
+    boolean isEveryday(AdminException error, Predicate<Route> idlePage) {
+        if (route == null || route.isAudited()) {
+            return false;
+        }
+        return NOT_SET_UP.contains(error.code())
+                || (error.code().equals(RequestError.NOT_SIGNED_IN.code()) && idlePage.test(route));
     }
 
     /** @param cause may know a reason for the operator that says more than the client is told */

@@ -125,6 +125,7 @@ public final class KeystoneService implements FrontEnd {
                         id,
                         clock.millis(),
                         exchange.peer().address())
+                .operation(exchange.head().method())
                 .target("/" + version.segment());
         try (Work.Scope scope = new Work(id).enter();
                 Ticket ticket = shares.ticket(exchange.transfer())) {

@@ -117,6 +117,7 @@ public final class MinioAdmin implements ExchangeHandler {
                         id,
                         parts.clock().millis(),
                         exchange.peer().address())
+                .operation(exchange.head().method())
                 .target(head.path());
         MinioException refusal;
         try {

@@ -25,6 +25,7 @@ final class Outcome {
     private @Nullable AccessQuestion question;
     private @Nullable String bucket;
     private String operation = NO_OPERATION;
+    private @Nullable String attempted;
     private Identity identity = Identity.ANONYMOUS;
     private @Nullable RequestException refusal;
     private @Nullable RequestException refusedPart;
@@ -131,6 +132,22 @@ final class Outcome {
 
     String operation() {
         return operation;
+    }
+
+    void attempted(String name) {
+        this.attempted = name;
+    }
+
+    /** The operation's name in the audit log, which a request has even if it was refused before it was routed. */
+    String auditedOperation() {
+        return attempted == null ? operation : attempted;
+    }
+
+    /** The access key that a sender has named without proving it; empty for none. */
+    String claimedKey() {
+        return refusal == null || identity instanceof Identity.Signed
+                ? ""
+                : refusal.details().getOrDefault("AWSAccessKeyId", "");
     }
 
     Identity identity() {

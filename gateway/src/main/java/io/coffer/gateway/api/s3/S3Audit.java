@@ -160,7 +160,7 @@ final class S3Audit {
     private AuditEvent.Builder begin(Outcome outcome, InetSocketAddress client) {
         return AuditEvent.begin(api, outcome.ids().requestId(), outcome.ids().nowMillis(), client)
                 .by(outcome.identity())
-                .operation(outcome.operation())
+                .operation(outcome.auditedOperation())
                 .target(outcome.target());
     }
 

@@ -285,7 +285,8 @@ public final class S3Service implements ExchangeHandler, Measured {
                 body.bytes(),
                 sent.bytes(),
                 nanos,
-                complete));
+                complete,
+                outcome.claimedKey()));
     }
 
     private static void describe(
@@ -323,8 +324,22 @@ public final class S3Service implements ExchangeHandler, Measured {
             }
             return response;
         } catch (RequestException | IOException | RuntimeException e) {
+            if (outcome.operation().equals(Outcome.NO_OPERATION)) {
+                outcome.attempted(attempted(outcome.request(), exchange.head().method()));
+            }
             return ErrorAnswers.of(e, outcome);
         }
+    }
+
+    private String attempted(@Nullable Request request, String method) {
+        return request == null
+                ? method
+                : switch (routes.match(request)) {
+                    case RouteTable.Match.Found(Operation operation) ->
+                        operation.spec().name();
+                    case RouteTable.Match.NotOffered(String name) -> name;
+                    case RouteTable.Match.NotAllowed _ -> method;
+                };
     }
 
     private static void beginDownload(Admission.Place place, S3Response.Body object) throws RequestException {

@@ -53,6 +53,7 @@ final class Call implements AutoCloseable {
         this.id = parts.ids().nextId();
         this.event = AuditEvent.begin(
                         AuditEvent.Api.SWIFT, id, nowMillis, exchange.peer().address())
+                .operation(exchange.head().method())
                 .target(exchange.head().path());
     }
 

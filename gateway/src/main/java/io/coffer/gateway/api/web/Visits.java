@@ -291,7 +291,8 @@ public final class Visits {
                         0,
                         bytes,
                         nanos,
-                        sent >= 0));
+                        sent >= 0,
+                        ""));
         if (refusal != null && !AuditEvent.isEveryday(refusal.error().status())) {
             parts.audit().record(audited(host, visit).refused(refusal));
         }

@@ -89,7 +89,7 @@ public final class Redaction {
     }
 
     /** A name or key id that a sender gave without proof. */
-    static String claim(String name) {
+    public static String claim(String name) {
         return text(SECRET_AS_NAME.matcher(name).replaceAll("$1" + HIDDEN));
     }
 

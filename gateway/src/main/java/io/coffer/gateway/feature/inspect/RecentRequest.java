@@ -1,11 +1,14 @@
 package io.coffer.gateway.feature.inspect;
 
+import java.util.Objects;
+
 /**
  * An S3 request that has been answered. Unknown texts are empty.
  *
  * @param time the time at which the request ended
  * @param why the reason for a refusal, as in the audit log
  * @param complete whether the whole response was sent
+ * @param claimed the access key that the sender has named without proving it
  */
 public record RecentRequest(
         String time,
@@ -24,4 +27,10 @@ public record RecentRequest(
         long receivedBytes,
         long sentBytes,
         double millis,
-        boolean complete) {}
+        boolean complete,
+        String claimed) {
+    /** A gateway of an earlier release sends no claim. */
+    public RecentRequest {
+        claimed = Objects.requireNonNullElse(claimed, "");
+    }
+}

@@ -73,7 +73,8 @@ public final class RecentRequests {
             long received,
             long sent,
             long nanos,
-            boolean complete) {}
+            boolean complete,
+            String claimed) {}
 
     RecentRequests(Peers peers, String node) {
         this.peers = peers;
@@ -100,7 +101,8 @@ public final class RecentRequests {
                 request.received(),
                 request.sent(),
                 request.nanos(),
-                request.complete());
+                request.complete(),
+                request.claimed());
         recent.add(noted);
         if (request.nanos() > SLOW_NANOS + (request.received() + request.sent()) * NANOS_PER_BYTE) {
             slow.add(noted);
@@ -162,7 +164,8 @@ public final class RecentRequests {
                 noted.received(),
                 noted.sent(),
                 TimeUnit.NANOSECONDS.toMicros(noted.nanos()) / 1000.0,
-                noted.complete());
+                noted.complete(),
+                Redaction.forLog(Redaction.claim(noted.claimed()), MAX_WHY));
     }
 
     static boolean mentions(RecentRequest request, String part) {
@@ -179,6 +182,7 @@ public final class RecentRequests {
                 request.account(),
                 request.principal(),
                 request.key(),
+                request.claimed(),
                 request.from(),
                 Integer.toString(request.status()),
                 request.code(),

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -109,6 +110,16 @@ public final class Peers implements Relay.Responder {
             }
         });
         return answers;
+    }
+
+    /** Asks one node about a topic that only some nodes serve. Empty if it does not answer within the relay's deadline. */
+    public <A> Optional<A> ask(NodeId node, String topic, Object question, Class<A> type) {
+        byte[] asked = JsonMapper.shared().writeValueAsBytes(question);
+        return (node.equals(self.id()) ? answer(topic, asked) : relay.ask(node, topic, asked))
+                .orTimeout(Relay.DEADLINE.toMillis(), TimeUnit.MILLISECONDS)
+                .thenApply(json -> Optional.of(read(json, type)))
+                .exceptionally(_ -> Optional.empty())
+                .join();
     }
 
     private static <T> T read(byte[] json, Class<T> type) {

@@ -24,6 +24,7 @@ final class AdminAuditTest extends AdminFixture {
                 .headers()
                 .first("x-amz-request-id");
         ok("GET", "/v1/accounts", "");
+        refused(run("GET", "/v1/backup/schedule", ""), 404, "NoSuchSchedule");
         ok("POST", "/v1/protection/plan", "{}");
         unsigned("GET", "/metrics");
 
@@ -56,6 +57,7 @@ final class AdminAuditTest extends AdminFixture {
         unsigned("GET", "/v1/status");
         run("GET", "/v1/nothing", "");
         run("POST", "/v1/accounts", "{");
+        run("POST", "/v1/backup/schedule/run", "");
         secretKey = "wrong";
         run("DELETE", "/v1/accounts/alice", "");
 
@@ -63,8 +65,9 @@ final class AdminAuditTest extends AdminFixture {
                 .extracting(AuditEvent::operation, AuditEvent::code)
                 .containsExactly(
                         tuple("GetStatus", "AccessDenied"),
-                        tuple("None", "NoSuchPath"),
+                        tuple("GET", "NoSuchPath"),
                         tuple("CreateAccount", "InvalidArgument"),
+                        tuple("RunBackupSchedule", "NoSuchSchedule"),
                         tuple("DeleteAccount", "SignatureDoesNotMatch"));
     }
 

@@ -431,6 +431,8 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET backup/schedule
             F         PUT backup/schedule {'location':'/backups','every':'6h'}
             F         POST backup/schedule/run
+            FOR       GET backups
+            FO        POST backups/none/verify
             F         DELETE backup/schedule
             FOR       GET jobs
             FOR       GET jobs/lifecycle

@@ -17,6 +17,7 @@ import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.FakeExchange;
+import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import java.security.SecureRandom;
@@ -69,6 +70,29 @@ final class AdminSessionsTest extends TenantsFixture {
                 .containsExactly(
                         "SignIn SESSIONS lab", "SignIn STRANGERS ann@lab", "SignIn STRANGERS ", "SignOut SESSIONS lab");
         assertThat(events.toString()).doesNotContain("-password", ROOT_SECRET, cookie);
+    }
+
+    @Test
+    void idlePagesAreNotAuditedButForgedAndRevokedCookiesAndChangesAre() {
+        String name = browsers.cookie().name() + '=';
+        String expired = name + signIn(pair(ROOT_KEY));
+        now += browsers.settings().sessionLife().toMillis();
+        String revoked = name + signIn(pair(ROOT_KEY));
+        done(ofBrowser("DELETE", "/v1/session", "", HEADER, "cookie", "Cookie", revoked));
+        events.clear();
+
+        refused(ofBrowser("GET", "/v1/session", "", HEADER, "none"), 401, "NotSignedIn");
+        refused(ofBrowser("GET", "/v1/health", "", HEADER, "cookie", "Cookie", expired), 401, "NotSignedIn");
+        refused(ofBrowser("POST", "/v1/session/renew", "", HEADER, "cookie", "Cookie", expired), 401, "NotSignedIn");
+        assertThat(events).isEmpty();
+
+        ofBrowser("GET", "/v1/status", "", HEADER, "none");
+        ofBrowser("GET", "/v1/session", "", HEADER, "cookie", "Cookie", expired + "; " + name + "forged");
+        ofBrowser("GET", "/v1/tenants", "", HEADER, "cookie", "Cookie", revoked);
+        ofBrowser("DELETE", "/v1/accounts/lab", "", HEADER, "cookie", "Cookie", expired);
+        assertThat(events)
+                .extracting(AuditEvent::operation)
+                .containsExactly("GetStatus", "GetSession", "ListTenants", "DeleteAccount");
     }
 
     @Test

@@ -69,7 +69,8 @@ final class HistoryTest extends AdminFixture {
                             2,
                             3,
                             millis * 1_000_000,
-                            true));
+                            true,
+                            ""));
         }
     }
 

@@ -42,7 +42,8 @@ class RecentRequestsTest {
                         0,
                         bytes,
                         millis * 1_000_000,
-                        true),
+                        true,
+                        ""),
                 now++);
     }
 

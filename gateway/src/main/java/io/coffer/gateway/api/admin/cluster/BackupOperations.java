@@ -19,7 +19,9 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.inspect.StoredBackups;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.peer.Peers;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -32,9 +34,11 @@ final class BackupOperations {
 
     private final MetadataService metadata;
     private final BackupJobs jobs;
+    private final Peers peers;
     private final InstantSource clock;
 
-    BackupOperations(AdminParts parts, BackupJobs backups) {
+    BackupOperations(AdminParts parts, BackupJobs backups, Peers peers) {
+        this.peers = peers;
         this.metadata = parts.metadata();
         this.jobs = backups;
         this.clock = parts.clock();
@@ -132,6 +136,24 @@ final class BackupOperations {
                         .job()
                         .orElseThrow(() -> new AdminException(404, "NoSuchBackup", "no backup has been begun")),
                 map());
+    }
+
+    /** @param verify the id of a backup to verify, or empty */
+    StoredBackups askWriter(String verify) throws AdminException, RefusedException, RequestException, BackupException {
+        return peers.ask(writerOf(schedule().order(), map()), StoredBackups.TOPIC, verify, StoredBackups.class)
+                .orElseThrow(() -> new BackupException(
+                        "the metaserver that writes the backups does not answer, or runs an older release"));
+    }
+
+    void verify(AdminRequest request) throws AdminException, RefusedException, RequestException, BackupException {
+        String id = request.path("backup");
+        StoredBackups.StoredBackup backup = askWriter(id).items().stream()
+                .filter(one -> one.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new AdminException(404, "NoSuchBackup", "the list has no backup '" + id + "'"));
+        if (backup.state() != StoredBackups.State.VERIFYING) {
+            throw new AdminException(409, "VerificationRunning", "another backup is being verified: wait for it");
+        }
     }
 
     ListedSchedule getSchedule(AdminRequest request) throws AdminException, BackupException {

@@ -11,7 +11,9 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.feature.health.ClusterHealth;
+import io.coffer.gateway.feature.inspect.StoredBackups;
 import io.coffer.gateway.feature.verify.Verifier;
+import io.coffer.gateway.store.peer.Peers;
 import io.coffer.gateway.store.tier.Tiers;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -46,9 +48,10 @@ public final class ClusterRoutes {
             OwnProcess own,
             Verifier verifier,
             BackupJobs backupJobs,
+            Peers peers,
             ClusterHealth health,
             Tiers tiers) {
-        BackupOperations backups = new BackupOperations(parts, backupJobs);
+        BackupOperations backups = new BackupOperations(parts, backupJobs, peers);
         HardwareNames names = new HardwareNames(health.hardware());
         OrphanOperations orphans = new OrphanOperations(parts.metadata(), names);
         DrainOperations drains = new DrainOperations(parts, own.copied(), names);
@@ -266,6 +269,18 @@ public final class ClusterRoutes {
                                 FULL,
                                 "Begins a backup now, with the target and the passphrase of the schedule. 404 NoSuchSchedule without one, 409 BackupRunning while another is under way.")
                         .answers(BackupOperations.ListedBackup.class, backups::runSchedule),
+                route(
+                                "ListBackups",
+                                "GET backups",
+                                READ_ONLY,
+                                "Lists the backups in the schedule's target. Ask again while 'reading' is true.")
+                        .answers(StoredBackups.class, _ -> backups.askWriter("")),
+                route(
+                                "VerifyBackup",
+                                "POST backups/{backup}/verify",
+                                OPERATIONS,
+                                "Begins to verify a listed backup. The list shows the result. 409 VerificationRunning.")
+                        .does(backups::verify),
                 route("DeleteBackupSchedule", "DELETE backup/schedule", FULL, "Removes the backup schedule.")
                         .does(backups::deleteSchedule));
     }

@@ -38,6 +38,7 @@ public final class EventRoutes {
             "accounts",
             "The accounts whose buckets may use it, separated by commas, or * for all. Default: the caller's.");
 
+    private static final Field DELIVERY = Field.flag("delivery", "Adds the state of delivery to the owner's targets.");
     private static final Field AFTER = Field.text("after", "The 'next' of the previous answer.");
 
     private EventRoutes() {}
@@ -47,6 +48,7 @@ public final class EventRoutes {
         BacklogOperations backlog = new BacklogOperations(parts, reach, events);
         return List.of(
                 route("ListEventTargets", "GET event-targets", READ_ONLY, "Lists the event targets of the cluster.")
+                        .query(DELIVERY)
                         .lists(TargetOperations.ListedEventTarget.class, targets::listOfCluster),
                 route("PutEventTarget", "PUT " + OF_CLUSTER, FULL, "Adds or replaces an event target of the cluster.")
                         .body(DEFINITION)
@@ -98,6 +100,7 @@ public final class EventRoutes {
                                 "GET accounts/{account}/event-targets",
                                 READ_ONLY.orOwn("admin:ListEventTargets"),
                                 "Lists the event targets that the buckets of an account may use.")
+                        .query(DELIVERY)
                         .lists(TargetOperations.ListedEventTarget.class, targets::listOfAccount),
                 route("PutAccountEventTarget", "PUT " + OF_ACCOUNT, OWN, "Adds or replaces a webhook of an account.")
                         .body(DEFINITION)

@@ -1,7 +1,9 @@
 package io.coffer.gateway.api.admin.event;
 
+import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -18,10 +20,14 @@ import io.coffer.gateway.feature.event.sender.TargetDefinition;
 import io.coffer.gateway.feature.event.sender.TargetId;
 import io.coffer.gateway.feature.event.sender.TargetKind;
 import io.coffer.gateway.feature.event.sender.TargetSecrets;
+import io.coffer.gateway.store.change.ChangeLogs;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Event targets in the admin API. Thread-safe. */
 final class TargetOperations {
@@ -56,7 +62,12 @@ final class TargetOperations {
             String timeout,
 
             @Meaning("The end of its client certificate; empty if it has none.")
-            String certificateExpires) {}
+            String certificateExpires,
+
+            @Meaning("The sum of its buckets; null unless it was asked for and a bucket uses the target.") @Nullable
+            TargetDelivery delivery) {}
+
+    record TargetDelivery(long waiting, long lost, long setAside, String failure) {}
 
     record ComparedEventTarget(
             @Meaning("The names of the fields that differ.") List<String> fields) {}
@@ -96,21 +107,54 @@ final class TargetOperations {
         this.reach = reach;
     }
 
-    Page<ListedEventTarget> listOfCluster(AdminRequest request) throws RequestException {
+    Page<ListedEventTarget> listOfCluster(AdminRequest request)
+            throws AdminException, RefusedException, RequestException {
+        List<EventTarget> targets = events.targets().of("");
+        Map<String, ChangeLogsReply.Consumer> sums = sums(request, targets, "");
         List<ListedEventTarget> listed = new ArrayList<>();
-        for (EventTarget target : events.targets().of("")) {
-            listed.add(listed(target, target.url(), reach.namesOrAll(request, target.accounts())));
+        for (EventTarget target : targets) {
+            listed.add(listed(target, target.url(), reach.namesOrAll(request, target.accounts()), sums));
         }
         return Page.all(listed);
     }
 
-    Page<ListedEventTarget> listOfAccount(AdminRequest request) throws AdminException, RequestException {
-        return Page.all(events.targets().usableBy(account(request)).stream()
-                .map(target -> listed(target, target.id().belongsToCluster() ? "" : target.url(), List.of()))
+    Page<ListedEventTarget> listOfAccount(AdminRequest request)
+            throws AdminException, RefusedException, RequestException {
+        String account = account(request);
+        List<EventTarget> targets = events.targets().usableBy(account);
+        Map<String, ChangeLogsReply.Consumer> sums = sums(request, targets, account);
+        return Page.all(targets.stream()
+                .map(target -> listed(target, target.id().belongsToCluster() ? "" : target.url(), List.of(), sums))
                 .toList());
     }
 
-    private static ListedEventTarget listed(EventTarget target, String url, List<String> accounts) {
+    /** Covers only the owner's targets, because a shared one has the events of other accounts too. */
+    private Map<String, ChangeLogsReply.Consumer> sums(AdminRequest request, List<EventTarget> targets, String owner)
+            throws AdminException, RefusedException, RequestException {
+        List<String> owned = targets.stream()
+                .map(EventTarget::id)
+                .filter(id -> id.account().equals(owner))
+                .map(TargetId::consumer)
+                .toList();
+        Map<String, ChangeLogsReply.Consumer> sums = new HashMap<>();
+        if (request.switchedOn("delivery") && !owned.isEmpty()) {
+            for (GroupId group : events.logs().groups()) {
+                events.logs()
+                        .visit(
+                                group,
+                                Long.MAX_VALUE,
+                                log -> log.consumers().stream()
+                                        .filter(one ->
+                                                owned.contains(one.cursor().consumer()))
+                                        .forEach(one -> sums.merge(one.cursor().consumer(), one, ChangeLogs::sum)));
+            }
+        }
+        return sums;
+    }
+
+    private static ListedEventTarget listed(
+            EventTarget target, String url, List<String> accounts, Map<String, ChangeLogsReply.Consumer> sums) {
+        ChangeLogsReply.Consumer sum = sums.get(target.id().consumer());
         return new ListedEventTarget(
                 target.id().name(),
                 target.id().arn(),
@@ -122,7 +166,14 @@ final class TargetOperations {
                 target.setsAside(),
                 target.warning(),
                 target.kind() == TargetKind.WEBHOOK ? Durations.print(target.timeout()) : "",
-                Times.textOrNever(target.certificateExpiresMillis()));
+                Times.textOrNever(target.certificateExpiresMillis()),
+                sum == null
+                        ? null
+                        : new TargetDelivery(
+                                sum.waiting(),
+                                sum.lost(),
+                                sum.setAside(),
+                                sum.cursor().failure()));
     }
 
     StoredEventTarget put(AdminRequest request) throws AdminException, RefusedException, RequestException {

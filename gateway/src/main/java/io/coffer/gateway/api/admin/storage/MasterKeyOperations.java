@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The key store in the admin interface. No key leaves it. Thread-safe. */
 final class MasterKeyOperations {
@@ -135,10 +136,24 @@ final class MasterKeyOperations {
     /** How many versions of keys were wrapped anew. */
     record Rewrapped(int versions) {}
 
-    Page<ListedMasterKey> list(AdminRequest request) throws RefusedException, RequestException {
+    record MasterKeys(
+            List<ListedMasterKey> items,
+            @Nullable String next,
+
+            @Meaning("Whether the answering node has a root key.")
+            boolean hasRootKey,
+
+            @Meaning("Whether an operator has set it. A single node otherwise keeps one beside its data.")
+            boolean rootKeyConfigured) {}
+
+    MasterKeys list(AdminRequest request) throws RefusedException, RequestException {
         List<MasterKey> all = keys.keys();
         Map<AccountId, String> known = reach.names(request, all.stream().flatMap(MasterKeyOperations::accounts));
-        return Page.all(all.stream().map(key -> ListedMasterKey.of(key, known)).toList());
+        return new MasterKeys(
+                all.stream().map(key -> ListedMasterKey.of(key, known)).toList(),
+                null,
+                keys.isOffered(),
+                keys.encryptsByDefault());
     }
 
     private static Stream<AccountId> accounts(MasterKey key) {

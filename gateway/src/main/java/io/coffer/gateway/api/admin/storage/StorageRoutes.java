@@ -202,7 +202,7 @@ public final class StorageRoutes {
                                 "GET kms/keys",
                                 READ_ONLY,
                                 "Lists the keys of the key store, without their material.")
-                        .lists(MasterKeyOperations.ListedMasterKey.class, keys::list),
+                        .answers(MasterKeyOperations.MasterKeys.class, keys::list),
                 route(
                                 "CreateMasterKey",
                                 "POST kms/keys",

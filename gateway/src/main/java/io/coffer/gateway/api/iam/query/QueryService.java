@@ -111,7 +111,11 @@ public final class QueryService implements FrontEnd {
         if (progress.event == null) {
             AuditEvent.Api api = AuditEvent.Api.valueOf(progress.api.name().toUpperCase(Locale.ROOT));
             progress.event = AuditEvent.begin(
-                    api, progress.id, parts.clock().millis(), exchange.peer().address());
+                            api,
+                            progress.id,
+                            parts.clock().millis(),
+                            exchange.peer().address())
+                    .operation(exchange.head().method());
         }
         return progress.event;
     }
