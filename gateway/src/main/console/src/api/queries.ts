@@ -85,3 +85,6 @@ export function usePages<T>(
     loadMore: hasNextPage ? () => isFetching || fetchNextPage() : undefined,
   };
 }
+
+/** For `catch`: this refusal only says that there is nothing yet. */
+export const nullIf = (code: string) => (error: unknown) => (isRefusal(error, code) ? null : Promise.reject(error));

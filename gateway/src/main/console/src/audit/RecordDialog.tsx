@@ -7,6 +7,7 @@ import { Dialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
 import { address } from "../ui/useParameter";
 import { Facts, State } from "../ui/values";
+import { operationOf } from "./names";
 import { t } from "./texts";
 
 type AuditRecord = Schema["AuditRecord"];
@@ -31,7 +32,7 @@ export function RecordDialog({ record, onClose }: { record: AuditRecord; onClose
     record.principal && { title: t.ofSender, to: address("/audit", { principal: record.principal }) },
   ];
   return (
-    <Dialog title={record.operation} size="lg" onClose={onClose}>
+    <Dialog title={operationOf(record)} size="lg" onClose={onClose}>
       <Facts
         facts={[
           record.outcome !== "" && [t.outcome, <Outcome key="outcome" record={record} />],

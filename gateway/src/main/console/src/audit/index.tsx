@@ -1,4 +1,4 @@
-import { Anchor, Button, Group, Text } from "@mantine/core";
+import { Anchor, Button } from "@mantine/core";
 import { useMediaQuery } from "@mantine/hooks";
 import { RefreshCw, ScrollText, SearchX } from "lucide-react";
 import { useState } from "react";
@@ -8,15 +8,15 @@ import { locale } from "../language/catalogue";
 import { exactTime } from "../language/format";
 import { useSession } from "../session/useSession";
 import { AsCommand, shell } from "../ui/Command";
+import { textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Page } from "../ui/Page";
-import { Name } from "../ui/values";
 import { Filters, useFilters } from "./Filters";
+import { operationOf, senderOf, targetOf } from "./names";
 import { Omissions } from "./Omissions";
 import { Outcome, RecordDialog } from "./RecordDialog";
-import { senderOf } from "./sender";
 import { t } from "./texts";
 
 const PAGE_SIZE = 200;
@@ -66,7 +66,7 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
   return (
     <>
       <Omissions omissions={omissions} />
-      <DataTable
+      <DataTable<Schema["AuditRecord"] & { id: string }>
         label={t.title}
         rows={rows}
         rowKey={(record) => record.id}
@@ -80,6 +80,7 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
         columns={[
           {
             title: t.time,
+            sortBy: ({ time }) => Date.parse(time),
             width: 150,
             wideOnly: true,
             cell: ({ time }) => (
@@ -90,6 +91,7 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
           },
           {
             title: t.operation,
+            sortBy: operationOf,
             width: wide ? 200 : undefined,
             cell: (record) => (
               <Anchor
@@ -98,43 +100,19 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
                 truncate
                 onClick={() => open((close) => <RecordDialog record={record} onClose={close} />)}
               >
-                {record.operation}
+                {operationOf(record)}
               </Anchor>
             ),
           },
-          {
-            title: t.sender,
-            width: 160,
+          textColumn(t.sender, (record) => (record.api === "audit" && !record.principal ? "" : senderOf(record)), {
+            width: 220,
             wideOnly: true,
-            cell: (record) => (record.api === "audit" && !record.principal ? "–" : <Name>{senderOf(record)}</Name>),
-          },
-          {
-            title: t.target,
-            cell: (record) => <Target record={record} sought={filters.target ?? filters.text ?? ""} />,
-          },
-          { title: t.outcome, width: 128, cell: (record) => <Outcome record={record} /> },
+          }),
+          textColumn(t.target, (record) => targetOf(record, filters.target ?? filters.text ?? "")),
+          { title: t.outcome, width: 128, sortBy: (row) => row.outcome, cell: (row) => <Outcome record={row} /> },
         ]}
       />
       {dialog}
     </>
-  );
-}
-
-/** For a deletion of several files, this shows the file that matches the search. A creation has its name in the details. */
-function Target({ record: { operation, target, details }, sought }: { record: Schema["AuditRecord"]; sought: string }) {
-  const named = details.name && operation.startsWith("Create") && target.startsWith("/v1/");
-  const paths = details.keys?.split("\n").map((key) => `${target}/${key}`) ?? [
-    named ? `${target}: ${details.name}` : target,
-  ];
-  const shown = paths.find((path) => path.toLowerCase().includes(sought.toLowerCase())) ?? paths[0];
-  return (
-    <Group gap={6} wrap="nowrap">
-      <Name>{shown || "–"}</Name>
-      {paths.length > 1 && (
-        <Text span c="dimmed">
-          {t.andMore(paths.length - 1)}
-        </Text>
-      )}
-    </Group>
   );
 }

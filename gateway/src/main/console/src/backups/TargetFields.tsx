@@ -1,7 +1,7 @@
-import { Alert, Checkbox, NativeSelect, PasswordInput, SimpleGrid, Text, Textarea, TextInput } from "@mantine/core";
-import { TriangleAlert } from "lucide-react";
+import { Checkbox, NativeSelect, PasswordInput, SimpleGrid, Text, Textarea, TextInput } from "@mantine/core";
 import type { ChangeEvent } from "react";
 import { useAdmin } from "../api/admin";
+import { Warning } from "../ui/Warning";
 import { isBucket, type Target } from "./target";
 import { t } from "./texts";
 
@@ -58,9 +58,7 @@ export function TargetFields({ value, onChange }: { value: Target; onChange: (va
           </Text>
         </>
       ) : (
-        <Alert color="yellow" icon={<TriangleAlert />}>
-          {t.unencryptedWarning}
-        </Alert>
+        <Warning>{t.unencryptedWarning}</Warning>
       )}
     </>
   );

@@ -4,6 +4,7 @@ import { admin, answer, type Schema } from "../api/admin";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { showDone } from "../ui/notices";
+import { useForm } from "../ui/useForm";
 import { TargetFields } from "./TargetFields";
 import { argumentsOf, completed, isMistyped, NO_TARGET, orderOf, programFor, type Target } from "./target";
 import { t } from "./texts";
@@ -16,7 +17,8 @@ interface Props {
 
 export function BackUp({ initial, onClose }: Props) {
   const [target, setTarget] = useState({ ...NO_TARGET, ...initial });
-  const [takeOver, setTakeOver] = useState(false);
+  const form = useForm({ takeOver: false });
+  const { takeOver } = form.values;
   const backUp = async () => {
     await completed(await answer(admin.POST("/v1/backup", { body: { ...orderOf(target), takeOver } })));
     showDone(t.backedUp);
@@ -32,21 +34,15 @@ export function BackUp({ initial, onClose }: Props) {
       onSubmit={backUp}
     >
       <TargetFields value={target} onChange={setTarget} />
-      <Checkbox
-        label={t.takeOver}
-        description={t.takeOverHint}
-        checked={takeOver}
-        onChange={(event) => setTakeOver(event.target.checked)}
-      />
+      <Checkbox label={t.takeOver} description={t.takeOverHint} {...form.flag("takeOver")} />
     </FormDialog>
   );
 }
 
 export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?: Schema["ListedSchedule"] }) {
   const [target, setTarget] = useState({ ...NO_TARGET, ...initial });
-  const [every, setEvery] = useState(schedule?.every ?? "1h");
-  const [last, setLast] = useState(schedule?.last ?? 24);
-  const [days, setDays] = useState(schedule?.days ?? 30);
+  const form = useForm({ every: schedule?.every ?? "1h", last: schedule?.last ?? 24, days: schedule?.days ?? 30 });
+  const [every, last, days] = [form.values.every, Number(form.values.last), Number(form.values.days)];
   // A schedule that cannot work fails here, and leaves the former one as it is.
   const save = async () => {
     const body = { ...orderOf(target), every, last, days };
@@ -73,27 +69,9 @@ export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?
     >
       <TargetFields value={target} onChange={setTarget} />
       <SimpleGrid cols={{ base: 1, xs: 3 }}>
-        <TextInput
-          label={t.interval}
-          description={t.intervalHint}
-          required
-          value={every}
-          onChange={(event) => setEvery(event.target.value)}
-        />
-        <NumberInput
-          label={t.keepLast}
-          description={t.keepLastHint}
-          {...whole}
-          value={last || ""}
-          onChange={(value) => setLast(Number(value))}
-        />
-        <NumberInput
-          label={t.keepDays}
-          description={t.keepDaysHint}
-          {...whole}
-          value={days || ""}
-          onChange={(value) => setDays(Number(value))}
-        />
+        <TextInput label={t.interval} description={t.intervalHint} required {...form.text("every")} />
+        <NumberInput label={t.keepLast} description={t.keepLastHint} {...whole} {...form.value("last")} />
+        <NumberInput label={t.keepDays} description={t.keepDaysHint} {...whole} {...form.value("days")} />
       </SimpleGrid>
       <Text size="sm" c="dimmed">
         {t.scheduleHint}

@@ -1,11 +1,11 @@
-import { Alert, Button, Progress, SimpleGrid, Text } from "@mantine/core";
+import { Button, Progress, SimpleGrid, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Archive, CalendarClock, TriangleAlert } from "lucide-react";
+import { Archive, CalendarClock } from "lucide-react";
 import { admin, answer, type Schema, useAdmin } from "../api/admin";
-import { isRefusal } from "../api/http";
+import { nullIf } from "../api/queries";
 import { bytes, sentence } from "../language/format";
 import { useSession } from "../session/useSession";
-import { AsCommand, Snippet, shell } from "../ui/Command";
+import { AsCommand } from "../ui/Command";
 import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
@@ -13,15 +13,10 @@ import { act } from "../ui/notices";
 import { Page, Section } from "../ui/Page";
 import { common } from "../ui/texts";
 import { Facts, State, Time } from "../ui/values";
+import { Warning } from "../ui/Warning";
 import { BackUp, EditSchedule, EndSchedule } from "./dialogs";
-import { isBucket } from "./target";
+import { StoredBackups } from "./StoredBackups";
 import { t } from "./texts";
-
-/** A store without a backup or schedule answers 404, which is no failure here. */
-function nullIfMissing(error: unknown): null {
-  if (isRefusal(error, "NoSuchBackup", "NoSuchSchedule")) return null;
-  throw error;
-}
 
 const REFRESH_MILLIS = 15_000;
 
@@ -30,12 +25,12 @@ export default function Backups() {
   const [dialog, open] = useDialog();
   const last = useQuery({
     queryKey: ["backup"],
-    queryFn: () => answer(admin.GET("/v1/backup")).catch(nullIfMissing),
+    queryFn: () => answer(admin.GET("/v1/backup")).catch(nullIf("NoSuchBackup")),
     refetchInterval: ({ state }) => (state.data?.state === "RUNNING" ? 1000 : REFRESH_MILLIS),
   });
   const schedule = useQuery({
     queryKey: ["backup", "schedule"],
-    queryFn: () => answer(admin.GET("/v1/backup/schedule")).catch(nullIfMissing),
+    queryFn: () => answer(admin.GET("/v1/backup/schedule")).catch(nullIf("NoSuchSchedule")),
     refetchInterval: REFRESH_MILLIS,
   });
   const status = useAdmin("get", "/v1/status", {}, { refetchInterval: REFRESH_MILLIS }).data;
@@ -73,11 +68,7 @@ export default function Backups() {
   );
   return (
     <Page title={t.backups} description={t.backupsText} actions={actions}>
-      {status?.backupOverdue && (
-        <Alert color="yellow" icon={<TriangleAlert />} title={t.overdue} className="wraps">
-          {sentence(status.backupProblem)}
-        </Alert>
-      )}
+      {status?.backupOverdue && <Warning title={t.overdue}>{sentence(status.backupProblem)}</Warning>}
       <SimpleGrid cols={{ base: 1, md: 2 }}>
         <Section title={t.lastBackup}>
           <Loaded query={last} height={180}>
@@ -108,19 +99,7 @@ export default function Backups() {
           </Loaded>
         </Section>
       </SimpleGrid>
-      {location && (
-        <Section title={t.verify} description={t.verifyText}>
-          <Snippet
-            label={t.verify}
-            text={shell(
-              "coffer admin backup verify",
-              location,
-              isBucket({ location }) && ["--endpoint", "URL"],
-              initial.encrypted ? ["--key-file", "/etc/coffer/backup.key"] : "--unencrypted",
-            )}
-          />
-        </Section>
-      )}
+      {current && <StoredBackups schedule={current} />}
       {dialog}
     </Page>
   );

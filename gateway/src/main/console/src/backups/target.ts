@@ -4,20 +4,9 @@ import { shell } from "../ui/Command";
 import { t } from "./texts";
 
 /** The fields of a backup's target, as they are typed. */
-export interface Target {
-  location: string;
-  node: string;
-  encrypted: boolean;
-  passphrase: string;
-  repeated: string;
-  endpoint: string;
-  region: string;
-  accessKey: string;
-  secretKey: string;
-  authorities: string;
-}
+export type Target = typeof NO_TARGET;
 
-export const NO_TARGET: Target = {
+export const NO_TARGET = {
   location: "",
   node: "",
   encrypted: true,

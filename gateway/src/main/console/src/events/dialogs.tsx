@@ -14,6 +14,7 @@ import { answer } from "../api/admin";
 import { Snippet, shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
+import { useForm } from "../ui/useForm";
 import { OWNERS, type Owner } from "./targets";
 import { t } from "./texts";
 
@@ -23,7 +24,11 @@ const FORMATS = [
 ];
 
 export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => void }) {
-  const [form, setForm] = useState({
+  const {
+    values: form,
+    text,
+    flag,
+  } = useForm({
     name: "",
     accounts: "",
     url: "",
@@ -34,16 +39,12 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
     certificate: "",
     key: "",
     timeout: "",
+    setAside: false,
   });
-  const [setAside, setSetAside] = useState(false);
   const [secret, setSecret] = useState<string>();
   const { name, accounts, ...definition } = form;
-  const field = (member: keyof typeof form) => ({
-    value: form[member],
-    onChange: (event: { target: { value: string } }) => setForm({ ...form, [member]: event.target.value }),
-  });
   const save = async () => {
-    const { signingSecret } = await answer(OWNERS[owner].put(name.trim(), { ...definition, setAside }, accounts));
+    const { signingSecret } = await answer(OWNERS[owner].put(name.trim(), definition, accounts));
     if (signingSecret) setSecret(signingSecret);
     else onClose();
   };
@@ -69,7 +70,7 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
     form.certificate !== "" && ["--client-cert", "client.pem"],
     form.key !== "" && ["--client-key", "client-key.pem"],
     form.timeout !== "" && ["--timeout", form.timeout],
-    setAside && "--set-aside",
+    form.setAside && "--set-aside",
   );
   return (
     <FormDialog
@@ -81,63 +82,43 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
       onSubmit={save}
       command={command}
     >
-      <TextInput label={common.name} description={t.nameHint} required data-autofocus {...field("name")} />
+      <TextInput label={common.name} description={t.nameHint} required data-autofocus {...text("name")} />
       <TextInput
         label={t.address}
         description={owner === "cluster" ? "https://…, kafka://…, amqp://…, nats://…, mqtt://…" : "https://…"}
         required
-        {...field("url")}
+        {...text("url")}
       />
-      <NativeSelect label={t.format} data={FORMATS} {...field("format")} />
-      {owner === "cluster" && <TextInput label={t.accounts} description={t.accountsHint} {...field("accounts")} />}
+      <NativeSelect label={t.format} data={FORMATS} {...text("format")} />
+      {owner === "cluster" && <TextInput label={t.accounts} description={t.accountsHint} {...text("accounts")} />}
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
-        <TextInput label={t.user} autoComplete="off" {...field("user")} />
-        <PasswordInput label={t.password} autoComplete="new-password" {...field("password")} />
+        <TextInput label={t.user} autoComplete="off" {...text("user")} />
+        <PasswordInput label={t.password} autoComplete="new-password" {...text("password")} />
       </SimpleGrid>
-      <Textarea label={t.ca} rows={3} {...field("ca")} />
+      <Textarea label={t.ca} rows={3} {...text("ca")} />
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
-        <Textarea label={t.certificate} rows={3} {...field("certificate")} />
-        <Textarea label={t.key} rows={3} autoComplete="off" spellCheck={false} {...field("key")} />
+        <Textarea label={t.certificate} rows={3} {...text("certificate")} />
+        <Textarea label={t.key} rows={3} autoComplete="off" spellCheck={false} {...text("key")} />
       </SimpleGrid>
-      <TextInput label={t.timeout} description={t.timeoutHint} placeholder="30s" {...field("timeout")} />
-      <Checkbox
-        label={t.setsAside}
-        description={t.setsAsideHint}
-        checked={setAside}
-        onChange={(event) => setSetAside(event.currentTarget.checked)}
-      />
+      <TextInput label={t.timeout} description={t.timeoutHint} placeholder="30s" {...text("timeout")} />
+      <Checkbox label={t.setsAside} description={t.setsAsideHint} {...flag("setAside")} />
     </FormDialog>
   );
 }
 
-export function DiscardEvents({ owner, name, onClose }: { owner: Owner; name: string; onClose: () => void }) {
+export function Remove(props: { what: "discard" | "remove"; owner: Owner; name: string; onClose: () => void }) {
+  const { what, owner, name, onClose } = props;
   return (
     <FormDialog
-      title={t.discard}
+      title={what === "discard" ? t.discard : t.removeTarget}
       submit={common.remove}
       destructive
       confirmWith={name}
       onClose={onClose}
-      onSubmit={() => OWNERS[owner].discard(name)}
-      command={shell(OWNERS[owner].command("discard"), name)}
+      onSubmit={() => OWNERS[owner][what](name)}
+      command={shell(OWNERS[owner].command(what === "discard" ? what : "remove-target"), name)}
     >
-      <Text size="sm">{t.discardText}</Text>
-    </FormDialog>
-  );
-}
-
-export function RemoveTarget({ owner, name, onClose }: { owner: Owner; name: string; onClose: () => void }) {
-  return (
-    <FormDialog
-      title={t.removeTarget}
-      submit={common.remove}
-      destructive
-      confirmWith={name}
-      onClose={onClose}
-      onSubmit={() => OWNERS[owner].remove(name)}
-      command={shell(OWNERS[owner].command("remove-target"), name)}
-    >
-      <Text size="sm">{t.removeText}</Text>
+      <Text size="sm">{t[`${what}Text`]}</Text>
     </FormDialog>
   );
 }

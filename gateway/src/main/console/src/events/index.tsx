@@ -1,32 +1,47 @@
-import { Button, Menu, Text } from "@mantine/core";
-import { CircleCheck, Webhook } from "lucide-react";
+import { Button, Menu } from "@mantine/core";
 import { type Schema, useAdmin } from "../api/admin";
 import { type Rows, rowsOf } from "../api/queries";
-import { Warning } from "../bucket-settings/fields";
 import { bytes, count } from "../language/format";
 import { useSession } from "../session/useSession";
 import { CopyIcon } from "../ui/Command";
-import { type Column, DataTable } from "../ui/DataTable";
+import { numberColumn, stateColumn, textColumn, timeColumn } from "../ui/columns";
 import { useDialog } from "../ui/Dialog";
-import { Empty } from "../ui/Empty";
+import { ListSection } from "../ui/ListSection";
 import { act } from "../ui/notices";
-import { Page, Section } from "../ui/Page";
+import { Page } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
-import { Name, Time } from "../ui/values";
-import { AddTarget, DiscardEvents, RemoveTarget } from "./dialogs";
-import { OWNERS, type Owner, resend, useUsableTargets } from "./targets";
+import type { Tone } from "../ui/values";
+import { Warning } from "../ui/Warning";
+import { AddTarget, Remove } from "./dialogs";
+import { OWNERS, type Owner, resend } from "./targets";
 import { t } from "./texts";
 
 type Target = Schema["ListedEventTarget"];
 
+const LIVE = { refetchInterval: 10_000 };
+const query = { delivery: true };
+const EXPIRY = timeColumn<Target>(t.certificateExpires, (row) => row.certificateExpires, { width: 180 });
+
+function stateOf({ delivery }: Target): [Tone, string] {
+  if (!delivery) return ["neutral", t.unused];
+  if (delivery.failure) return ["bad", t.failing];
+  if (delivery.lost > 0) return ["warning", `${t.lost}: ${count(delivery.lost)}`];
+  if (delivery.setAside > 0) return ["warning", `${t.setAside}: ${count(delivery.setAside)}`];
+  return delivery.waiting > 0 ? ["neutral", `${t.waiting}: ${count(delivery.waiting)}`] : ["good", t.current];
+}
+
+const troubleOf = ({ delivery, warning }: Target) => [delivery?.failure, warning].filter(Boolean).join("; ");
+
 export default function Events() {
   const { may } = useSession();
   const operator = may("ListEventTargets");
-  const usable = useUsableTargets();
+  const params = { path: { account: "-" }, query };
+  const usable = useAdmin("get", "/v1/accounts/{account}/event-targets", { params }, LIVE);
+  const all = useAdmin("get", "/v1/event-targets", { params: { query } }, { ...LIVE, enabled: operator });
   return (
     <Page title={t.events} description={t.eventsText}>
-      {operator && <ClusterTargets />}
+      {operator && <Targets owner="cluster" rows={rowsOf(all, ({ items }) => items)} />}
       <Targets
         owner="account"
         rows={rowsOf(usable, ({ items }) => items.filter(({ owner }) => owner === "account" || !operator))}
@@ -34,10 +49,6 @@ export default function Events() {
       {may("GetEventBacklog") && <Backlog />}
     </Page>
   );
-}
-
-function ClusterTargets() {
-  return <Targets owner="cluster" rows={rowsOf(useAdmin("get", "/v1/event-targets"), ({ items }) => items)} />;
 }
 
 function Targets({ owner, rows }: { owner: Owner; rows: Rows<Target> }) {
@@ -52,89 +63,65 @@ function Targets({ owner, rows }: { owner: Owner; rows: Rows<Target> }) {
       <>
         <Menu.Item onClick={() => act(() => OWNERS[owner].test(name), t.acknowledged)}>{t.sendTest}</Menu.Item>
         <Menu.Item onClick={() => act(() => resend(owner, name), t.resent)}>{t.resend}</Menu.Item>
-        <Menu.Item
-          color="red"
-          onClick={() => open((close) => <DiscardEvents owner={owner} name={name} onClose={close} />)}
-        >
-          {t.discard}
-        </Menu.Item>
-        <Menu.Item
-          color="red"
-          onClick={() => open((close) => <RemoveTarget owner={owner} name={name} onClose={close} />)}
-        >
-          {common.remove}
-        </Menu.Item>
+        {(["discard", "remove"] as const).map((what) => (
+          <Menu.Item
+            key={what}
+            color="red"
+            onClick={() => open((close) => <Remove what={what} owner={owner} name={name} onClose={close} />)}
+          >
+            {what === "discard" ? t.discard : common.remove}
+          </Menu.Item>
+        ))}
       </>
     ),
   );
-  const accounts: Column<Target> = {
-    title: t.accounts,
-    width: 160,
-    wideOnly: true,
-    cell: (target) => <Name>{target.accounts.join(", ")}</Name>,
-  };
-  const expiry: Column<Target> = {
-    title: t.certificateExpires,
-    width: 180,
-    wideOnly: true,
-    cell: ({ certificateExpires }) => <Time at={certificateExpires} />,
-  };
   const add = changes && (
     <Button size="xs" variant="default" onClick={() => open((close) => <AddTarget owner={owner} onClose={close} />)}>
       {ofCluster ? t.addTarget : t.addWebhook}
     </Button>
   );
   return (
-    <Section title={title} actions={add}>
-      <DataTable
-        label={title}
-        rows={rows}
-        rowKey={({ arn }) => arn}
-        empty={<Empty icon={Webhook} title={t.noTargets} />}
-        columns={[
-          { title: common.name, cell: ({ name }) => <Name>{name}</Name> },
-          { title: t.address, cell: ({ url }) => <Name>{url || t.providedByOperator}</Name> },
-          ...(ofCluster ? [accounts] : []),
-          ...(rows.items?.some(({ certificateExpires }) => certificateExpires) ? [expiry] : []),
-          { title: "ARN", width: 64, cell: ({ arn }) => <CopyIcon text={arn} /> },
-          { ...menu, cell: (target) => changes && target.owner === owner && menu.cell(target) },
-        ]}
-      />
-      {rows.items?.map(({ arn, name, warning }) => warning && <Warning key={arn}>{`${name}: ${warning}`}</Warning>)}
+    <ListSection<Target>
+      title={title}
+      description={ofCluster ? t.ofClusterText : t.ofAccountText}
+      actions={add}
+      rows={rows}
+      rowKey={({ arn }) => arn}
+      empty={t.noTargets}
+      columns={[
+        textColumn(common.name, (row) => row.name),
+        textColumn(t.address, ({ url }) => url || t.providedByOperator, { wideOnly: true }),
+        textColumn(t.accounts, ({ accounts }) => accounts.join(", "), { wideOnly: true, hideIfUniform: !ofCluster }),
+        ...(rows.items?.some((row) => row.certificateExpires) ? [EXPIRY] : []),
+        stateColumn(t.state, (row) => (row.owner === owner ? stateOf(row) : ["neutral", t.shared]), { width: 150 }),
+        { title: "ARN", width: 56, cell: ({ arn }) => <CopyIcon text={arn} /> },
+        { ...menu, cell: (target) => changes && target.owner === owner && menu.cell(target) },
+      ]}
+    >
+      {rows.items?.map((row) => troubleOf(row) && <Warning key={row.arn}>{`${row.name}: ${troubleOf(row)}`}</Warning>)}
       {dialog}
-    </Section>
+    </ListSection>
   );
 }
 
 function Backlog() {
-  const query = useAdmin("get", "/v1/events", {}, { refetchInterval: 5000 });
+  const query = useAdmin("get", "/v1/events", {}, LIVE);
   return (
-    <Section
+    <ListSection<Schema["EventBacklog"]>
       title={t.backlog}
       description={query.data && t.logSize(bytes(query.data.bytes), bytes(query.data.maxBytes))}
-    >
-      <DataTable
-        label={t.backlog}
-        rows={rowsOf(query, ({ backlogs }) => backlogs)}
-        rowKey={({ bucket, target, oldest }) => `${bucket} ${target} ${oldest}`}
-        empty={<Empty icon={CircleCheck} title={t.nothingWaits} />}
-        columns={[
-          { title: t.bucket, cell: ({ bucket }) => <Name>{bucket}</Name> },
-          { title: t.target, cell: ({ target }) => <Name>{target}</Name> },
-          { title: t.waiting, width: 100, alignRight: true, cell: ({ waiting }) => count(waiting) },
-          { title: t.lost, width: 100, alignRight: true, wideOnly: true, cell: ({ lost }) => count(lost) },
-          { title: t.setAside, width: 130, alignRight: true, cell: ({ setAside }) => count(setAside) },
-          { title: t.oldest, width: 140, wideOnly: true, cell: ({ oldest }) => <Time at={oldest} /> },
-          {
-            title: t.failure,
-            cell: ({ failure }) => (
-              <Text size="sm" truncate title={failure}>
-                {failure || "–"}
-              </Text>
-            ),
-          },
-        ]}
-      />
-    </Section>
+      rows={rowsOf(query, ({ backlogs }) => backlogs)}
+      rowKey={({ bucket, target, oldest }) => `${bucket} ${target} ${oldest}`}
+      empty={t.nothingWaits}
+      columns={[
+        textColumn(t.bucket, (row) => row.bucket),
+        textColumn(t.target, (row) => row.target),
+        numberColumn(t.waiting, (row) => row.waiting),
+        numberColumn(t.lost, (row) => row.lost, { wideOnly: true }),
+        numberColumn(t.setAside, (row) => row.setAside, { width: 130, wideOnly: true }),
+        timeColumn(t.oldest, (row) => row.oldest),
+        textColumn(t.failure, (row) => row.failure, { wideOnly: true }),
+      ]}
+    />
   );
 }

@@ -1,13 +1,17 @@
 import { Checkbox, PasswordInput, SimpleGrid, Text, Textarea, TextInput } from "@mantine/core";
-import { useState } from "react";
 import { admin, answer } from "../api/admin";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { showFailure } from "../ui/notices";
+import { useForm } from "../ui/useForm";
 import { t } from "./texts";
 
 export function StartPair({ onClose }: { onClose: () => void }) {
-  const [form, setForm] = useState({
+  const {
+    values: form,
+    text,
+    flag,
+  } = useForm({
     endpoint: "",
     admin: "",
     accessKey: "",
@@ -16,11 +20,7 @@ export function StartPair({ onClose }: { onClose: () => void }) {
     address: "",
     ca: "",
     addressCa: "",
-  });
-  const [merge, setMerge] = useState(false);
-  const field = (member: keyof typeof form) => ({
-    value: form[member],
-    onChange: (event: { target: { value: string } }) => setForm({ ...form, [member]: event.target.value }),
+    merge: false,
   });
   return (
     <FormDialog
@@ -28,7 +28,7 @@ export function StartPair({ onClose }: { onClose: () => void }) {
       size="lg"
       submit={t.submit}
       onClose={onClose}
-      onSubmit={() => admin.PUT("/v1/pair", { body: { ...form, merge } })}
+      onSubmit={() => admin.PUT("/v1/pair", { body: form })}
       command={shell(
         "coffer admin pair start",
         form.endpoint,
@@ -38,23 +38,23 @@ export function StartPair({ onClose }: { onClose: () => void }) {
         ["--address", form.address],
         form.ca !== "" && ["--remote-ca", "other.pem"],
         form.addressCa !== "" && ["--address-ca", "this.pem"],
-        merge && "--merge",
+        form.merge && "--merge",
       )}
     >
       <Text size="sm">{t.startText}</Text>
-      <TextInput label={t.endpoint} required data-autofocus {...field("endpoint")} />
-      <TextInput label={t.admin} required {...field("admin")} />
+      <TextInput label={t.endpoint} required data-autofocus {...text("endpoint")} />
+      <TextInput label={t.admin} required {...text("admin")} />
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
-        <TextInput label={t.accessKey} autoComplete="off" required {...field("accessKey")} />
-        <PasswordInput label={t.secretKey} autoComplete="new-password" required {...field("secretKey")} />
+        <TextInput label={t.accessKey} autoComplete="off" required {...text("accessKey")} />
+        <PasswordInput label={t.secretKey} autoComplete="new-password" required {...text("secretKey")} />
       </SimpleGrid>
-      <TextInput label={t.remoteCode} autoComplete="off" {...field("remoteCode")} />
-      <TextInput label={t.address} description={t.addressHint} required {...field("address")} />
+      <TextInput label={t.remoteCode} autoComplete="off" {...text("remoteCode")} />
+      <TextInput label={t.address} description={t.addressHint} required {...text("address")} />
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
-        <Textarea label={t.ca} rows={2} {...field("ca")} />
-        <Textarea label={t.addressCa} rows={2} {...field("addressCa")} />
+        <Textarea label={t.ca} rows={2} {...text("ca")} />
+        <Textarea label={t.addressCa} rows={2} {...text("addressCa")} />
       </SimpleGrid>
-      <Checkbox label={t.merge} checked={merge} onChange={(event) => setMerge(event.target.checked)} />
+      <Checkbox label={t.merge} {...flag("merge")} />
     </FormDialog>
   );
 }

@@ -1,17 +1,20 @@
-import { Button, Text } from "@mantine/core";
+import { Button } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { ArrowLeftRight, CircleCheck } from "lucide-react";
 import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
-import { count } from "../language/format";
+import { sentence } from "../language/format";
 import { useSession } from "../session/useSession";
+import { numberColumn, sentenceColumn, textColumn, timeColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Failure } from "../ui/Failure";
+import { ListSection } from "../ui/ListSection";
 import { Loaded } from "../ui/Loaded";
 import { Page, Section } from "../ui/Page";
-import { Facts, Name, State, Time, type Tone } from "../ui/values";
+import { Facts, State, Time, type Tone } from "../ui/values";
+import { Warning } from "../ui/Warning";
 import { StartPair, StopPair } from "./dialogs";
 import { t } from "./texts";
 
@@ -22,12 +25,6 @@ const TONES: Record<Schema["PairStatus"]["state"], Tone> = {
   SENDING: "neutral",
   CURRENT: "good",
 };
-
-const sentence = (text: string) => (
-  <Text size="sm" truncate title={text}>
-    {text}
-  </Text>
-);
 
 export default function Pair() {
   const { may } = useSession();
@@ -50,49 +47,40 @@ export default function Pair() {
             </Empty>
           ) : (
             <>
-              <Section title={t.OTHER} description={status.error}>
+              <Section title={t.OTHER} actions={<State tone={TONES[status.state]}>{t[status.state]}</State>}>
+                {status.error && <Warning>{sentence(status.error)}</Warning>}
                 <Facts
                   facts={[
-                    [
-                      t.state,
-                      <State key="state" tone={TONES[status.state]}>
-                        {t[status.state]}
-                      </State>,
-                    ],
                     [t.endpoint, status.endpoint],
                     [t.cluster, status.peer],
                     [t.since, <Time key="since" at={status.since} />],
                   ]}
                 />
               </Section>
-              <Section title={t.unsent}>
-                <DataTable
-                  label={t.unsent}
-                  rows={rowsOf(query, ({ directions }) => directions)}
-                  rowKey={({ from }) => from}
-                  empty={null}
-                  columns={[
-                    { title: t.from, cell: ({ from }) => t[from] },
-                    { title: t.items, alignRight: true, cell: (row) => count(row.waitingItems + row.refusedItems) },
-                    { title: t.changes, alignRight: true, cell: (row) => count(row.waitingChanges) },
-                    { title: t.copying, alignRight: true, wideOnly: true, cell: (row) => count(row.copyingBuckets) },
-                    { title: t.oldest, width: 140, wideOnly: true, cell: ({ oldest }) => <Time at={oldest} /> },
-                  ]}
-                />
-              </Section>
-              <Section title={t.problems}>
-                <DataTable
-                  label={t.problems}
-                  rows={rowsOf(query, ({ problems }) => problems)}
-                  rowKey={({ from, item }) => `${from} ${item}`}
-                  empty={<Empty icon={CircleCheck} title={t.noProblems} />}
-                  columns={[
-                    { title: t.from, width: 160, wideOnly: true, cell: ({ from }) => t[from] },
-                    { title: t.item, cell: ({ item }) => <Name>{item}</Name> },
-                    { title: t.reason, cell: ({ reason }) => sentence(reason) },
-                  ]}
-                />
-              </Section>
+              <ListSection<Schema["PairDirection"]>
+                title={t.unsent}
+                rows={rowsOf(query, ({ directions }) => directions)}
+                rowKey={({ from }) => from}
+                empty={null}
+                columns={[
+                  textColumn(t.from, ({ from }) => t[from]),
+                  numberColumn(t.items, (row) => row.waitingItems + row.refusedItems, { width: undefined }),
+                  numberColumn(t.changes, (row) => row.waitingChanges, { width: undefined }),
+                  numberColumn(t.copying, (row) => row.copyingBuckets, { width: undefined, wideOnly: true }),
+                  timeColumn(t.oldest, (row) => row.oldest),
+                ]}
+              />
+              <ListSection<Schema["PairProblem"]>
+                title={t.problems}
+                rows={rowsOf(query, ({ problems }) => problems)}
+                rowKey={({ from, item }) => `${from} ${item}`}
+                empty={t.noProblems}
+                columns={[
+                  textColumn(t.from, ({ from }) => t[from], { width: 160, wideOnly: true }),
+                  textColumn(t.item, (row) => row.item),
+                  sentenceColumn(t.reason, (row) => row.reason),
+                ]}
+              />
               {may("VerifyPair") && <Comparison />}
             </>
           )
@@ -114,15 +102,12 @@ function Comparison() {
     <Section title={t.comparison} description={t.comparisonText} actions={compare}>
       {comparison.error && <Failure error={comparison.error} />}
       {comparison.data && (
-        <DataTable
+        <DataTable<Schema["PairDifference"]>
           label={t.comparison}
           rows={rowsOf({ ...comparison, refetch: () => comparison.mutate() }, ({ differences }) => differences)}
           rowKey={({ item }) => item}
           empty={<Empty icon={CircleCheck} title={t.equal} />}
-          columns={[
-            { title: t.item, cell: ({ item }) => <Name>{item}</Name> },
-            { title: t.difference, cell: ({ difference }) => sentence(difference) },
-          ]}
+          columns={[textColumn(t.item, (row) => row.item), textColumn(t.difference, (row) => row.difference)]}
         />
       )}
     </Section>

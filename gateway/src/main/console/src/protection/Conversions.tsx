@@ -1,15 +1,16 @@
-import { Alert, Button, Group, NativeSelect, Progress, Text, TextInput } from "@mantine/core";
-import { TriangleAlert } from "lucide-react";
-import { useState } from "react";
+import { Button, Group, NativeSelect, Progress, Text, TextInput } from "@mantine/core";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { bytes, percent, sentence } from "../language/format";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
-import { type Column, DataTable } from "../ui/DataTable";
+import { bytesColumn, textColumn, timeColumn } from "../ui/columns";
+import type { Column } from "../ui/DataTable";
 import { FormDialog, useDialog } from "../ui/Dialog";
-import { Section } from "../ui/Page";
-import { Name, State, Time } from "../ui/values";
+import { ListSection } from "../ui/ListSection";
+import { useForm } from "../ui/useForm";
+import { State } from "../ui/values";
+import { Warning } from "../ui/Warning";
 import { t } from "./texts";
 
 type Conversion = Schema["ListedConversion"];
@@ -32,17 +33,11 @@ function ConversionState({ conversion }: { conversion: Conversion }) {
 }
 
 const COLUMNS: Column<Conversion>[] = [
-  { title: t.bucket, cell: (conversion) => <Name>{conversion.bucket}</Name> },
-  { title: t.policy, wideOnly: true, cell: (conversion) => <Name>{conversion.policy}</Name> },
-  { title: t.begun, width: 150, wideOnly: true, cell: (conversion) => <Time at={conversion.begun} /> },
-  {
-    title: t.rewritten,
-    width: 140,
-    alignRight: true,
-    wideOnly: true,
-    cell: (conversion) => bytes(conversion.rewrittenBytes),
-  },
-  { title: t.state, width: 144, cell: (conversion) => <ConversionState conversion={conversion} /> },
+  textColumn(t.bucket, (conversion) => conversion.bucket),
+  textColumn(t.policy, (conversion) => conversion.policy, { wideOnly: true }),
+  timeColumn(t.begun, (conversion) => conversion.begun, { width: 150 }),
+  bytesColumn(t.rewritten, (conversion) => conversion.rewrittenBytes, { width: 140, wideOnly: true }),
+  { title: t.state, width: 144, sortBy: (row) => row.state, cell: (row) => <ConversionState conversion={row} /> },
 ];
 
 /** The buckets whose policy was changed. */
@@ -54,9 +49,13 @@ export function Conversions({ policies }: { policies: string[] }) {
   const partial = conversions.data?.items.filter(({ state }) => state === "PARTIAL") ?? [];
   const convert = () => open((close) => <ConvertBucket policies={policies} onClose={close} />);
   return (
-    <Section
+    <ListSection
       title={t.conversions}
       description={t.conversionsText}
+      rows={rowsOf(conversions, (answer) => answer.items)}
+      rowKey={(conversion) => conversion.bucket}
+      columns={COLUMNS}
+      empty={t.noConversions}
       actions={
         may("ConvertBucket") && (
           <Button size="xs" variant="default" onClick={convert}>
@@ -66,40 +65,23 @@ export function Conversions({ policies }: { policies: string[] }) {
       }
     >
       {[...Map.groupBy(blocked, ({ problem }) => problem)].map(([problem, all]) => (
-        <Alert
-          key={problem}
-          color="yellow"
-          icon={<TriangleAlert />}
-          title={t.blockedBuckets(all.map(({ bucket }) => bucket).join(", "))}
-          className="wraps"
-        >
+        <Warning key={problem} title={t.blockedBuckets(all.map(({ bucket }) => bucket).join(", "))}>
           {sentence(problem)}
-        </Alert>
+        </Warning>
       ))}
-      <DataTable
-        label={t.conversions}
-        rows={rowsOf(conversions, (answer) => answer.items)}
-        rowKey={(conversion) => conversion.bucket}
-        columns={COLUMNS}
-        empty={
-          <Text size="sm" c="dimmed" px="md" py="sm">
-            {t.noConversions}
-          </Text>
-        }
-      />
       {partial.map(({ bucket, lockedBytes }) => (
         <Text key={bucket} size="sm" className="wraps">
           {`${bucket}: ${t.lockedStay(bytes(lockedBytes))}`}
         </Text>
       ))}
       {dialog}
-    </Section>
+    </ListSection>
   );
 }
 
 function ConvertBucket({ policies, onClose }: { policies: string[]; onClose: () => void }) {
-  const [bucket, setBucket] = useState("");
-  const [policy, setPolicy] = useState("");
+  const form = useForm({ bucket: "", policy: "" });
+  const { bucket, policy } = form.values;
   return (
     <FormDialog
       title={t.convertBucket}
@@ -109,20 +91,8 @@ function ConvertBucket({ policies, onClose }: { policies: string[]; onClose: () 
       onSubmit={() => admin.POST("/v1/buckets/{bucket}/convert", { params: { path: { bucket } }, body: { policy } })}
     >
       <Text size="sm">{t.convertText}</Text>
-      <TextInput
-        label={t.bucket}
-        required
-        data-autofocus
-        value={bucket}
-        onChange={(event) => setBucket(event.target.value)}
-      />
-      <NativeSelect
-        label={t.newPolicy}
-        required
-        data={["", ...policies]}
-        value={policy}
-        onChange={(event) => setPolicy(event.target.value)}
-      />
+      <TextInput label={t.bucket} required data-autofocus {...form.text("bucket")} />
+      <NativeSelect label={t.newPolicy} required data={["", ...policies]} {...form.text("policy")} />
     </FormDialog>
   );
 }

@@ -1,12 +1,12 @@
-import { Alert, Box, SimpleGrid, Stack, Table, Text } from "@mantine/core";
+import { Box, SimpleGrid, Stack, Table, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData } from "@tanstack/react-query";
-import { TriangleAlert } from "lucide-react";
 import { type Schema, useAdmin } from "../api/admin";
 import { locale } from "../language/catalogue";
 import { bytes, count, duration, sentence } from "../language/format";
 import { Loaded } from "../ui/Loaded";
 import { Facts } from "../ui/values";
+import { Warning } from "../ui/Warning";
 import { type Definition, isUniform, overhead } from "./definition";
 import { SiteLosses } from "./SiteLosses";
 import { t } from "./texts";
@@ -35,13 +35,13 @@ export function Plan({ definition, brief }: { definition: Definition; brief?: bo
               {!brief && <Details plan={plan} />}
             </>
           ) : (
-            <Alert color="yellow" icon={<TriangleAlert />} title={t.doesNotFit(plan.large)} className="wraps">
+            <Warning title={t.doesNotFit(plan.large)}>
               {plan.lacks.map((lack) => (
                 <Text key={lack} size="sm">
                   {sentence(lack)}
                 </Text>
               ))}
-            </Alert>
+            </Warning>
           )
         }
       </Loaded>

@@ -1,17 +1,17 @@
 import { NativeSelect, Text, TextInput } from "@mantine/core";
-import { useState } from "react";
 import { admin } from "../api/admin";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
+import { useForm } from "../ui/useForm";
 import { DefinitionFields } from "./DefinitionFields";
 import { type Definition, optionsOf } from "./definition";
 import { Plan } from "./Plan";
 import { t } from "./texts";
 
 export function CreatePolicy({ planned, onClose }: { planned: Definition; onClose: () => void }) {
-  const [name, setName] = useState("");
-  const [definition, setDefinition] = useState(planned);
+  const form = useForm({ name: "", definition: planned });
+  const { name, definition } = form.values;
   return (
     <FormDialog
       title={t.createPolicy}
@@ -21,15 +21,8 @@ export function CreatePolicy({ planned, onClose }: { planned: Definition; onClos
       command={shell("coffer admin protection create", name || "NAME", optionsOf(definition))}
       onSubmit={() => admin.POST("/v1/protection/policies", { body: { name, ...definition } })}
     >
-      <TextInput
-        label={common.name}
-        description={t.nameHint}
-        required
-        data-autofocus
-        value={name}
-        onChange={(event) => setName(event.target.value)}
-      />
-      <DefinitionFields value={definition} onChange={setDefinition} />
+      <TextInput label={common.name} description={t.nameHint} required data-autofocus {...form.text("name")} />
+      <DefinitionFields {...form.value("definition")} />
       <Plan definition={definition} brief />
     </FormDialog>
   );
@@ -59,8 +52,8 @@ export function SetDefault({
   initial: string;
   onClose: () => void;
 }) {
-  const [policy, setPolicy] = useState(initial);
-  const [account, setAccount] = useState("");
+  const form = useForm({ policy: initial, account: "" });
+  const { policy, account } = form.values;
   return (
     <FormDialog
       title={t.setDefault}
@@ -70,19 +63,8 @@ export function SetDefault({
       onSubmit={() => admin.PUT("/v1/protection/default", { body: { policy, account: account || undefined } })}
     >
       <Text size="sm">{t.defaultsText}</Text>
-      <NativeSelect
-        label={t.policy}
-        data-autofocus
-        data={policies}
-        value={policy}
-        onChange={(event) => setPolicy(event.target.value)}
-      />
-      <TextInput
-        label={t.account}
-        description={t.accountHint}
-        value={account}
-        onChange={(event) => setAccount(event.target.value)}
-      />
+      <NativeSelect label={t.policy} data-autofocus data={policies} {...form.text("policy")} />
+      <TextInput label={t.account} description={t.accountHint} {...form.text("account")} />
     </FormDialog>
   );
 }

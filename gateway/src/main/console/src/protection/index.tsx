@@ -7,6 +7,7 @@ import { rowsOf } from "../api/queries";
 import { sentence } from "../language/format";
 import { useSession } from "../session/useSession";
 import { AsCommand, shell } from "../ui/Command";
+import { numberColumn, stateColumn, textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
@@ -14,27 +15,24 @@ import { Loaded } from "../ui/Loaded";
 import { Page, Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
-import { Name, State } from "../ui/values";
+import type { Tone } from "../ui/values";
+import { Warning } from "../ui/Warning";
 import { Conversions } from "./Conversions";
 import { Defaults } from "./Defaults";
 import { DefinitionFields } from "./DefinitionFields";
-import { type Definition, definitionOf, isUniform, optionsOf } from "./definition";
+import { type Definition, definitionOf, isUniform, optionsOf, overhead } from "./definition";
 import { CreatePolicy, DeletePolicy, SetDefault } from "./dialogs";
 import { domainName, overheadOf, Plan } from "./Plan";
 import { t } from "./texts";
 
 type Policy = Schema["ListedProtection"];
 
-function PolicyState({ policy }: { policy: Policy }) {
-  if (policy.lacks) {
-    return (
-      <span title={sentence(policy.lacks)}>
-        <State tone="warning">{t.lacksHardware}</State>
-      </span>
-    );
-  }
-  return policy.volumes > 0 ? <State tone="good">{t.ready}</State> : <State tone="neutral">{t.noVolumes}</State>;
+function stateOf({ lacks, volumes, warning }: Policy): [Tone, string] {
+  if (lacks) return ["warning", t.lacksHardware];
+  return volumes > 0 ? [warning ? "warning" : "good", t.ready] : ["neutral", t.noVolumes];
 }
+
+const troubleOf = ({ lacks, warning }: Policy) => [lacks ?? "", warning ?? ""].filter(Boolean).map(sentence).join(" ");
 
 /** A scheme with several sites gets a line for each. */
 function Terms({ children, on }: { children: string; on?: string }) {
@@ -47,9 +45,10 @@ function Terms({ children, on }: { children: string; on?: string }) {
 }
 
 const COLUMNS: Column<Policy>[] = [
-  { title: common.name, cell: (policy) => <Name>{policy.name}</Name> },
+  textColumn(common.name, (policy) => policy.name),
   {
     title: t.largeObjects,
+    sortBy: (policy) => policy.large,
     wideOnly: true,
     cell: ({ large, largeClass, onSiteLoss }) => (
       <Terms on={largeClass}>{onSiteLoss === "continue" ? `${large}\n${t.continuesWithoutSite}` : large}</Terms>
@@ -57,6 +56,7 @@ const COLUMNS: Column<Policy>[] = [
   },
   {
     title: t.smallObjects,
+    sortBy: (policy) => policy.small,
     wideOnly: true,
     cell: (policy) => (
       <Terms on={policy.smallClass}>
@@ -64,13 +64,11 @@ const COLUMNS: Column<Policy>[] = [
       </Terms>
     ),
   },
-  {
-    title: t.across,
+  textColumn(t.across, ({ across, sites }) => `${across ? domainName(across) : t.automatic}${sites && ` (${sites})`}`, {
     wideOnly: true,
-    cell: ({ across, sites }) => `${across ? domainName(across) : t.automatic}${sites && ` (${sites})`}`,
-  },
-  { title: t.overhead, width: 100, alignRight: true, wideOnly: true, cell: (policy) => overheadOf(policy.large) },
-  { title: t.state, width: 160, cell: (policy) => <PolicyState policy={policy} /> },
+  }),
+  numberColumn(t.overhead, (row) => overhead(row.large), { wideOnly: true, cell: (row) => overheadOf(row.large) }),
+  stateColumn(t.state, stateOf, { width: 160 }),
 ];
 
 export default function Protection() {
@@ -128,6 +126,9 @@ export default function Protection() {
         columns={[...COLUMNS, menu]}
         empty={<Empty icon={ShieldCheck} title={t.noPolicies} text={t.protectionText} />}
       />
+      {policies.data?.items.filter(troubleOf).map((policy) => (
+        <Warning key={policy.name}>{`${policy.name}: ${troubleOf(policy)}`}</Warning>
+      ))}
       <Loaded query={defaults}>
         {(current) => (
           <>

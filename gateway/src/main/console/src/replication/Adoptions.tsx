@@ -1,19 +1,18 @@
 import { Checkbox, Menu, Text, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Import } from "lucide-react";
 import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
 import { allItems, rowsOf } from "../api/queries";
 import { bytes, count } from "../language/format";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
-import { DataTable } from "../ui/DataTable";
+import { bytesColumn, numberColumn, textColumn } from "../ui/columns";
 import { Dialog, FormDialog, useDialog } from "../ui/Dialog";
-import { Empty } from "../ui/Empty";
+import { ListSection } from "../ui/ListSection";
 import { act } from "../ui/notices";
-import { Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
-import { Facts, Name, Time } from "../ui/values";
+import { useForm } from "../ui/useForm";
+import { Facts, Time } from "../ui/values";
 import {
   DialogButton,
   FailureDetails,
@@ -21,6 +20,7 @@ import {
   LIVE,
   ofBucket,
   RemoteBucketInput,
+  STATE,
   StateBadge,
   useIsOpen,
 } from "./parts";
@@ -68,25 +68,26 @@ export function Adoptions() {
     <DialogButton label={t.adopt}>{(close) => <Start onClose={close} />}</DialogButton>
   );
   return (
-    <Section title={t.adoptions} description={t.adoptionsText} actions={start}>
-      <DataTable<Adoption>
-        label={t.adoptions}
-        rows={rowsOf(query, (items) => items)}
-        rowKey={({ bucket }) => bucket}
-        empty={<Empty icon={Import} title={t.noAdoptions} />}
-        columns={[
-          { title: t.bucket, cell: ({ bucket }) => <Name>{bucket}</Name> },
-          { title: t.source, wideOnly: true, cell: ({ source }) => <Name>{source}</Name> },
-          { title: t.state, width: 150, cell: ({ state }) => <StateBadge state={state} /> },
-          { title: t.versions, width: 100, alignRight: true, wideOnly: true, cell: ({ versions }) => count(versions) },
-          { title: t.size, width: 90, alignRight: true, wideOnly: true, cell: (row) => bytes(row.bytes) },
-          { title: t.copied, width: 90, alignRight: true, wideOnly: true, cell: (row) => bytes(row.copiedBytes) },
-          failureColumn,
-          menu,
-        ]}
-      />
+    <ListSection<Adoption>
+      title={t.adoptions}
+      description={t.adoptionsText}
+      actions={start}
+      rows={rowsOf(query, (items) => items)}
+      rowKey={({ bucket }) => bucket}
+      empty={t.noAdoptions}
+      columns={[
+        textColumn(t.bucket, (row) => row.bucket),
+        textColumn(t.source, (row) => row.source, { wideOnly: true }),
+        STATE,
+        numberColumn(t.versions, (row) => row.versions, { wideOnly: true }),
+        bytesColumn(t.size, (row) => row.bytes, { wideOnly: true }),
+        bytesColumn(t.copied, (row) => row.copiedBytes, { wideOnly: true }),
+        failureColumn,
+        menu,
+      ]}
+    >
       {dialog}
-    </Section>
+    </ListSection>
   );
 }
 
@@ -117,9 +118,8 @@ function Details({ of, onClose }: Props) {
 }
 
 function Start({ onClose }: { onClose: () => void }) {
-  const [from, setFrom] = useState("");
-  const [into, setInto] = useState("");
-  const [oneWay, setOneWay] = useState(false);
+  const form = useForm({ from: "", into: "", oneWay: false });
+  const { from, into, oneWay } = form.values;
   const source = from.trim().replace(/\/$/, "");
   const sameName = source.replace(/.*\//, "");
   const bucket = into.trim() || sameName;
@@ -131,19 +131,9 @@ function Start({ onClose }: { onClose: () => void }) {
       onSubmit={() => admin.PUT("/v1/buckets/{bucket}/adoption", { ...ofBucket(bucket), body: { source, oneWay } })}
       command={shell("coffer admin adopt start", source, into.trim(), oneWay && "--one-way")}
     >
-      <RemoteBucketInput label={t.source} description={t.sourceHint} value={from} onChange={setFrom} />
-      <TextInput
-        label={t.bucket}
-        description={t.intoHint}
-        value={into}
-        onChange={(event) => setInto(event.target.value)}
-      />
-      <Checkbox
-        label={t.oneWay}
-        description={t.oneWayHint}
-        checked={oneWay}
-        onChange={(event) => setOneWay(event.target.checked)}
-      />
+      <RemoteBucketInput label={t.source} description={t.sourceHint} {...form.value("from")} />
+      <TextInput label={t.bucket} description={t.intoHint} {...form.text("into")} />
+      <Checkbox label={t.oneWay} description={t.oneWayHint} {...form.flag("oneWay")} />
     </FormDialog>
   );
 }

@@ -1,17 +1,14 @@
 import { Menu, Text, TextInput } from "@mantine/core";
-import { Cloud } from "lucide-react";
-import { useState } from "react";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
-import { DataTable } from "../ui/DataTable";
+import { textColumn } from "../ui/columns";
 import { FormDialog, useDialog } from "../ui/Dialog";
-import { Empty } from "../ui/Empty";
-import { Section } from "../ui/Page";
+import { ListSection } from "../ui/ListSection";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
-import { Name } from "../ui/values";
+import { useForm } from "../ui/useForm";
 import { DialogButton } from "./parts";
 import { t } from "./texts";
 
@@ -37,26 +34,27 @@ export function RemoteBuckets() {
     <DialogButton label={t.assign}>{(close) => <Assign onClose={close} />}</DialogButton>
   );
   return (
-    <Section title={t.owners} description={t.ownersText} actions={add}>
-      <DataTable
-        label={t.owners}
-        rows={rowsOf(query, ({ items }) => items)}
-        rowKey={placeOf}
-        empty={<Empty icon={Cloud} title={t.noOwners} />}
-        columns={[
-          { title: t.remoteBucket, cell: (claim) => <Name>{placeOf(claim)}</Name> },
-          { title: t.accounts, cell: ({ accounts }) => <Name>{accounts.join(", ")}</Name> },
-          ...(may("AssignRemoteBucket") ? [menu] : []),
-        ]}
-      />
+    <ListSection<Claim>
+      title={t.owners}
+      description={t.ownersText}
+      actions={add}
+      rows={rowsOf(query, ({ items }) => items)}
+      rowKey={placeOf}
+      empty={t.noOwners}
+      columns={[
+        textColumn(t.remoteBucket, (claim) => placeOf(claim)),
+        textColumn(t.accounts, ({ accounts }) => accounts.join(", ")),
+        ...(may("AssignRemoteBucket") ? [menu] : []),
+      ]}
+    >
       {dialog}
-    </Section>
+    </ListSection>
   );
 }
 
 function Assign({ before, onClose }: { before?: Claim; onClose: () => void }) {
-  const [place, setPlace] = useState(before ? placeOf(before) : "");
-  const [accounts, setAccounts] = useState(before?.accounts.join(", ") ?? "");
+  const form = useForm({ place: before ? placeOf(before) : "", accounts: before?.accounts.join(", ") ?? "" });
+  const { place, accounts } = form.values;
   const [remote = "", name = "", ...rest] = place.trim().split("/");
   return (
     <FormDialog
@@ -73,16 +71,9 @@ function Assign({ before, onClose }: { before?: Claim; onClose: () => void }) {
         required
         readOnly={before !== undefined}
         data-autofocus
-        value={place}
-        onChange={(event) => setPlace(event.target.value)}
+        {...form.text("place")}
       />
-      <TextInput
-        label={t.accounts}
-        description={t.assignHint}
-        required
-        value={accounts}
-        onChange={(event) => setAccounts(event.target.value)}
-      />
+      <TextInput label={t.accounts} description={t.assignHint} required {...form.text("accounts")} />
     </FormDialog>
   );
 }

@@ -1,5 +1,4 @@
 import { Checkbox, Menu, PasswordInput, SimpleGrid, Text, Textarea, TextInput } from "@mantine/core";
-import { Cloud } from "lucide-react";
 import { useState } from "react";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
@@ -7,14 +6,13 @@ import { bytes } from "../language/format";
 import { exactSize, parseBandwidth } from "../limits/amounts";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
-import { DataTable } from "../ui/DataTable";
+import { numberColumn, textColumn } from "../ui/columns";
 import { FormDialog, useDialog } from "../ui/Dialog";
-import { Empty } from "../ui/Empty";
+import { ListSection } from "../ui/ListSection";
 import { act } from "../ui/notices";
-import { Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
-import { Name } from "../ui/values";
+import { useForm } from "../ui/useForm";
 import { DialogButton } from "./parts";
 import { t } from "./texts";
 
@@ -50,30 +48,28 @@ export function Remotes() {
     <DialogButton label={t.addRemote}>{(close) => <SetRemote onClose={close} />}</DialogButton>
   );
   return (
-    <Section title={t.remotes} description={t.remotesText} actions={add}>
-      <DataTable
-        label={t.remotes}
-        rows={rowsOf(query, ({ items }) => items)}
-        rowKey={({ name }) => name}
-        empty={<Empty icon={Cloud} title={t.noRemotes} />}
-        columns={[
-          { title: common.name, cell: ({ name }) => <Name>{name}</Name> },
-          { title: t.endpoint, cell: ({ endpoint }) => <Name>{endpoint}</Name> },
-          { title: t.region, width: 120, wideOnly: true, cell: ({ region }) => <Name>{region}</Name> },
-          { title: t.accessKey, wideOnly: true, cell: ({ accessKey }) => <Name>{accessKey}</Name> },
-          { title: t.accounts, width: 130, wideOnly: true, cell: ({ accounts }) => <Name>{accounts.join(", ")}</Name> },
-          {
-            title: t.bandwidth,
-            width: 110,
-            alignRight: true,
-            wideOnly: true,
-            cell: ({ bytesPerSecond }) => (bytesPerSecond > 0 ? `${bytes(bytesPerSecond)}/s` : "–"),
-          },
-          ...(may("TestRemote") ? [menu] : []),
-        ]}
-      />
+    <ListSection<Remote>
+      title={t.remotes}
+      description={t.remotesText}
+      actions={add}
+      rows={rowsOf(query, ({ items }) => items)}
+      rowKey={({ name }) => name}
+      empty={t.noRemotes}
+      columns={[
+        textColumn(common.name, (row) => row.name),
+        textColumn(t.endpoint, (row) => row.endpoint),
+        textColumn(t.region, (row) => row.region, { width: 120, wideOnly: true }),
+        textColumn(t.accessKey, (row) => row.accessKey, { wideOnly: true }),
+        textColumn(t.accounts, ({ accounts }) => accounts.join(", "), { width: 130, wideOnly: true }),
+        numberColumn(t.bandwidth, (row) => row.bytesPerSecond || null, {
+          format: (n) => `${bytes(n)}/s`,
+          wideOnly: true,
+        }),
+        ...(may("TestRemote") ? [menu] : []),
+      ]}
+    >
       {dialog}
-    </Section>
+    </ListSection>
   );
 }
 
@@ -89,12 +85,8 @@ function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }
     bandwidth: before?.bytesPerSecond ? `${exactSize(before.bytesPerSecond)}/s` : "",
     ca: "",
   };
-  const [form, setForm] = useState(initial);
+  const { values: form, text } = useForm(initial);
   const [virtualHosts, setVirtualHosts] = useState(before?.virtualHosts ?? false);
-  const field = (member: keyof typeof form) => ({
-    value: form[member],
-    onChange: (event: { target: { value: string } }) => setForm({ ...form, [member]: event.target.value }),
-  });
   const changed = (member: keyof typeof form) =>
     form[member].trim() === initial[member] ? undefined : form[member].trim();
   const name = form.name.trim();
@@ -134,27 +126,27 @@ function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }
       onSubmit={() => admin.PUT("/v1/remotes/{remote}", { ...of(name), body })}
       command={command}
     >
-      {!before && <TextInput label={common.name} error={taken && t.taken} required data-autofocus {...field("name")} />}
-      <TextInput label={t.endpoint} description="https://s3.example.com" required {...field("endpoint")} />
+      {!before && <TextInput label={common.name} error={taken && t.taken} required data-autofocus {...text("name")} />}
+      <TextInput label={t.endpoint} description="https://s3.example.com" required {...text("endpoint")} />
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
-        <TextInput label={t.accessKey} autoComplete="off" required {...field("accessKey")} />
+        <TextInput label={t.accessKey} autoComplete="off" required {...text("accessKey")} />
         <PasswordInput
           label={t.secretKey}
           placeholder={needsSecret ? undefined : t.unchanged}
           autoComplete="new-password"
           required={needsSecret}
-          {...field("secretKey")}
+          {...text("secretKey")}
         />
-        <TextInput label={t.region} required {...field("region")} />
+        <TextInput label={t.region} required {...text("region")} />
         <TextInput
           label={t.bandwidth}
           placeholder={t.unlimited}
           error={unreadable && t.bandwidthHint}
-          {...field("bandwidth")}
+          {...text("bandwidth")}
         />
       </SimpleGrid>
-      <TextInput label={t.accounts} description={t.accountsHint} {...field("accounts")} />
-      <Textarea label={t.ca} placeholder={before && t.unchanged} rows={2} {...field("ca")} />
+      <TextInput label={t.accounts} description={t.accountsHint} {...text("accounts")} />
+      <Textarea label={t.ca} placeholder={before && t.unchanged} rows={2} {...text("ca")} />
       <Checkbox
         label={t.virtualHosts}
         checked={virtualHosts}

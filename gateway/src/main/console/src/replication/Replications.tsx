@@ -1,17 +1,18 @@
 import { Menu, Text, TextInput } from "@mantine/core";
 import { CopyCheck } from "lucide-react";
-import { useState } from "react";
 import { admin, type Schema } from "../api/admin";
 import type { Rows } from "../api/queries";
 import { count, duration } from "../language/format";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
+import { numberColumn, textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { Dialog, FormDialog, useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { menuColumn } from "../ui/RowMenu";
-import { Facts, Name } from "../ui/values";
-import { DialogButton, FailureDetails, failureColumn, ofBucket, RemoteBucketInput, StateBadge } from "./parts";
+import { useForm } from "../ui/useForm";
+import { Facts } from "../ui/values";
+import { DialogButton, FailureDetails, failureColumn, ofBucket, RemoteBucketInput, STATE, StateBadge } from "./parts";
 import { t } from "./texts";
 import { Verify } from "./Verify";
 
@@ -25,16 +26,13 @@ interface Props {
 const nameOf = ({ bucket, destination }: Replication) => `${bucket} → ${destination}`;
 const ageOf = ({ oldestSeconds }: Replication) => (oldestSeconds > 0 ? duration(oldestSeconds) : "–");
 
-const BUCKET: Column<Replication> = { title: t.bucket, cell: ({ bucket }) => <Name>{bucket}</Name> };
+const BUCKET: Column<Replication> = textColumn(t.bucket, (row) => row.bucket);
 
-const ESSENTIALS: Column<Replication>[] = [
-  { title: t.destination, cell: ({ destination }) => <Name>{destination}</Name> },
-  { title: t.state, width: 150, cell: ({ state }) => <StateBadge state={state} /> },
-];
+const ESSENTIALS: Column<Replication>[] = [textColumn(t.destination, (row) => row.destination), STATE];
 
 const BACKLOG: Column<Replication>[] = [
-  { title: t.waiting, width: 90, alignRight: true, wideOnly: true, cell: ({ waiting }) => count(waiting) },
-  { title: t.oldest, width: 140, wideOnly: true, cell: ageOf },
+  numberColumn(t.waiting, (row) => row.waiting, { wideOnly: true }),
+  numberColumn(t.oldest, (row) => row.oldestSeconds, { width: 140, wideOnly: true, cell: ageOf }),
 ];
 
 /** A `compact` table fits into a card of one bucket. */
@@ -51,8 +49,8 @@ export function ReplicationTable({ rows, compact }: { rows: Rows<Replication>; c
       <>
         {item(t.details, Details)}
         {may("VerifyReplication") && item(t.verify, Verify)}
-        {configured && may("ResyncReplication") && item(t.resync, Resync)}
-        {configured && may("StopReplication") && item(t.stop, Stop)}
+        {configured && may("ResyncReplication") && item(t.resync, (props) => <Change verb="resync" {...props} />)}
+        {configured && may("StopReplication") && item(t.stop, (props) => <Change verb="stop" {...props} />)}
       </>
     );
   });
@@ -62,7 +60,7 @@ export function ReplicationTable({ rows, compact }: { rows: Rows<Replication>; c
         label={t.replicated}
         rows={rows}
         rowKey={nameOf}
-        empty={<Empty icon={CopyCheck} title={t.noReplications} />}
+        empty={<Empty icon={CopyCheck} title={t.noReplications} text={t.noReplicationsText} />}
         columns={compact ? [...ESSENTIALS, menu] : [BUCKET, ...ESSENTIALS, ...BACKLOG, failureColumn, menu]}
       />
       {dialog}
@@ -87,38 +85,20 @@ function Details({ of, onClose }: Props) {
   );
 }
 
-function Resync({ of, onClose }: Props) {
+function Change({ verb, of, onClose }: Props & { verb: "resync" | "stop" }) {
   const { bucket, destination } = of;
+  const request = { ...ofBucket(bucket), body: { destination } };
   return (
     <FormDialog
-      title={`${t.resync}: ${nameOf(of)}`}
-      submit={t.resync}
+      title={`${t[verb]}: ${nameOf(of)}`}
+      submit={t[verb]}
+      destructive={verb === "stop"}
+      confirmWith={verb === "stop" ? bucket : undefined}
       onClose={onClose}
-      onSubmit={() =>
-        admin.POST("/v1/buckets/{bucket}/replication/resync", { ...ofBucket(bucket), body: { destination } })
-      }
-      command={shell("coffer admin replication resync", bucket, destination)}
+      onSubmit={() => admin.POST(`/v1/buckets/{bucket}/replication/${verb}`, request)}
+      command={shell("coffer admin replication", verb, bucket, destination)}
     >
-      <Text size="sm">{t.resyncText}</Text>
-    </FormDialog>
-  );
-}
-
-function Stop({ of, onClose }: Props) {
-  const { bucket, destination } = of;
-  return (
-    <FormDialog
-      title={`${t.stop}: ${nameOf(of)}`}
-      submit={t.stop}
-      destructive
-      confirmWith={bucket}
-      onClose={onClose}
-      onSubmit={() =>
-        admin.POST("/v1/buckets/{bucket}/replication/stop", { ...ofBucket(bucket), body: { destination } })
-      }
-      command={shell("coffer admin replication stop", bucket, destination)}
-    >
-      <Text size="sm">{t.stopText}</Text>
+      <Text size="sm">{t[`${verb}Text`]}</Text>
     </FormDialog>
   );
 }
@@ -134,9 +114,8 @@ export function StartButton({ bucket }: { bucket?: string }) {
 }
 
 function Start({ given, onClose }: { given?: string; onClose: () => void }) {
-  const [typed, setTyped] = useState("");
-  const [to, setTo] = useState("");
-  const [prefix, setPrefix] = useState("");
+  const form = useForm({ typed: "", to: "", prefix: "" });
+  const { typed, to, prefix } = form.values;
   const bucket = given ?? typed.trim();
   const destination = to.trim();
   return (
@@ -150,17 +129,9 @@ function Start({ given, onClose }: { given?: string; onClose: () => void }) {
       command={shell("coffer admin replication start", bucket, destination, prefix && ["--prefix", prefix])}
     >
       <Text size="sm">{t.startText}</Text>
-      {!given && (
-        <TextInput
-          label={t.bucket}
-          required
-          data-autofocus
-          value={typed}
-          onChange={(event) => setTyped(event.target.value)}
-        />
-      )}
-      <RemoteBucketInput label={t.destination} description={t.destinationHint} value={to} onChange={setTo} />
-      <TextInput label={t.prefix} value={prefix} onChange={(event) => setPrefix(event.target.value)} />
+      {!given && <TextInput label={t.bucket} required data-autofocus {...form.text("typed")} />}
+      <RemoteBucketInput label={t.destination} description={t.destinationHint} {...form.value("to")} />
+      <TextInput label={t.prefix} {...form.text("prefix")} />
     </FormDialog>
   );
 }

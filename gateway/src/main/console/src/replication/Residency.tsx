@@ -1,16 +1,13 @@
 import { Menu, NativeSelect, Text, TextInput } from "@mantine/core";
-import { MapPin } from "lucide-react";
-import { useState } from "react";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
-import { DataTable } from "../ui/DataTable";
+import { stateColumn, textColumn } from "../ui/columns";
 import { FormDialog, useDialog } from "../ui/Dialog";
-import { Empty } from "../ui/Empty";
-import { Section } from "../ui/Page";
+import { ListSection } from "../ui/ListSection";
 import { menuColumn } from "../ui/RowMenu";
-import { Name, State } from "../ui/values";
+import { useForm } from "../ui/useForm";
 import { DialogButton } from "./parts";
 import { t } from "./texts";
 
@@ -36,33 +33,31 @@ export function Residency() {
     <DialogButton label={t.allowExit}>{(close) => <Allow onClose={close} />}</DialogButton>
   );
   return (
-    <Section title={t.residency} description={t.residencyText} actions={add}>
-      <DataTable
-        label={t.residency}
-        rows={rowsOf(query, ({ items }) => items)}
-        rowKey={(exit) => `${exit.sites} ${nameOf(exit)}`}
-        empty={<Empty icon={MapPin} title={t.noExits} />}
-        columns={[
-          { title: t.bucket, cell: ({ bucket }) => (bucket ? <Name>{bucket}</Name> : t.allInSites) },
-          { title: t.sites, cell: ({ sites }) => <Name>{sites}</Name> },
-          { title: t.destination, cell: ({ destination }) => <Name>{destination}</Name> },
-          {
-            title: t.state,
-            cell: ({ allowed }) =>
-              allowed ? <State tone="good">{t.allowed}</State> : <State tone="warning">{t.notAllowed}</State>,
-          },
-          ...(may("AllowLeavingSites") ? [menu] : []),
-        ]}
-      />
+    <ListSection<Exit>
+      title={t.residency}
+      description={t.residencyText}
+      actions={add}
+      rows={rowsOf(query, ({ items }) => items)}
+      rowKey={(exit) => `${exit.sites} ${nameOf(exit)}`}
+      empty={t.noExits}
+      columns={[
+        textColumn(t.bucket, ({ bucket }) => bucket || t.allInSites),
+        textColumn(t.sites, (row) => row.sites),
+        textColumn(t.destination, (row) => row.destination),
+        stateColumn(t.state, (row) => (row.allowed ? ["good", t.allowed] : ["warning", t.notAllowed]), {
+          width: undefined,
+        }),
+        ...(may("AllowLeavingSites") ? [menu] : []),
+      ]}
+    >
       {dialog}
-    </Section>
+    </ListSection>
   );
 }
 
 function Allow({ rule, onClose }: { rule?: Exit; onClose: () => void }) {
-  const [scope, setScope] = useState("bucket");
-  const [source, setSource] = useState(rule?.bucket ?? "");
-  const [to, setTo] = useState(rule?.destination ?? "");
+  const form = useForm({ scope: "bucket", source: rule?.bucket ?? "", to: rule?.destination ?? "" });
+  const { scope, source, to } = form.values;
   const ofBucket = scope === "bucket";
   const destination = to.trim();
   const body = ofBucket ? { destination, bucket: source.trim() } : { destination, sites: source.trim() };
@@ -80,22 +75,14 @@ function Allow({ rule, onClose }: { rule?: Exit; onClose: () => void }) {
           { value: "bucket", label: t.bucket },
           { value: "sites", label: t.allInSites },
         ]}
-        value={scope}
-        onChange={(event) => setScope(event.target.value)}
+        {...form.text("scope")}
       />
-      <TextInput
-        label={ofBucket ? t.bucket : t.sites}
-        required
-        data-autofocus
-        value={source}
-        onChange={(event) => setSource(event.target.value)}
-      />
+      <TextInput label={ofBucket ? t.bucket : t.sites} required data-autofocus {...form.text("source")} />
       <TextInput
         label={t.destination}
         description={ofBucket ? t.destinationHint : t.remoteHint}
         required
-        value={to}
-        onChange={(event) => setTo(event.target.value)}
+        {...form.text("to")}
       />
     </FormDialog>
   );

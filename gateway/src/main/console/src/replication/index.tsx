@@ -21,8 +21,8 @@ export default function Replication() {
       <Section title={t.replicated} actions={<StartButton />}>
         <ReplicationTable rows={rowsOf(query, (items) => items)} />
       </Section>
-      <Adoptions />
       <Remotes />
+      <Adoptions />
       <RemoteBuckets />
       <Residency />
     </Page>

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useRef } from "react";
 import { type Schema, useAdmin } from "../api/admin";
 import { visible } from "../explorer/names";
 import { sentence } from "../language/format";
-import type { Column } from "../ui/DataTable";
+import { stateColumn, textColumn } from "../ui/columns";
 import { useDialog } from "../ui/Dialog";
 import { State, Time, type Tone } from "../ui/values";
 import { t } from "./texts";
@@ -21,19 +21,16 @@ export function StateBadge({ state }: { state: string }) {
 /** The members in which replications and adoptions report their failures. */
 type Failures = Pick<Schema["ListedReplication"], "failure" | "failed" | "moreFailed" | "warnings" | "unchecked">;
 
-export const failureColumn: Column<Failures> = {
-  title: t.failure,
-  wideOnly: true,
-  cell({ failure, failed, moreFailed, warnings }) {
-    const warning = warnings.length > 0 ? `${t.warnings}: ${warnings.join(" ")}` : "–";
-    const text = failure || (failed.length > 0 ? t.failedCount(failed.length, moreFailed) : warning);
-    return (
-      <Text size="sm" truncate title={text}>
-        {text}
-      </Text>
-    );
-  },
-};
+function failureOf({ failure, failed, moreFailed, warnings }: Failures) {
+  const warning = warnings.length > 0 ? `${t.warnings}: ${warnings.join(" ")}` : "";
+  return failure || (failed.length > 0 ? t.failedCount(failed.length, moreFailed) : warning);
+}
+
+export const failureColumn = textColumn(t.failure, failureOf, { wideOnly: true });
+export const STATE = stateColumn<{ state: string }>(t.state, ({ state }) => [
+  TONES[state] ?? "neutral",
+  t.states[state] ?? state,
+]);
 
 export function FailureDetails({ of: { failure, failed, moreFailed, warnings, unchecked } }: { of: Failures }) {
   return (

@@ -47,7 +47,7 @@ export function RequestDialog({ request, onClose }: { request: Request; onClose:
             [audit.target, request.target],
             [audit.account, request.account],
             [audit.principal, request.principal],
-            [audit.accessKey, request.key],
+            [audit.accessKey, request.claimed ? audit.claims(request.claimed) : request.key],
             [audit.from, request.from],
             [t.received, bytes(request.receivedBytes)],
             [t.sent, bytes(request.sentBytes)],

@@ -5,18 +5,18 @@ import { Route, Routes } from "react-router";
 import { useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { FilterInput } from "../audit/FilterInput";
+import { senderOf } from "../audit/names";
 import { Omissions } from "../audit/Omissions";
-import { senderOf } from "../audit/sender";
 import { t as audit } from "../audit/texts";
 import { locale } from "../language/catalogue";
-import { bytes } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
+import { bytesColumn, numberColumn, sentenceColumn, textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Page } from "../ui/Page";
 import { address, useParameter } from "../ui/useParameter";
-import { Name, State } from "../ui/values";
+import { State } from "../ui/values";
 import { operationOf, type Request, RequestDialog, Status, took } from "./RequestDialog";
 import { t } from "./texts";
 
@@ -29,6 +29,7 @@ const TABS: { kind: Kind; path: string }[] = [
 ];
 const POLL_MILLIS = 2000;
 const SHOWN = 250;
+const SHOWN_REFUSALS = 100;
 const clock = new Intl.DateTimeFormat(locale, { timeStyle: "medium", hour12: false });
 const day = new Intl.DateTimeFormat(locale, { month: "short", day: "numeric" });
 
@@ -49,7 +50,7 @@ function RequestsOf({ kind }: { kind: Kind }) {
   const query = useAdmin(
     "get",
     "/v1/requests",
-    { params: { query: { kind, text, limit: SHOWN } } },
+    { params: { query: { kind, text, limit: kind === "refused" ? SHOWN_REFUSALS : SHOWN } } },
     { refetchInterval: paused || dialog ? false : POLL_MILLIS, refetchOnReconnect: false, gcTime: 0 },
   );
   const actions = (
@@ -84,24 +85,20 @@ function RequestsOf({ kind }: { kind: Kind }) {
 function columns(kind: Kind, show: (request: Request) => void): Column<Request>[] {
   const refused = kind === "refused";
   const measures: Column<Request>[] = [
-    {
-      title: t.size,
-      width: 96,
-      alignRight: true,
-      wideOnly: true,
-      cell: (request) => bytes(request.receivedBytes + request.sentBytes),
-    },
-    { title: t.duration, width: 96, alignRight: true, wideOnly: kind !== "slow", cell: took },
+    bytesColumn(t.size, (request) => request.receivedBytes + request.sentBytes, { wideOnly: true }),
+    numberColumn(t.duration, (row) => row.millis, { wideOnly: kind !== "slow", cell: took }),
   ];
   return [
     {
       title: audit.time,
+      sortBy: ({ time }) => Date.parse(time),
       width: 88,
       wideOnly: true,
       cell: ({ time }) => <time dateTime={time}>{when(new Date(time))}</time>,
     },
     {
       title: audit.operation,
+      sortBy: operationOf,
       width: 140,
       cell: (request) => (
         <Anchor component="button" maw="100%" truncate onClick={() => show(request)}>
@@ -109,15 +106,13 @@ function columns(kind: Kind, show: (request: Request) => void): Column<Request>[
         </Anchor>
       ),
     },
-    { title: audit.sender, width: 140, wideOnly: true, cell: (request) => <Name>{senderOf(request)}</Name> },
-    {
-      title: audit.target,
-      width: refused ? 200 : undefined,
-      wideOnly: refused,
-      cell: (request) => <Name>{request.target}</Name>,
-    },
-    { title: t.status, width: 96, wideOnly: kind !== "recent", cell: (request) => <Status request={request} /> },
-    ...(refused ? [{ title: audit.reason, cell: ({ why }: Request) => <span title={why}>{why}</span> }] : measures),
+    textColumn(audit.sender, (request) => senderOf(request), { width: 200, wideOnly: true }),
+    textColumn(audit.target, (request) => request.target, { width: refused ? 200 : undefined, wideOnly: refused }),
+    numberColumn(t.status, (row) => row.status, {
+      wideOnly: kind !== "recent",
+      cell: (row) => <Status request={row} />,
+    }),
+    ...(refused ? [sentenceColumn<Request>(audit.reason, ({ why }) => why)] : measures),
   ];
 }
 

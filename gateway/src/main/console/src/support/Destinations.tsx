@@ -1,15 +1,12 @@
 import { Button } from "@mantine/core";
-import { BellOff } from "lucide-react";
 import { useState } from "react";
-import { admin, answer, useAdmin } from "../api/admin";
+import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { Omissions } from "../audit/Omissions";
 import { useSession } from "../session/useSession";
-import { DataTable } from "../ui/DataTable";
-import { Empty } from "../ui/Empty";
+import { textColumn, timeColumn } from "../ui/columns";
+import { ListSection } from "../ui/ListSection";
 import { act } from "../ui/notices";
-import { Section } from "../ui/Page";
-import { Name, Time } from "../ui/values";
 import { t } from "./texts";
 
 async function sendTest() {
@@ -32,20 +29,21 @@ export function Destinations() {
     </Button>
   );
   return (
-    <Section title={t.destinations} description={t.destinationsText} actions={actions}>
+    <ListSection<Schema["AlarmDestination"]>
+      title={t.destinations}
+      description={t.destinationsText}
+      actions={actions}
+      rows={rowsOf(query, (list) => list.items)}
+      rowKey={({ node, destination }) => `${node} ${destination}`}
+      empty={`${t.noDestinations}. ${t.noDestinationsText}`}
+      columns={[
+        textColumn(t.destination, ({ destination, address }) => `${destination}: ${address}`),
+        textColumn(t.node, (row) => row.node, { wideOnly: true }),
+        timeColumn(t.lastSent, (row) => row.lastSent, { width: 150 }),
+        textColumn(t.failure, (row) => row.failure),
+      ]}
+    >
       <Omissions omissions={query.data?.omissions ?? []} />
-      <DataTable
-        label={t.destinations}
-        rows={rowsOf(query, (list) => list.items)}
-        rowKey={({ node, destination }) => `${node} ${destination}`}
-        empty={<Empty icon={BellOff} title={t.noDestinations} text={t.noDestinationsText} />}
-        columns={[
-          { title: t.destination, cell: ({ destination, address }) => <Name>{`${destination}: ${address}`}</Name> },
-          { title: t.node, wideOnly: true, cell: ({ node }) => <Name>{node}</Name> },
-          { title: t.lastSent, width: 150, wideOnly: true, cell: ({ lastSent }) => <Time at={lastSent || null} /> },
-          { title: t.failure, cell: ({ failure }) => <Name>{failure || "–"}</Name> },
-        ]}
-      />
-    </Section>
+    </ListSection>
   );
 }

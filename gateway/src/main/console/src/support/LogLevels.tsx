@@ -1,17 +1,14 @@
 import { Button, NativeSelect, TextInput } from "@mantine/core";
-import { ScrollText } from "lucide-react";
-import { useState } from "react";
-import { admin, useAdmin } from "../api/admin";
+import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { Omissions } from "../audit/Omissions";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
-import { DataTable } from "../ui/DataTable";
+import { textColumn, timeColumn } from "../ui/columns";
 import { FormDialog, useDialog } from "../ui/Dialog";
-import { Empty } from "../ui/Empty";
+import { ListSection } from "../ui/ListSection";
 import { act } from "../ui/notices";
-import { Section } from "../ui/Page";
-import { Name, Time } from "../ui/values";
+import { useForm } from "../ui/useForm";
 import { t } from "./texts";
 
 export function LogLevels() {
@@ -31,31 +28,28 @@ export function LogLevels() {
     </>
   );
   return (
-    <Section title={t.levels} description={t.levelsText} actions={may("SetLogLevel") && actions}>
+    <ListSection<Schema["LogLevel"]>
+      title={t.levels}
+      description={t.levelsText}
+      actions={may("SetLogLevel") && actions}
+      rows={rowsOf(query, (list) => list.items)}
+      rowKey={({ node, logger }) => `${node} ${logger}`}
+      empty={`${t.noLevels}. ${t.noLevelsText}`}
+      columns={[
+        textColumn(t.logger, (row) => row.logger),
+        textColumn(t.node, (row) => row.node),
+        textColumn(t.level, (row) => row.level, { width: 90 }),
+        timeColumn(t.until, (row) => row.until, { width: 150 }),
+      ]}
+    >
       <Omissions omissions={query.data?.omissions ?? []} />
-      <DataTable
-        label={t.levels}
-        rows={rowsOf(query, (list) => list.items)}
-        rowKey={({ node, logger }) => `${node} ${logger}`}
-        empty={<Empty icon={ScrollText} title={t.noLevels} text={t.noLevelsText} />}
-        columns={[
-          { title: t.logger, cell: ({ logger }) => <Name>{logger}</Name> },
-          { title: t.node, cell: ({ node }) => <Name>{node}</Name> },
-          { title: t.level, width: 90, cell: ({ level }) => level },
-          { title: t.until, width: 150, wideOnly: true, cell: ({ until }) => <Time at={until} /> },
-        ]}
-      />
       {dialog}
-    </Section>
+    </ListSection>
   );
 }
 
 function LevelDialog({ onClose }: { onClose: () => void }) {
-  const [body, setBody] = useState({ logger: "io.coffer", level: "debug", node: "", duration: "15min" });
-  const field = (name: keyof typeof body) => ({
-    value: body[name],
-    onChange: (event: { target: { value: string } }) => setBody({ ...body, [name]: event.target.value }),
-  });
+  const { values: body, text } = useForm({ logger: "io.coffer", level: "debug", node: "", duration: "15min" });
   const { logger, level, node, duration } = body;
   return (
     <FormDialog
@@ -68,10 +62,10 @@ function LevelDialog({ onClose }: { onClose: () => void }) {
         duration,
       ])}
     >
-      <TextInput label={t.logger} data-autofocus {...field("logger")} />
-      <NativeSelect label={t.level} data={["debug", "info", "warn", "error"]} {...field("level")} />
-      <TextInput label={t.node} placeholder={t.allNodes} {...field("node")} />
-      <NativeSelect label={t.duration} data={["5min", "15min", "1h", "1d"]} {...field("duration")} />
+      <TextInput label={t.logger} data-autofocus {...text("logger")} />
+      <NativeSelect label={t.level} data={["debug", "info", "warn", "error"]} {...text("level")} />
+      <TextInput label={t.node} placeholder={t.allNodes} {...text("node")} />
+      <NativeSelect label={t.duration} data={["5min", "15min", "1h", "1d"]} {...text("duration")} />
     </FormDialog>
   );
 }

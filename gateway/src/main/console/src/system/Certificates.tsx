@@ -1,14 +1,15 @@
-import { Alert, Button, Text } from "@mantine/core";
-import { BadgeCheck, TriangleAlert } from "lucide-react";
+import { Button, Text } from "@mantine/core";
+import { BadgeCheck } from "lucide-react";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { useSession } from "../session/useSession";
 import { AsCommand, shell } from "../ui/Command";
+import { stateColumn, textColumn, timeColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
 import { act } from "../ui/notices";
 import { common } from "../ui/texts";
-import { Name, State, Time } from "../ui/values";
+import { Warning } from "../ui/Warning";
 import { t } from "./texts";
 
 export const TONES = {
@@ -30,18 +31,18 @@ export function Certificates() {
       {failed.map((certificate) => (
         <FailedOrder key={certificate.name} certificate={certificate} />
       ))}
-      <DataTable
+      <DataTable<Schema["ListedCertificate"]>
         label={t.certificates}
         rows={rowsOf(query, (answer) => answer.items)}
         rowKey={({ kind, name, node, expires }) => [kind, name, node, expires].join()}
         empty={<Empty icon={BadgeCheck} title={t.noCertificates} text={t.noCertificatesText} />}
         columns={[
-          { title: common.name, cell: ({ kind, name, node }) => <Name>{kind === "NODE" ? node : name}</Name> },
-          { title: t.purpose, width: 190, wideOnly: true, cell: ({ kind }) => t.purposes[kind] },
-          { title: t.node, wideOnly: true, cell: ({ node }) => <Name>{node || "–"}</Name> },
-          { title: t.expires, width: 120, cell: ({ expires }) => <Time at={expires} /> },
-          { title: t.nextRenewal, width: 150, wideOnly: true, cell: ({ nextRenewal }) => <Time at={nextRenewal} /> },
-          { title: t.state, width: 150, cell: ({ state }) => <State tone={TONES[state]}>{t.validity[state]}</State> },
+          textColumn(common.name, ({ kind, name, node }) => (kind === "NODE" ? node : name)),
+          textColumn(t.purpose, ({ kind }) => t.purposes[kind], { width: 190, wideOnly: true }),
+          textColumn(t.node, (row) => row.node, { wideOnly: true }),
+          timeColumn(t.expires, (row) => row.expires, { width: 120, wideOnly: false }),
+          timeColumn(t.nextRenewal, (row) => row.nextRenewal, { width: 150 }),
+          stateColumn(t.state, ({ state }) => [TONES[state], t.validity[state]], { width: 150 }),
         ]}
       />
       <AsCommand
@@ -58,7 +59,7 @@ export function FailedOrder({ certificate: { name, lastError } }: { certificate:
   const { may } = useSession();
   const retry = () => admin.POST("/v1/certificates/renew", { body: { name } });
   return (
-    <Alert color="yellow" icon={<TriangleAlert />} title={`${t.validity.FAILING}: ${name}`} className="wraps">
+    <Warning title={`${t.validity.FAILING}: ${name}`}>
       <Text size="sm">{lastError}</Text>
       {may("RenewCertificate") && (
         <Button
@@ -71,6 +72,6 @@ export function FailedOrder({ certificate: { name, lastError } }: { certificate:
           {t.retryNow}
         </Button>
       )}
-    </Alert>
+    </Warning>
   );
 }

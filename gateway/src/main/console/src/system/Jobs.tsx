@@ -7,6 +7,7 @@ import { isSingle } from "../hardware/inventory";
 import { count, duration, percent } from "../language/format";
 import { useSession } from "../session/useSession";
 import { AsCommand, shell } from "../ui/Command";
+import { timeColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { Dialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
@@ -52,7 +53,7 @@ export function Jobs() {
       <Text size="sm" c="dimmed" maw={760}>
         {t.jobsText}
       </Text>
-      <DataTable
+      <DataTable<Job>
         label={t.jobs}
         rows={rowsOf(query, ({ items }) =>
           items.toSorted((a, b) => rank(a) - rank(b) || b.lateSeconds - a.lateSeconds),
@@ -62,6 +63,7 @@ export function Jobs() {
         columns={[
           {
             title: t.job,
+            sortBy: (job) => job.name,
             cell: (job) => (
               <>
                 <Anchor component={Link} to={{ search: address("", { job: job.name }) }}>
@@ -73,9 +75,9 @@ export function Jobs() {
               </>
             ),
           },
-          { title: t.state, width: 116, cell: (job) => <JobState of={job} /> },
+          { title: t.state, width: 116, sortBy: rank, cell: (job) => <JobState of={job} /> },
           { title: t.progress, width: 230, wideOnly: true, cell: (job) => <JobProgress job={job} /> },
-          { title: t.lastRun, width: 140, wideOnly: true, cell: (job) => <Time at={job.lastRun} /> },
+          timeColumn(t.lastRun, (job) => job.lastRun),
           { title: common.actions, header: null, width: 100, alignRight: true, cell: (job) => <Pause job={job} /> },
         ]}
       />

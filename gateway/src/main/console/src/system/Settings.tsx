@@ -1,14 +1,11 @@
 import { Alert, Button, Stack } from "@mantine/core";
-import { SlidersHorizontal } from "lucide-react";
 import { type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { useSession } from "../session/useSession";
-import { DataTable } from "../ui/DataTable";
+import { textColumn } from "../ui/columns";
 import { useDialog } from "../ui/Dialog";
-import { Empty } from "../ui/Empty";
-import { Section } from "../ui/Page";
+import { ListSection } from "../ui/ListSection";
 import { common } from "../ui/texts";
-import { Name } from "../ui/values";
 import { isPattern, SettingsDialog } from "./SettingsDialog";
 import { t } from "./texts";
 
@@ -28,7 +25,6 @@ export function Settings() {
   const { may } = useSession();
   const [dialog, open] = useDialog();
   const silent = [...new Set(config.data?.silent.map(({ host }) => host))];
-  const empty = <Empty icon={SlidersHorizontal} title={t.noSettings} text={t.noSettingsText} />;
   const button = (section: Schema["ConfigSection"]) => {
     const label = isPattern(section) ? common.create : common.edit;
     return (
@@ -48,44 +44,43 @@ export function Settings() {
       {config.data?.problems.map(({ host, problem }) => (
         <Alert key={`${host} ${problem}`} color="red">{`${host}: ${problem}`}</Alert>
       ))}
-      <Section title={t.clusterSettings} description={t.clusterSettingsText}>
-        <DataTable
-          label={t.clusterSettings}
-          rows={rowsOf(sections, (list) => list.items)}
-          rowKey={({ name }) => name}
-          empty={empty}
-          columns={[
-            { title: t.section, cell: ({ name }) => <Name>{name}</Name> },
-            { title: t.source, cell: (section) => <Name>{stateOf(section)}</Name> },
-            {
-              title: common.actions,
-              header: null,
-              width: 130,
-              alignRight: true,
-              cell: (section) => may("ChangeConfig") && button(section),
-            },
-          ]}
-        />
-      </Section>
-      <Section title={t.inEffect} description={t.inEffectText}>
+      <ListSection<Schema["ConfigSection"]>
+        title={t.clusterSettings}
+        description={t.clusterSettingsText}
+        rows={rowsOf(sections, (list) => list.items)}
+        rowKey={({ name }) => name}
+        empty={t.noSettingsText}
+        columns={[
+          textColumn(t.section, (row) => row.name),
+          textColumn(t.source, (section) => stateOf(section)),
+          {
+            title: common.actions,
+            header: null,
+            width: 130,
+            alignRight: true,
+            cell: (section) => may("ChangeConfig") && button(section),
+          },
+        ]}
+      />
+      <ListSection<Schema["SettingInEffect"] & { id: number }>
+        title={t.inEffect}
+        description={t.inEffectText}
+        rows={rowsOf(config, ({ items }) =>
+          items
+            .filter(({ source, differs, identifying }) => !identifying && (source !== "DEFAULT" || differs))
+            .map((item, id) => ({ ...item, id })),
+        )}
+        rowKey={({ id }) => String(id)}
+        empty={t.noSettingsText}
+        columns={[
+          textColumn(t.setting, (row) => row.key),
+          textColumn(t.value, (row) => row.value),
+          textColumn(t.source, (item) => sourceOf(item)),
+          textColumn(t.hosts, ({ hosts }) => hosts.join(", "), { wideOnly: true }),
+        ]}
+      >
         {silent.length > 0 && <Alert color="yellow">{t.silentHosts(silent.join(", "))}</Alert>}
-        <DataTable
-          label={t.inEffect}
-          rows={rowsOf(config, ({ items }) =>
-            items
-              .filter(({ source, differs, identifying }) => !identifying && (source !== "DEFAULT" || differs))
-              .map((item, id) => ({ ...item, id })),
-          )}
-          rowKey={({ id }) => String(id)}
-          empty={empty}
-          columns={[
-            { title: t.setting, cell: ({ key }) => <Name>{key}</Name> },
-            { title: t.value, cell: ({ value }) => <Name>{value || "–"}</Name> },
-            { title: t.source, cell: (item) => <Name>{sourceOf(item)}</Name> },
-            { title: t.hosts, wideOnly: true, cell: ({ hosts }) => <Name>{hosts.join(", ")}</Name> },
-          ]}
-        />
-      </Section>
+      </ListSection>
       {dialog}
     </Stack>
   );

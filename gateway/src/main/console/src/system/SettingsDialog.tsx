@@ -5,6 +5,7 @@ import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { showDone, showFailure } from "../ui/notices";
 import { common } from "../ui/texts";
+import { useForm } from "../ui/useForm";
 import { t } from "./texts";
 
 type Field = Schema["ConfigField"];
@@ -50,9 +51,9 @@ function wordsFor(field: Field, value: string): string[] {
 
 /** The form of one section, which follows from the descriptions of its keys. A field that returns to its default is unset. */
 export function SettingsDialog({ section, onClose }: { section: Schema["ConfigSection"]; onClose: () => void }) {
-  const [item, setItem] = useState("");
+  const form = useForm({ item: "", removing: false });
+  const { item, removing } = form.values;
   const [typed, setTyped] = useState<Record<string, string>>({});
-  const [removing, setRemoving] = useState(false);
   const name = isPattern(section) ? section.name.replace(ANY_ITEM, () => item) : section.name;
   const entered = (field: Field) => typed[field.name] ?? present(field);
   const stored = section.fields.filter((field) => field.stored);
@@ -85,13 +86,7 @@ export function SettingsDialog({ section, onClose }: { section: Schema["ConfigSe
       )}
     >
       {isPattern(section) && (
-        <TextInput
-          label={common.name}
-          description={t.itemNameHint}
-          value={item}
-          onChange={(event) => setItem(event.target.value)}
-          data-autofocus
-        />
+        <TextInput label={common.name} description={t.itemNameHint} {...form.text("item")} data-autofocus />
       )}
       {!removing &&
         section.fields.map((field) => (
@@ -102,9 +97,7 @@ export function SettingsDialog({ section, onClose }: { section: Schema["ConfigSe
             onChange={(value) => setTyped({ ...typed, [field.name]: value })}
           />
         ))}
-      {stored.length > 0 && (
-        <Checkbox label={t.removeSection} checked={removing} onChange={(event) => setRemoving(event.target.checked)} />
-      )}
+      {stored.length > 0 && <Checkbox label={t.removeSection} {...form.flag("removing")} />}
     </FormDialog>
   );
 }

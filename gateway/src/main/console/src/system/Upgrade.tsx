@@ -1,18 +1,19 @@
 import { Button, Checkbox, List, SimpleGrid, Text } from "@mantine/core";
 import { Server } from "lucide-react";
-import { useState } from "react";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { isSingle } from "../hardware/inventory";
 import { sentence } from "../language/format";
 import { useSession } from "../session/useSession";
 import { Snippet, shell } from "../ui/Command";
+import { sentenceColumn, stateColumn, textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
-import { Facts, Name, State } from "../ui/values";
+import { useForm } from "../ui/useForm";
+import { Facts, State } from "../ui/values";
 import { t } from "./texts";
 
 export function Upgrade() {
@@ -55,22 +56,16 @@ export function Upgrade() {
       </SimpleGrid>
       <Restarts />
       {data && !isSingle(data.nodes) && (
-        <DataTable
+        <DataTable<Schema["UpgradedNode"]>
           label={t.nodes}
           rows={rowsOf(upgrade, (answer) => answer.nodes)}
           rowKey={(node) => node.node}
           empty={<Empty icon={Server} title={t.noNodes} />}
           columns={[
-            { title: t.node, cell: (node) => <Name>{node.node}</Name> },
-            { title: t.role, wideOnly: true, cell: (node) => node.role },
-            {
-              title: t.state,
-              width: 100,
-              cell: ({ state }) => (
-                <State tone={state === "UP" ? "good" : "bad"}>{state === "UP" ? t.up : t.down}</State>
-              ),
-            },
-            { title: t.knownVersions, cell: (node) => node.knows || "–" },
+            textColumn(t.node, (node) => node.node),
+            textColumn(t.role, (node) => node.role, { wideOnly: true }),
+            stateColumn(t.state, ({ state }) => (state === "UP" ? ["good", t.up] : ["bad", t.down])),
+            textColumn(t.knownVersions, (node) => node.knows),
           ]}
         />
       )}
@@ -120,26 +115,23 @@ function Check() {
 function Restarts() {
   const restarts = useAdmin("get", "/v1/upgrade/restarts", {}, { refetchInterval: 5000 });
   return (
-    <Section title={t.restarts}>
-      <Text size="sm" c="dimmed">
-        {t.restartsText}
-      </Text>
-      <DataTable
+    <Section title={t.restarts} description={t.restartsText}>
+      <DataTable<Schema["ListedRestart"]>
         label={t.restarts}
         rows={rowsOf(restarts, (answer) => answer.items)}
         rowKey={(row) => row.host}
         empty={<Empty icon={Server} title={t.noNodes} />}
         columns={[
-          { title: t.host, cell: (row) => <Name>{row.host}</Name> },
-          {
-            title: t.restart,
-            cell: ({ restart }) => (
-              <State tone={restart === "NOW" ? "good" : "warning"}>
-                {restart === "NOW" ? t.restartNow : restart === "WAIT" ? t.restartWait : t.restartNever}
-              </State>
-            ),
-          },
-          { title: t.restartReasons, cell: (row) => <Remarks remarks={row.reasons} /> },
+          textColumn(t.host, (row) => row.host),
+          stateColumn(
+            t.restart,
+            ({ restart }) =>
+              restart === "NOW"
+                ? ["good", t.restartNow]
+                : ["warning", restart === "WAIT" ? t.restartWait : t.restartNever],
+            { width: undefined },
+          ),
+          sentenceColumn(t.restartReasons, (row) => row.reasons.map(sentence).join(" ")),
         ]}
       />
       <Snippet label={t.restarts} text="coffer admin upgrade next" />
@@ -148,7 +140,8 @@ function Restarts() {
 }
 
 function Finish({ upgrade, onClose }: { upgrade: Schema["UpgradeStatus"]; onClose: () => void }) {
-  const [ignoreAway, setIgnoreAway] = useState(false);
+  const form = useForm({ ignoreAway: false });
+  const { ignoreAway } = form.values;
   return (
     <FormDialog
       title={t.finishUpgrade}
@@ -161,12 +154,7 @@ function Finish({ upgrade, onClose }: { upgrade: Schema["UpgradeStatus"]; onClos
     >
       <Text size="sm">{t.finishText(upgrade.version, upgrade.newest)}</Text>
       {upgrade.nodes.some((node) => node.role === "dataserver" && node.state !== "UP") && (
-        <Checkbox
-          label={t.ignoreAway}
-          description={t.ignoreAwayHint}
-          checked={ignoreAway}
-          onChange={(event) => setIgnoreAway(event.target.checked)}
-        />
+        <Checkbox label={t.ignoreAway} description={t.ignoreAwayHint} {...form.flag("ignoreAway")} />
       )}
     </FormDialog>
   );

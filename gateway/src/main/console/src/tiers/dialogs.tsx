@@ -4,6 +4,7 @@ import { admin, answer } from "../api/admin";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
+import { useForm } from "../ui/useForm";
 import { t } from "./texts";
 
 const of = (name: string) => ({ params: { path: { class: name } } });
@@ -56,8 +57,8 @@ export function ChangeTier({ action, name, onClose }: { action: Action; name: st
 
 export function AddTier({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState("");
-  const [kind, setKind] = useState("remote");
-  const [where, setWhere] = useState("");
+  const form = useForm({ kind: "remote", where: "" });
+  const { kind, where } = form.values;
   const [chosenArchive, setArchive] = useState(false);
   const [remoteClass, setRemoteClass] = useState("");
   const remoteArchive = ["GLACIER", "DEEP_ARCHIVE"].includes(remoteClass.trim());
@@ -92,15 +93,13 @@ export function AddTier({ onClose }: { onClose: () => void }) {
           { value: "remote", label: t.remoteTier },
           { value: "policy", label: t.policy },
         ]}
-        value={kind}
-        onChange={(event) => setKind(event.target.value)}
+        {...form.text("kind")}
       />
       <TextInput
         label={remote ? t.place : t.policy}
         description={remote ? t.placeHint : "ec-8+3"}
         required
-        value={where}
-        onChange={(event) => setWhere(event.target.value)}
+        {...form.text("where")}
       />
       {remote && (
         <TextInput

@@ -1,16 +1,17 @@
-import { Alert, Button, Menu, Text } from "@mantine/core";
-import { Layers, TriangleAlert } from "lucide-react";
+import { Button, Menu, Text } from "@mantine/core";
+import { Layers } from "lucide-react";
 import { type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
-import { bytes, count, sentence } from "../language/format";
+import { count, sentence } from "../language/format";
 import { useSession } from "../session/useSession";
+import { bytesColumn, stateColumn, textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
-import { Page, Section } from "../ui/Page";
+import { Page } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
-import { Name } from "../ui/values";
+import { Warning } from "../ui/Warning";
 import { ACTIONS, type Action, AddTier, ChangeTier } from "./dialogs";
 import { t } from "./texts";
 
@@ -23,6 +24,9 @@ const STATES: Record<string, string> = {
   RECALLED: t.recalled,
   REMOVING: t.removing,
 };
+
+const toneOf = (tier: Tier) => (troubleOf(tier) ? "warning" : tier.state === "ACTIVE" ? "good" : "neutral");
+const locksOf = ({ place, takesLocked }: Tier) => (takesLocked ? t.lockedThere : place && t.lockedStay);
 
 function actionsOf({ state, place, problem }: Tier): Action[] {
   const owning: Action[] = place && problem ? ["take-over"] : [];
@@ -53,69 +57,40 @@ export default function Tiers() {
         </Menu.Item>
       )),
   );
+  const filled = Boolean(tiers.data?.items.length);
   const add = may("CreateTier") && (
-    <Button size="xs" variant="default" onClick={() => open((close) => <AddTier onClose={close} />)}>
-      {t.add}
-    </Button>
+    <Button onClick={() => open((close) => <AddTier onClose={close} />)}>{t.add}</Button>
   );
   return (
-    <Page title={t.tiers} description={t.tiersText}>
-      <Section
-        title={t.classes}
-        description={backlog && t.backlog(count(backlog.queuedKeys), count(backlog.restores))}
-        actions={add}
-      >
-        {tiers.data?.items.filter(troubleOf).map((tier) => (
-          <Alert key={tier.name} color="yellow" icon={<TriangleAlert />} title={tier.name} className="wraps">
-            {troubleOf(tier)}
-          </Alert>
-        ))}
-        <DataTable
-          label={t.classes}
-          rows={rowsOf(tiers, ({ items }) => items)}
-          rowKey={({ name }) => name}
-          empty={<Empty icon={Layers} title={t.none} />}
-          columns={[
-            { title: common.name, cell: ({ name }) => <Name>{name}</Name> },
-            { title: t.place, wideOnly: true, cell: ({ place, policy }) => <Name>{place || policy}</Name> },
-            {
-              title: t.reading,
-              width: 140,
-              wideOnly: true,
-              cell: ({ archive }) => (archive ? t.afterRestore : t.atOnce),
-            },
-            {
-              title: t.lockedVersions,
-              width: 170,
-              wideOnly: true,
-              cell: ({ place, takesLocked }) => (takesLocked ? t.lockedThere : place ? t.lockedStay : "–"),
-            },
-            {
-              title: t.stored,
-              width: 100,
-              alignRight: true,
-              cell: (tier) => (tier.place ? bytes(tier.storedBytes) : "–"),
-            },
-            {
-              title: t.held,
-              width: 110,
-              alignRight: true,
-              wideOnly: true,
-              cell: (tier) => (tier.place ? bytes(tier.heldBytes) : "–"),
-            },
-            {
-              title: t.state,
-              cell: ({ state }) => (
-                <Text size="sm" truncate title={STATES[state]}>
-                  {STATES[state]}
-                </Text>
-              ),
-            },
-            { ...menu, cell: (tier) => allowed(tier).length > 0 && menu.cell(tier) },
-          ]}
-        />
-        {dialog}
-      </Section>
+    <Page title={t.tiers} description={t.tiersText} actions={filled && add}>
+      {" "}
+      {tiers.data?.items.filter(troubleOf).map((tier) => (
+        <Warning key={tier.name} title={tier.name}>
+          {troubleOf(tier)}
+        </Warning>
+      ))}
+      <DataTable<Tier>
+        label={t.classes}
+        rows={rowsOf(tiers, ({ items }) => items)}
+        rowKey={({ name }) => name}
+        empty={
+          <Empty icon={Layers} title={t.none} text={t.noneText}>
+            {add}
+          </Empty>
+        }
+        columns={[
+          textColumn(common.name, (row) => row.name),
+          textColumn(t.place, ({ place, policy }) => place || policy, { wideOnly: true }),
+          textColumn(t.reading, ({ archive }) => (archive ? t.afterRestore : t.atOnce), { wideOnly: true }),
+          textColumn(t.lockedVersions, locksOf, { wideOnly: true }),
+          bytesColumn(t.stored, (tier) => (tier.place ? tier.storedBytes : null), { wideOnly: true }),
+          bytesColumn(t.held, (tier) => (tier.place ? tier.heldBytes : null), { wideOnly: true }),
+          stateColumn(t.state, (tier) => [toneOf(tier), STATES[tier.state] ?? tier.state], { width: 200 }),
+          { ...menu, cell: (tier) => allowed(tier).length > 0 && menu.cell(tier) },
+        ]}
+      />
+      {dialog}
+      {filled && backlog && <Text size="sm">{t.backlog(count(backlog.queuedKeys), count(backlog.restores))}</Text>}
     </Page>
   );
 }

@@ -55,3 +55,9 @@ export function stateColumn<T>(title: string, state: (row: T) => [Tone, string],
   const sortBy = (row: T) => `${WORST_FIRST.indexOf(state(row)[0])} ${state(row)[1]}`;
   return { title, cell, sortBy, width: 140, ...options };
 }
+
+/** Sentences wrap, so use this only in lists of up to 100 rows, whose heights may differ. */
+export function sentenceColumn<T>(title: string, text: Value<T, string>, options?: Options<T>): Column<T> {
+  const style = { whiteSpace: "normal", overflowWrap: "anywhere", paddingBlock: 6 } as const;
+  return { title, cell: (row) => <div style={style}>{text(row) || "–"}</div>, sortBy: text, ...options };
+}

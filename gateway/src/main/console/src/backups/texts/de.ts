@@ -2,7 +2,6 @@ import { plural } from "../../language/format";
 import type { en } from "./en";
 
 export const de: typeof en = {
-  backups: "Sicherungen",
   backupsText:
     "Eine Sicherung enthält die Metadaten: Konten, Schlüssel, Buckets, die Namen aller Objekte und die kleinsten Objekte. Mit ihr lässt sich ein Speicher aus seinen Datenplatten wiederherstellen. Den Inhalt größerer Objekte enthält sie nicht.",
   backUpNow: "Jetzt sichern",
@@ -25,7 +24,6 @@ export const de: typeof en = {
   lastGood: "Letzte vollständige Sicherung",
   schedule: "Zeitplan",
   noSchedule: "Keine Sicherungen geplant",
-  noScheduleText: "Mit einem Zeitplan legt der Speicher selbst Sicherungen an und löscht alte.",
   scheduleBackups: "Sicherungen planen",
   backUpAndSchedule: "Sichern und speichern",
   scheduleHint:
@@ -69,7 +67,19 @@ export const de: typeof en = {
     "Wer eine unverschlüsselte Sicherung lesen kann, hat alle Zugriffsschlüssel und die kleinsten Objekte.",
   takeOver: "Ziel nach einer Wiederherstellung übernehmen",
   takeOverHint: "Der ursprüngliche Speicher darf dort nicht mehr schreiben.",
-  verify: "Prüfen und wiederherstellen",
-  verifyText:
-    "Beides liest das Ziel direkt und braucht keinen Server; daher sind es Befehle. Dieser prüft alle Sicherungen; die Schlüsseldatei enthält die Passphrase. „coffer restore“ stellt eine wieder her.",
+  backups: "Metadaten-Sicherungen",
+  noScheduleText:
+    "Mit einem Zeitplan erstellt der Speicher selbst Sicherungen und löscht alte. Sie können sie dann hier auflisten und prüfen.",
+  stored: "Sicherungen im Ziel",
+  storedText:
+    "Die Prüfung entpackt eine Sicherung auf dem Server und stellt fest, ob sie sich wiederherstellen lässt. „coffer restore“ stellt sie wieder her.",
+  unreadable: "Das Ziel ist nicht lesbar.",
+  verify: "Prüfen",
+  states: {
+    STORED: "Nicht geprüft",
+    VERIFYING: "Wird geprüft",
+    VERIFIED: "Geprüft",
+    UNCHECKED: "Nicht prüfbar",
+    DAMAGED: "Beschädigt",
+  },
 };

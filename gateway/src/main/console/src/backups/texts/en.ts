@@ -1,7 +1,6 @@
 import { plural } from "../../language/format";
 
 export const en = {
-  backups: "Backups",
   backupsText:
     "A backup holds the metadata: accounts, keys, buckets, the names of all objects and the smallest objects. With it, a store can be restored from its data disks. It does not hold the content of larger objects.",
   backUpNow: "Back up now",
@@ -24,7 +23,6 @@ export const en = {
   lastGood: "Last complete backup",
   schedule: "Schedule",
   noSchedule: "No backups are scheduled",
-  noScheduleText: "With a schedule, the store creates backups by itself and deletes old ones.",
   scheduleBackups: "Schedule backups",
   backUpAndSchedule: "Back up and save",
   scheduleHint: "A backup is created first, and the schedule is saved if it succeeds. Keep this page open until then.",
@@ -65,7 +63,19 @@ export const en = {
   unencryptedWarning: "Anyone who can read an unencrypted backup has all access keys and the smallest objects.",
   takeOver: "Take over the target after a restore",
   takeOverHint: "The original store must no longer write to it.",
-  verify: "Verify and restore",
-  verifyText:
-    "Both read the target directly and need no server, so they are commands. This one verifies all backups; the key file holds the passphrase. “coffer restore” restores one.",
+  backups: "Metadata backups",
+  noScheduleText:
+    "With a schedule, the store creates backups by itself and deletes old ones. You can then list and verify them here.",
+  stored: "Backups in the target",
+  storedText:
+    "Verifying unpacks a backup on the server and checks that it can be restored. “coffer restore” restores one.",
+  unreadable: "The target cannot be read.",
+  verify: "Verify",
+  states: {
+    STORED: "Not verified",
+    VERIFYING: "Verifying",
+    VERIFIED: "Verified",
+    UNCHECKED: "Check failed",
+    DAMAGED: "Damaged",
+  },
 };

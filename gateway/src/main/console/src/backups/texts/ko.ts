@@ -2,7 +2,6 @@ import { count } from "../../language/format";
 import type { en } from "./en";
 
 export const ko: typeof en = {
-  backups: "백업",
   backupsText:
     "백업에는 계정, 키, 버킷, 모든 객체의 이름, 아주 작은 객체 등 메타데이터가 들어 있습니다. 이것과 데이터 디스크로 저장소를 복원할 수 있습니다. 더 큰 객체의 내용은 들어 있지 않습니다.",
   backUpNow: "지금 백업",
@@ -25,7 +24,6 @@ export const ko: typeof en = {
   lastGood: "마지막으로 완료된 백업",
   schedule: "일정",
   noSchedule: "예약된 백업이 없습니다",
-  noScheduleText: "일정을 정하면 저장소가 스스로 백업을 만들고 오래된 백업을 삭제합니다.",
   scheduleBackups: "백업 예약",
   backUpAndSchedule: "백업 후 저장",
   scheduleHint: "먼저 백업을 만들고 성공하면 일정을 저장합니다. 그때까지 이 페이지를 열어 두세요.",
@@ -66,7 +64,18 @@ export const ko: typeof en = {
   unencryptedWarning: "암호화되지 않은 백업을 읽을 수 있는 사람은 모든 액세스 키와 아주 작은 객체를 얻게 됩니다.",
   takeOver: "복원 후 대상 이어받기",
   takeOverHint: "원래 저장소가 더 이상 그 대상에 쓰지 않아야 합니다.",
-  verify: "검증 및 복원",
-  verifyText:
-    "둘 다 서버 없이 대상을 직접 읽으므로 명령으로 실행합니다. 아래 명령은 모든 백업을 검증하며 키 파일에는 암호 문구가 들어 있습니다. 복원은 “coffer restore”로 합니다.",
+  backups: "메타데이터 백업",
+  noScheduleText:
+    "일정이 있으면 저장소가 스스로 백업을 만들고 오래된 백업을 삭제합니다. 그러면 여기에서 목록을 보고 검증할 수 있습니다.",
+  stored: "대상에 있는 백업",
+  storedText: "검증은 서버에서 백업을 풀어 복원할 수 있는지 확인합니다. 복원은 “coffer restore”로 합니다.",
+  unreadable: "대상을 읽을 수 없습니다.",
+  verify: "검증",
+  states: {
+    STORED: "검증 안 됨",
+    VERIFYING: "검증 중",
+    VERIFIED: "검증됨",
+    UNCHECKED: "검증 불가",
+    DAMAGED: "손상됨",
+  },
 };

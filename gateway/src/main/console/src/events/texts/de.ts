@@ -55,4 +55,11 @@ export const de: typeof en = {
   suffix: "Suffix",
   noRules: "Keine Regeln",
   stuck: (target, waiting, failure) => `Änderungen, die auf ${target} warten: ${waiting}. ${failure}`,
+  ofClusterText: "Webhooks und Message-Broker, die mehrere Konten nutzen können, auch in privaten Netzen.",
+  ofAccountText: "Ein Webhook meldet Ihrer Anwendung, wenn eine Datei hochgeladen oder gelöscht wird.",
+  state: "Zustand",
+  shared: "Geteilt",
+  unused: "Nicht verwendet",
+  failing: "Schlägt fehl",
+  current: "Aktuell",
 };

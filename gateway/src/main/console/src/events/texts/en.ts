@@ -52,4 +52,11 @@ export const en = {
   noRules: "No rules",
   stuck: (target: string, waiting: string, failure: string) =>
     `Changes that wait for ${target}: ${waiting}. ${failure}`,
+  ofClusterText: "Webhooks and message brokers that several accounts can use, also in private networks.",
+  ofAccountText: "A webhook tells your application when a file is uploaded or deleted.",
+  state: "State",
+  shared: "Shared",
+  unused: "Not in use",
+  failing: "Failing",
+  current: "Up to date",
 };

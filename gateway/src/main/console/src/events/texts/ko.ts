@@ -54,4 +54,11 @@ export const ko: typeof en = {
   suffix: "접미사",
   noRules: "규칙 없음",
   stuck: (target, waiting, failure) => `${target}을(를) 기다리는 변경: ${waiting}건. ${failure}`,
+  ofClusterText: "여러 계정이 사용할 수 있는 웹훅과 메시지 브로커이며, 사설 네트워크에 있어도 됩니다.",
+  ofAccountText: "웹훅은 파일이 업로드되거나 삭제되면 애플리케이션에 알립니다.",
+  state: "상태",
+  shared: "공유됨",
+  unused: "사용 안 함",
+  failing: "실패 중",
+  current: "최신",
 };

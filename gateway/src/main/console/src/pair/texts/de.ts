@@ -29,7 +29,6 @@ export const de: typeof en = {
   stopText: "Beide Standorte behalten alles, aber Änderungen werden nicht mehr übertragen.",
   notTold:
     "Der andere Standort wurde nicht benachrichtigt. Falls er noch existiert, beenden Sie die Kopplung auch dort.",
-  state: "Zustand",
   cluster: "Cluster",
   since: "Gekoppelt",
   unsent: "Noch nicht übertragen",

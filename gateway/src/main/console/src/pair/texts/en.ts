@@ -25,7 +25,6 @@ export const en = {
   stop: "End the pairing",
   stopText: "Both sites keep all that they have, but changes no longer follow.",
   notTold: "The other site was not told. If it still exists, end the pairing there too.",
-  state: "State",
   cluster: "Cluster",
   since: "Paired",
   unsent: "Not yet sent",

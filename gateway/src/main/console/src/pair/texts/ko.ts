@@ -28,7 +28,6 @@ export const ko: typeof en = {
   stop: "페어링 종료",
   stopText: "두 사이트 모두 데이터를 유지하지만 변경 사항은 더 이상 전달되지 않습니다.",
   notTold: "다른 사이트에 알리지 못했습니다. 그 사이트가 아직 있다면 그곳에서도 페어링을 종료하세요.",
-  state: "상태",
   cluster: "클러스터",
   since: "페어링 시점",
   unsent: "미전송",

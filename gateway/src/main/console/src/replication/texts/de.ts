@@ -133,4 +133,6 @@ export const de: typeof en = {
     archived: "Im Archiv, Bytes nicht verglichen",
     "only-at-destination": "Nur am Ziel",
   },
+  noReplicationsText:
+    "Halten Sie eine zweite Kopie eines Buckets aktuell. Einen anderen Speicher fügen Sie dafür zuerst als Gegenstelle hinzu.",
 };

@@ -129,4 +129,6 @@ export const en = {
     archived: "In an archive, bytes not compared",
     "only-at-destination": "Only at the destination",
   } as Record<string, string>,
+  noReplicationsText:
+    "Keep a second copy of a bucket up to date. To copy it to another store, first add that store as a remote.",
 };

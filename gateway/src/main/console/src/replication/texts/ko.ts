@@ -131,4 +131,6 @@ export const ko: typeof en = {
     archived: "아카이브에 있어 바이트를 비교하지 않음",
     "only-at-destination": "대상에만 있음",
   },
+  noReplicationsText:
+    "버킷의 두 번째 사본을 최신으로 유지합니다. 다른 저장소로 복사하려면 먼저 원격 저장소로 추가하세요.",
 };

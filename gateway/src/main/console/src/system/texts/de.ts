@@ -106,7 +106,6 @@ export const de: typeof en = {
   inEffect: "Geltende Einstellungen",
   inEffectText:
     "Alle anderen Einstellungen haben ihre Standardwerte oder bezeichnen einen Knoten. Geheimnisse sind verborgen.",
-  noSettings: "Keine Einstellungen",
   noSettingsText: "Alle Einstellungen haben ihre Standardwerte.",
   section: "Abschnitt",
   setting: "Einstellung",

@@ -101,7 +101,6 @@ export const en = {
     "A change is tested first, and then applies on all hosts without a restart. Commas separate the items of a list.",
   inEffect: "Settings in effect",
   inEffectText: "All other settings have their defaults, or identify a node. Secrets are hidden.",
-  noSettings: "No settings",
   noSettingsText: "All settings have their defaults.",
   section: "Section",
   setting: "Setting",

@@ -101,7 +101,6 @@ export const ko: typeof en = {
     "변경 사항은 먼저 테스트한 뒤 재시작 없이 모든 호스트에 적용됩니다. 목록의 항목은 쉼표로 구분합니다.",
   inEffect: "적용 중인 설정",
   inEffectText: "그 밖의 설정은 기본값이거나 노드를 식별하는 값입니다. 비밀 값은 표시되지 않습니다.",
-  noSettings: "설정 없음",
   noSettingsText: "모든 설정이 기본값입니다.",
   section: "섹션",
   setting: "설정 항목",

@@ -42,4 +42,6 @@ export const de: typeof en = {
   takeOverText:
     "Dieser Cluster wird Eigentümer des Speicherorts. Tun Sie das nur, wenn kein anderer Cluster ihn nutzt, etwa nach einer Wiederherstellung der Metadaten.",
   removeText: "Die Klasse wird entfernt, sobald sie leer ist. Das lässt sich nicht rückgängig machen.",
+  noneText:
+    "Fügen Sie eine Klasse hinzu, um alte oder selten gelesene Objekte auf günstigeren Speicher zu verschieben.",
 };

@@ -40,4 +40,5 @@ export const en = {
   takeOverText:
     "This cluster becomes the owner of the tier. Do this only if no other cluster uses it, as after a restore of the metadata.",
   removeText: "The class is removed as soon as it is empty. This cannot be undone.",
+  noneText: "Add a class to move old or rarely read objects to cheaper storage.",
 };

@@ -87,6 +87,23 @@ final class AuditAndRequestsIT {
         }
     }
 
+    @Test
+    void aWrongSecretShowsTheClaimedKeyAndTheOperation(Store store) {
+        String bucket = store.newBucket();
+        try (Store wrong = new Store(store.endpoint(), store.adminEndpoint(), store.accessKey(), "wrong-secret");
+                Console console = CHROMIUM.signedIn(store)) {
+            wrong.request("GET", "/" + bucket + "/report").send();
+            assertThat(console.go("/requests/refused?text=" + bucket).row("/report"))
+                    .containsText(store.accessKey() + " (unverified)");
+            Awaitility.await()
+                    .until(() -> store.admin("GET", "/v1/audit?operation=GetObject&target=" + bucket)
+                            .send()
+                            .text()
+                            .contains("/report"));
+            assertThat(console.go("/audit?text=" + bucket).row("GetObject")).containsText("File " + bucket + "/report");
+        }
+    }
+
     private static String crc32(String text) {
         CRC32 sum = new CRC32();
         sum.update(text.getBytes(StandardCharsets.UTF_8));

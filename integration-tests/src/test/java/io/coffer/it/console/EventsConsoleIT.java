@@ -42,6 +42,7 @@ final class EventsConsoleIT {
             console.page().keyboard().press("Escape");
             Assertions.assertThat(store.admin("GET", "/v1/event-targets").send().text())
                     .contains("\"timeout\":\"45 s\"");
+            assertThat(console.row("thumbnails")).containsText("Not in use");
             console.choose("thumbnails", "Send a test event");
             assertThat(console.text("The target has acknowledged the test event."))
                     .isVisible();
@@ -59,6 +60,7 @@ final class EventsConsoleIT {
             store.request("PUT", "/photos/cat.txt").body("cat").send();
             console.go("/events");
             assertThat(console.row("photos")).containsText("answers with status 503");
+            assertThat(console.row("Failing")).containsText("thumbnails");
             console.assertAccessible();
             hook.answer(200);
             Assertions.assertThat(hook.awaitEvents(1)).containsExactly("ObjectCreated:Put cat.jpg");

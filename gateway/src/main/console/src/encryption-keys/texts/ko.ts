@@ -1,0 +1,49 @@
+import type { en } from "./en";
+
+export const ko: typeof en = {
+  title: "암호화 키",
+  about: "이 키는 저장된 객체를 암호화하며 저장소 밖으로 나가지 않습니다. 버킷은 설정에서 키를 선택합니다.",
+  none: "암호화 키 없음",
+  noneText: "별도의 키를 사용하면 그 키를 쓰는 모든 객체에 대한 접근을 제한하거나 차단할 수 있습니다.",
+  create: "암호화 키 만들기",
+  nameHint: "클라이언트는 alias/NAME으로 키를 지정합니다. 키는 삭제할 수 없습니다.",
+  description: "설명",
+  account: "계정",
+  accountHint: "키의 소유자입니다. 기본값은 내 계정입니다.",
+  accounts: "계정 목록",
+  accountsHint: "쉼표로 구분합니다. 소유자는 항상 키를 사용할 수 있습니다.",
+  users: "사용 가능 대상",
+  versions: "사용 중인 버전",
+  state: "상태",
+  enabled: "활성",
+  disabled: "비활성",
+  rewrapping: "전환 중",
+  stopped: (key: string, reason: string) => `${key}의 이전 버전을 폐기하지 못했습니다: ${reason}`,
+  rotate: "교체",
+  rotateText: "새 객체에 사용할 새 버전이 키에 추가됩니다. 기존 객체는 계속 읽을 수 있습니다.",
+  rewrap: "이전 버전 폐기",
+  rewrapText:
+    "기존 객체가 백그라운드에서 키의 최신 버전으로 전환됩니다. 내용은 다시 쓰지 않으며 계속 읽을 수 있습니다.",
+  share: "공유",
+  shareText:
+    "객체를 읽으려면 버킷과 키 모두에 접근할 수 있어야 합니다. 제외된 계정은 자신의 객체라도 이 키를 쓰는 객체를 읽을 수 없습니다.",
+  disable: "비활성화",
+  disableText:
+    "이 키를 쓰는 모든 객체를 1초 안에 읽을 수 없게 되고 업로드도 실패합니다. 삭제되는 것은 없으며 키를 활성화하면 다시 읽을 수 있습니다.",
+  enable: "활성화",
+  enableText: "이 키를 쓰는 객체를 다시 읽고 쓸 수 있습니다.",
+  noRootKey: "이 서버에 루트 키가 설정되지 않았습니다",
+  withoutRootKey: "루트 키는 다른 모든 키를 보호하므로 루트 키 없이는 키를 만들 수 없습니다.",
+  ownRootKey: "저장소가 데이터 옆에 보관한 키를 사용하므로 도난당한 디스크는 보호되지 않습니다.",
+  setRootKey:
+    "이 명령으로 키를 만들고 모든 게이트웨이의 encryption.root-key-file에 같은 파일을 지정한 뒤 재시작하세요. 사본을 다른 곳에 보관하세요. 키를 잃으면 암호화된 객체도 잃습니다.",
+  scopes: {
+    "": "선택한 계정",
+    "every-account": "모든 계정",
+    anybody: "누구나",
+  },
+  builtIn: {
+    "alias/coffer/sse-s3": "기본 제공, 표준 암호화용",
+    "alias/aws/s3": "기본 제공, 키를 지정하지 않은 SSE-KMS용",
+  } as Record<string, string>,
+};

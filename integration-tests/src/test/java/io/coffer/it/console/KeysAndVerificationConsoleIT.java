@@ -1,0 +1,93 @@
+package io.coffer.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.options.AriaRole;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.OwnStore;
+import io.coffer.it.StoreProcess;
+import io.coffer.it.store.Store;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An operator manages an encryption key, and verifies objects and metadata backups. */
+@OwnStore
+@Tag(Suite.CONSOLE)
+final class KeysAndVerificationConsoleIT {
+    @AutoClose
+    static final Chromium CHROMIUM = new Chromium();
+
+    @Test
+    void keysAreManagedAndDamageIsFound(@TempDir Path temp) throws Exception {
+        try (StoreProcess process = StoreProcess.start(List.of(temp.resolve("disk")));
+                Store store =
+                        new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
+                Console console = CHROMIUM.signedIn(store)) {
+            store.s3().createBucket(create -> create.bucket("payroll"));
+            manageAKey(console, store);
+
+            console.go("/verification").button("Start a verification").click();
+            console.button("Start").click();
+            assertThat(console.find(AriaRole.REGION, "The verification has finished"))
+                    .containsText("No damage found");
+            console.assertAccessible();
+
+            verifyABackup(console, store, temp.resolve("backups"));
+            assertThat(store.admin("GET", "/v1/audit?outcome=refused").send().text())
+                    .doesNotContain("GetVerification");
+            assertThat(console.go("/audit").row("CreateMasterKey")).containsText("Encryption key staff");
+            assertThat(console.row("CreateBucket")).containsText("Bucket payroll");
+        }
+    }
+
+    private static void manageAKey(Console console, Store store) {
+        console.go("/encryption-keys").button("Create encryption key").click();
+        console.field("Name").fill("staff");
+        console.button("Create").click();
+        assertThat(console.row("alias/staff")).containsText("Enabled");
+        assertThat(console.text("No root key is configured")).isVisible();
+        console.assertAccessible();
+        store.request("PUT", "/payroll/may")
+                .header("x-amz-server-side-encryption", "aws:kms")
+                .header("x-amz-server-side-encryption-aws-kms-key-id", "alias/staff")
+                .body("x")
+                .send();
+
+        console.choose("alias/staff", "Disable");
+        console.field("Type “alias/staff” to confirm").fill("alias/staff");
+        console.button("Disable").click();
+        Awaitility.await()
+                .until(() -> store.request("GET", "/payroll/may").send().text().contains("KMS.Disabled"));
+        for (String action : List.of("Enable", "Rotate")) {
+            console.choose("alias/staff", action);
+            console.button(action).click();
+        }
+        assertThat(console.row("alias/staff")).containsText("1–2");
+    }
+
+    private static void verifyABackup(Console console, Store store, Path target) throws Exception {
+        store.admin("PUT", "/v1/backup/schedule")
+                .body("{\"location\":\"%s\",\"every\":\"1d\",\"last\":2}".formatted(target))
+                .send();
+        console.go("/backups").row("Not verified").getByRole(AriaRole.BUTTON).click();
+        assertThat(console.page().getByText(Pattern.compile("^Verified$"))).isVisible();
+        console.assertAccessible();
+        assertThat(store.admin("POST", "/v1/backups/other/verify").send().text())
+                .contains("NoSuchBackup");
+
+        for (File piece : target.resolve("pieces").toFile().listFiles()) {
+            Files.writeString(piece.toPath(), "rot");
+        }
+        console.row("Verified").getByRole(AriaRole.BUTTON).click();
+        assertThat(console.row("Damaged")).isVisible();
+    }
+}
