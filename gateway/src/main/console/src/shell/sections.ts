@@ -58,6 +58,7 @@ const groups: Section[][] = [
     ] },
     { title: t.keys, icon: KeyRound, places: [
       place("/keys", t.myKeys, "console/buckets-and-keys", lazy(() => import("../keys"))),
+      place("/encryption-keys", t.encryptionKeys, "use/encryption", lazy(() => import("../encryption-keys")), "ListMasterKeys"),
     ] },
     { title: t.usage, icon: ChartLine, places: [
       place("/usage", t.report, "console/usage", lazy(() => import("../usage")), "GetUsageReport"),
@@ -89,6 +90,7 @@ const groups: Section[][] = [
     ] },
     { title: t.dataProtection, icon: ShieldCheck, places: [
       place("/protection", t.protection, "concepts/protection", lazy(() => import("../protection")), "ListProtectionPolicies"),
+      place("/verification", t.verification, "operate/verify", lazy(() => import("../verification")), "GetVerification"),
       place("/tiers", t.tiers, "use/tiering", lazy(() => import("../tiers")), "ListTiers"),
       place("/replication", t.replication, "use/replication", lazy(() => import("../replication")), "ListReplications"),
       place("/pair", t.pair, "operate/pair", lazy(() => import("../pair")), "GetPair"),

@@ -28,6 +28,8 @@ export const de: typeof en = {
   protection: "Datensicherheit",
   requests: "Anfragen",
   pair: "Zweiter Standort",
+  encryptionKeys: "Verschlüsselungsschlüssel",
+  verification: "Prüfung",
   keys: "Schlüssel",
   people: "Zugriff",
   activity: "Aktivität",

@@ -26,6 +26,8 @@ export const en = {
   protection: "Protection",
   requests: "Requests",
   pair: "Second site",
+  encryptionKeys: "Encryption keys",
+  verification: "Verification",
   keys: "Keys",
   people: "Access",
   activity: "Activity",

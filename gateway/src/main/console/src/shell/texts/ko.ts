@@ -28,6 +28,8 @@ export const ko: typeof en = {
   protection: "데이터 보호",
   requests: "요청",
   pair: "두 번째 사이트",
+  encryptionKeys: "암호화 키",
+  verification: "검증",
   keys: "키",
   people: "액세스",
   activity: "활동",
