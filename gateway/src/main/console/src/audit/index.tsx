@@ -92,7 +92,7 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
           {
             title: t.operation,
             sortBy: operationOf,
-            width: wide ? 200 : undefined,
+            width: wide ? 260 : undefined,
             cell: (record) => (
               <Anchor
                 component="button"

@@ -17,6 +17,7 @@ const KINDS = new Map(Object.entries(t.kinds));
 
 /** The things that an admin path names. A creation has the name in its details. */
 function thingsIn({ target, details, account }: AuditRecord): string {
+  if (details.alias) return `${t.kinds.kms} ${details.alias.replace(/^alias\//, "")}`;
   const path = target
     .replace(/^\/v1\/kms\/\w+/, "/v1/kms")
     .split("/")
@@ -30,7 +31,7 @@ function thingsIn({ target, details, account }: AuditRecord): string {
         ?.replace(/^inline-/, "")
         .replace(/^members$/, "users") ?? "",
     );
-    const name = kind && (path.shift() ?? details.alias ?? details.name ?? details.accessKey ?? "");
+    const name = kind && (path.shift() ?? details.name ?? details.accessKey ?? "");
     if (kind) things.push(`${kind} ${name === "-" ? account : name}`.trim());
   }
   if (owner) things[0] = t.ofAccount(things[0] ?? "", owner === "-" ? account : owner);

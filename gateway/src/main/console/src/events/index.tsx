@@ -24,7 +24,7 @@ const query = { delivery: true };
 const EXPIRY = timeColumn<Target>(t.certificateExpires, (row) => row.certificateExpires, { width: 180 });
 
 function stateOf({ delivery }: Target): [Tone, string] {
-  if (!delivery) return ["neutral", t.unused];
+  if (!delivery) return ["neutral", t.idle];
   if (delivery.failure) return ["bad", t.failing];
   if (delivery.lost > 0) return ["warning", `${t.lost}: ${count(delivery.lost)}`];
   if (delivery.setAside > 0) return ["warning", `${t.setAside}: ${count(delivery.setAside)}`];
@@ -94,7 +94,7 @@ function Targets({ owner, rows }: { owner: Owner; rows: Rows<Target> }) {
         textColumn(t.accounts, ({ accounts }) => accounts.join(", "), { wideOnly: true, hideIfUniform: !ofCluster }),
         ...(rows.items?.some((row) => row.certificateExpires) ? [EXPIRY] : []),
         stateColumn(t.state, (row) => (row.owner === owner ? stateOf(row) : ["neutral", t.shared]), { width: 150 }),
-        { title: "ARN", width: 56, cell: ({ arn }) => <CopyIcon text={arn} /> },
+        { title: "ARN", width: 56, wideOnly: true, cell: ({ arn }) => <CopyIcon text={arn} /> },
         { ...menu, cell: (target) => changes && target.owner === owner && menu.cell(target) },
       ]}
     >

@@ -9,6 +9,7 @@ import { senderOf } from "../audit/names";
 import { Omissions } from "../audit/Omissions";
 import { t as audit } from "../audit/texts";
 import { locale } from "../language/catalogue";
+import { sentence } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
 import { bytesColumn, numberColumn, sentenceColumn, textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
@@ -112,7 +113,7 @@ function columns(kind: Kind, show: (request: Request) => void): Column<Request>[
       wideOnly: kind !== "recent",
       cell: (row) => <Status request={row} />,
     }),
-    ...(refused ? [sentenceColumn<Request>(audit.reason, ({ why }) => why)] : measures),
+    ...(refused ? [sentenceColumn<Request>(audit.reason, ({ why }) => sentence(why))] : measures),
   ];
 }
 

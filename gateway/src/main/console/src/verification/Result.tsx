@@ -23,8 +23,10 @@ function verdictOf({ state, counts, quick, disks }: Run): [Tone, string] {
 
 const versionOf = ({ uploadId, versionId, removed }: Finding) =>
   uploadId ? t.upload : removed ? common.kept : versionId.replace(/^null$/, "");
-const causeOf = ({ worstExtent: { problem, chunks } }: Finding) =>
-  problem || chunks.map(({ node, path, diskId }) => `${node}:${path || diskId}`).join(", ");
+/** A single node has an id in place of a name. */
+const diskOf = ({ node, path, diskId }: Record<"node" | "path" | "diskId", string>) =>
+  `${node}:${path || diskId}`.replace(/^[\da-f-]{36}:/, "");
+const causeOf = ({ worstExtent: { problem, chunks } }: Finding) => problem || chunks.map(diskOf).join(", ");
 
 export function Result({ run }: { run: Run }) {
   const { versions = 0, parts = 0, objectBytes = 0, tiered, skippedUploads, remoteObjects } = run.counts;
@@ -36,9 +38,7 @@ export function Result({ run }: { run: Run }) {
     skippedUploads && t.skippedUploads(count(skippedUploads)),
     remoteObjects && !run.readTiers && t.onlyEnds,
     run.truncated && t.truncated,
-    ...run.disks.map(
-      ({ kind, node, path, diskId }) => kind !== "YOUNG" && `${node}:${path || diskId}: ${t.disks[kind]}`,
-    ),
+    ...run.disks.map((disk) => disk.kind !== "YOUNG" && `${diskOf(disk)}: ${t.disks[disk.kind]}`),
   ];
   return (
     <>

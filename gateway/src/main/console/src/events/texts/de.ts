@@ -59,7 +59,7 @@ export const de: typeof en = {
   ofAccountText: "Ein Webhook meldet Ihrer Anwendung, wenn eine Datei hochgeladen oder gelöscht wird.",
   state: "Zustand",
   shared: "Geteilt",
-  unused: "Nicht verwendet",
+  idle: "Untätig",
   failing: "Schlägt fehl",
   current: "Aktuell",
 };

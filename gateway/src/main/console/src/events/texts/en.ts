@@ -56,7 +56,7 @@ export const en = {
   ofAccountText: "A webhook tells your application when a file is uploaded or deleted.",
   state: "State",
   shared: "Shared",
-  unused: "Not in use",
+  idle: "Idle",
   failing: "Failing",
   current: "Up to date",
 };

@@ -58,7 +58,7 @@ export const ko: typeof en = {
   ofAccountText: "웹훅은 파일이 업로드되거나 삭제되면 애플리케이션에 알립니다.",
   state: "상태",
   shared: "공유됨",
-  unused: "사용 안 함",
+  idle: "유휴",
   failing: "실패 중",
   current: "최신",
 };

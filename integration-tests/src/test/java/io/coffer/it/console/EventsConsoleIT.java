@@ -42,7 +42,7 @@ final class EventsConsoleIT {
             console.page().keyboard().press("Escape");
             Assertions.assertThat(store.admin("GET", "/v1/event-targets").send().text())
                     .contains("\"timeout\":\"45 s\"");
-            assertThat(console.row("thumbnails")).containsText("Not in use");
+            assertThat(console.row("thumbnails")).containsText("Idle");
             console.choose("thumbnails", "Send a test event");
             assertThat(console.text("The target has acknowledged the test event."))
                     .isVisible();

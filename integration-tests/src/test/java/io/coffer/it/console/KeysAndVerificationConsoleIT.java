@@ -44,7 +44,7 @@ final class KeysAndVerificationConsoleIT {
             verifyABackup(console, store, temp.resolve("backups"));
             assertThat(store.admin("GET", "/v1/audit?outcome=refused").send().text())
                     .doesNotContain("GetVerification");
-            assertThat(console.go("/audit").row("CreateMasterKey")).containsText("Encryption key staff");
+            assertThat(console.go("/audit").row("DisableMasterKey")).containsText("Encryption key staff");
             assertThat(console.row("CreateBucket")).containsText("Bucket payroll");
         }
     }
