@@ -6,17 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.cli.RestoreCommand;
+import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -207,6 +212,22 @@ final class ClusterBackupTest {
         assertThat(admin("backup", "create", place, "--unencrypted")).startsWith("0 ");
         assertThat(admin("backup", "delete", place, damaged, "--unencrypted")).startsWith("0 ");
         assertThat(admin("backup", "verify", place, "--unencrypted")).startsWith("0 ");
+    }
+
+    @Test
+    void aGatewayListsAndVerifiesBackupsThroughTheirWriter() throws Exception {
+        assertThat(admin("backup", "schedule", place, "--unencrypted", "--every", "1d", "--last", "1"))
+                .startsWith("0 ");
+        String id = backups().getFirst();
+        URI gateway = URI.create("http://" + cluster.adminAddresses().getFirst());
+        try (AdminClient client = new AdminClient(
+                gateway, SmallCluster.ACCESS_KEY, SmallCluster.SECRET_KEY, Trust.SYSTEM, InstantSource.system())) {
+            SOON.untilAsserted(
+                    () -> assertThat(client.get("backups").toString()).contains(id, "STORED"));
+            client.post(Map.of(), "backups", id, "verify");
+            SOON.untilAsserted(
+                    () -> assertThat(client.get("backups").toString()).contains("VERIFIED"));
+        }
     }
 
     @Test

@@ -90,7 +90,7 @@ class OperatorIT {
     }
 
     private static void plan(Console console, Store store) {
-        console.link("Protection").click();
+        console.link("Data protection").click();
         console.text("Erasure code").click();
         assertThat(console.text("ec-4+2 does not fit this hardware")).isVisible();
         console.field("Data chunks").selectOption("2");
@@ -116,7 +116,7 @@ class OperatorIT {
 
     private void backUp(Console console, Store store) throws Exception {
         String target = temp.resolve("backups").toString();
-        console.link("Backups").click();
+        console.link("Metadata backups").click();
         console.button("Schedule backups").click();
         console.field("Target").fill(target);
         console.field("Passphrase").fill(PASSPHRASE);
@@ -141,7 +141,7 @@ class OperatorIT {
         console.button("Resume lifecycle").click();
         assertThat(console.button("Pause lifecycle")).isVisible();
 
-        console.link("Upgrade").click();
+        console.go("/system/upgrade");
         assertThat(console.text("No upgrade is pending")).isVisible();
         assertThat(console.text("Cannot be spared")).isVisible();
         console.assertAccessible();

@@ -64,7 +64,8 @@ final class TargetOperations {
             @Meaning("The end of its client certificate; empty if it has none.")
             String certificateExpires,
 
-            @Meaning("The sum of its buckets; null unless it was asked for and a bucket has logged a change for it.") @Nullable
+            @Meaning("The sum of its buckets; null unless it was asked for and a bucket has logged a change for it.")
+            @Nullable
             TargetDelivery delivery) {}
 
     record TargetDelivery(long waiting, long lost, long setAside, String failure) {}

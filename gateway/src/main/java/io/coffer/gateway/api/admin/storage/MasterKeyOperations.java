@@ -266,7 +266,8 @@ final class MasterKeyOperations {
     private ListedMasterKey told(AdminRequest request, Change change)
             throws AdminException, RefusedException, RequestException {
         try {
-            MasterKey key = change.make(); request.note("alias", key.alias());
+            MasterKey key = change.make();
+            request.note("alias", key.alias());
             return ListedMasterKey.of(key, reach.names(request, accounts(key)));
         } catch (KeyStoreException e) {
             throw refused(e);
