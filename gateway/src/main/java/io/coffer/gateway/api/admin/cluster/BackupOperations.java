@@ -145,7 +145,8 @@ final class BackupOperations {
                         "the metaserver that writes the backups does not answer, or runs an older release"));
     }
 
-    void verify(AdminRequest request) throws AdminException, RefusedException, RequestException, BackupException {
+    StoredBackups.StoredBackup verify(AdminRequest request)
+            throws AdminException, RefusedException, RequestException, BackupException {
         String id = request.path("backup");
         StoredBackups.StoredBackup backup = askWriter(id).items().stream()
                 .filter(one -> one.id().equals(id))
@@ -154,6 +155,7 @@ final class BackupOperations {
         if (backup.state() != StoredBackups.State.VERIFYING) {
             throw new AdminException(409, "VerificationRunning", "another backup is being verified: wait for it");
         }
+        return backup;
     }
 
     ListedSchedule getSchedule(AdminRequest request) throws AdminException, BackupException {

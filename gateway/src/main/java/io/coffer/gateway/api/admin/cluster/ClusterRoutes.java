@@ -280,7 +280,7 @@ public final class ClusterRoutes {
                                 "POST backups/{backup}/verify",
                                 OPERATIONS,
                                 "Begins to verify a listed backup. The list shows the result. 409 VerificationRunning.")
-                        .does(backups::verify),
+                        .answers(StoredBackups.StoredBackup.class, backups::verify),
                 route("DeleteBackupSchedule", "DELETE backup/schedule", FULL, "Removes the backup schedule.")
                         .does(backups::deleteSchedule));
     }
