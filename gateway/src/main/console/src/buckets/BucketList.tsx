@@ -4,6 +4,7 @@ import { Plus, Search } from "lucide-react";
 import { lazy, Suspense, useState } from "react";
 import { useNavigate } from "react-router";
 import { rowsOf } from "../api/queries";
+import { BackupTargetButton } from "../keys/BackupTargetButton";
 import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
 import { useDialog, useRequestedAction } from "../ui/Dialog";
@@ -36,6 +37,7 @@ export function BucketList() {
       <Button variant="default" onClick={() => open((close) => <OpenBucket onClose={close} />)}>
         {t.openByName}
       </Button>
+      <BackupTargetButton />
       {can("s3:CreateBucket") && (
         <Button leftSection={<Plus />} onClick={create}>
           {t.createBucket}

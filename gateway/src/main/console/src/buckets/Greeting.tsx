@@ -2,9 +2,12 @@ import { Button, Group, Stack, Text, ThemeIcon, Title } from "@mantine/core";
 import { Check } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { Link } from "react-router";
+import { useMaySetUpTarget } from "../keys/BackupTargetButton";
 import { ClientLines, type KeyPair } from "../keys/ClientLines";
-import { CreateKey } from "../keys/CreateKey";
+import { CreateKeyButton } from "../keys/CreateKeyButton";
+
 import { useOwnKeys } from "../keys/useOwnKeys";
+import { usePermissions } from "../session/usePermissions";
 import { useDialog } from "../ui/Dialog";
 import { Section } from "../ui/Page";
 import CreateBucket from "./CreateBucket";
@@ -15,29 +18,33 @@ import { type Bucket, bucketAddress } from "./useBuckets";
 export default function Greeting({ bucket }: { bucket: Bucket | undefined }) {
   const owner = useOwnKeys();
   const [dialog, open] = useDialog();
+  const can = usePermissions();
+  const setsUp = useMaySetUpTarget();
   const [pair, setPair] = useState<KeyPair>();
   return (
     <Section title={t.welcome}>
       <Stack gap="lg" maw={760} py="xs">
+        {setsUp && !bucket && (
+          <Group gap="sm">
+            <Text>{t.shortcut}</Text>
+            <Button component={Link} to="?do=backup-target" variant="default">
+              {t.backupTarget}
+            </Button>
+          </Group>
+        )}
         <Step number={1} done={bucket !== undefined} title={t.stepBucket} text={t.stepBucketText}>
           {bucket ? (
             <Button component={Link} to={bucketAddress(bucket.name)} maw="100%">
               {t.openBucket(bucket.name)}
             </Button>
           ) : (
-            <Button onClick={() => open((close) => <CreateBucket onClose={close} />)}>{t.createBucket}</Button>
+            can("s3:CreateBucket") && (
+              <Button onClick={() => open((close) => <CreateBucket onClose={close} />)}>{t.createBucket}</Button>
+            )
           )}
         </Step>
         <Step number={2} done={pair !== undefined} title={t.stepKey} text={t.stepKeyText}>
-          <Button
-            variant="default"
-            disabled={!owner}
-            onClick={() =>
-              open((close) => owner && <CreateKey {...owner} bucket={bucket} onCreated={setPair} onClose={close} />)
-            }
-          >
-            {t.createKey}
-          </Button>
+          {owner && <CreateKeyButton {...owner} variant="default" bucket={bucket} onCreated={setPair} />}{" "}
         </Step>
         <Step number={3} done={false} title={t.stepConnect} text={t.stepConnectText}>
           <ClientLines pair={pair} bucket={bucket} />

@@ -1,12 +1,21 @@
 import { Alert, Stack, Tabs, Text } from "@mantine/core";
 import { TriangleAlert } from "lucide-react";
-import type { Schema } from "../api/admin";
+import { type Schema, useAdmin } from "../api/admin";
 import { useSession } from "../session/useSession";
 import { Snippet, shell } from "../ui/Command";
+import { Failure } from "../ui/Failure";
 import { t } from "./texts";
 
 export type KeyPair = Schema["CreatedKey"];
-export type Target = Pick<Schema["OwnBucket"], "name" | "region">;
+export type Target = { name: string; region?: string };
+
+/** The server has the lines of these programs. */
+export const PROGRAMS: Record<string, string> = {
+  restic: "restic",
+  veeam: "Veeam",
+  proxmox: "Proxmox Backup Server",
+  rclone: "rclone",
+};
 
 const PLACEHOLDER: KeyPair = { accessKey: "YOUR_ACCESS_KEY", secretKey: "YOUR_SECRET_KEY" };
 
@@ -14,8 +23,17 @@ const PLACEHOLDER: KeyPair = { accessKey: "YOUR_ACCESS_KEY", secretKey: "YOUR_SE
 export function ClientLines({ pair = PLACEHOLDER, bucket }: { pair?: KeyPair; bucket?: Target }) {
   const { s3Address: endpoint, swiftAddress, sftpAddress, regions } = useSession();
   const { accessKey, secretKey } = pair;
-  const region = bucket?.region ?? regions[0];
+  const found = useAdmin(
+    "get",
+    "/v1/own-buckets",
+    { params: { query: { prefix: bucket?.name, limit: 1 } } },
+    { enabled: !!bucket && !bucket.region },
+  );
+  const region = bucket?.region ?? found.data?.items.find((own) => own.name === bucket?.name)?.region ?? regions[0];
   const name = bucket?.name ?? "YOUR_BUCKET";
+  const served = useAdmin("get", "/v1/backup-target-options", { params: { query: { bucket: bucket?.name, region } } });
+  const filled = (line: string) =>
+    line.replace(PLACEHOLDER.accessKey, accessKey).replace(PLACEHOLDER.secretKey, secretKey);
   const exported = (...variables: string[]) => variables.map((variable) => shell("export", variable));
   const keys = exported(
     `AWS_ACCESS_KEY_ID=${accessKey}`,
@@ -27,26 +45,11 @@ export function ClientLines({ pair = PLACEHOLDER, bucket }: { pair?: KeyPair; bu
     aws: [
       ...keys,
       ...exported(`AWS_ENDPOINT_URL=${endpoint}`),
-      shell("aws --endpoint-url", endpoint, "s3", "ls", bucket && `s3://${name}`),
+      shell("aws --endpoint-url", endpoint, "s3", "ls", `s3://${name}`),
     ],
-    rclone: [
-      shell("rclone config create coffer s3 provider=Other", [
-        `endpoint=${endpoint}`,
-        `region=${region}`,
-        `access_key_id=${accessKey}`,
-        `secret_access_key=${secretKey}`,
-      ]),
-      shell("rclone lsf", `coffer:${bucket?.name ?? ""}`),
-    ],
-    restic: [...keys, ...exported(`RESTIC_REPOSITORY=s3:${endpoint}/${name}/restic`), "restic init"],
-    // These are the names of the fields in Veeam's English wizard.
-    Veeam: [
-      `Service point: ${endpoint}`,
-      `Region:        ${region}`,
-      `Access key:    ${accessKey}`,
-      `Secret key:    ${secretKey}`,
-      `Bucket:        ${name}`,
-    ],
+    ...Object.fromEntries(
+      Object.keys(PROGRAMS).map((program) => [program, served.data?.lines[program]?.map(filled) ?? []]),
+    ),
     ...(swiftAddress && {
       Swift: [
         ...exported(`ST_AUTH=${swiftAddress}/auth/v1.0`, `ST_USER=${accessKey}`, `ST_KEY=${secretKey}`),
@@ -65,29 +68,47 @@ export function ClientLines({ pair = PLACEHOLDER, bucket }: { pair?: KeyPair; bu
       ),
     ],
   };
-  const hints: Record<string, string> = { Veeam: t.veeam, Swift: t.swift, SFTP: t.sftp, "SMB/NFS": t.share };
   return (
-    <Tabs defaultValue="aws" w="100%" keepMounted={false}>
+    <Tabs defaultValue={pair.purpose && pair.purpose in PROGRAMS ? pair.purpose : "aws"} w="100%" keepMounted={false}>
       <Tabs.List aria-label={t.program}>
         {Object.keys(programs).map((program) => (
           <Tabs.Tab key={program} value={program}>
-            {program}
+            {PROGRAMS[program]?.split(" ")[0] ?? program}
           </Tabs.Tab>
         ))}
       </Tabs.List>
       {Object.entries(programs).map(([program, lines]) => (
         <Tabs.Panel key={program} value={program} pt="sm">
-          <Stack gap="xs">
-            {hints[program] && <Text c="dimmed">{hints[program]}</Text>}
-            {program === "Veeam" && !endpoint.startsWith("https:") && (
-              <Alert color="yellow" icon={<TriangleAlert />}>
-                {t.veeamNeedsHttps}
-              </Alert>
-            )}
-            <Snippet label={program} text={lines.join("\n")} />
-          </Stack>
+          {served.error && !lines.length ? (
+            <Failure error={served.error} retry={served.refetch} />
+          ) : (
+            <Lines program={program} lines={lines} />
+          )}
         </Tabs.Panel>
       ))}
     </Tabs>
+  );
+}
+
+export function Lines({ program, lines }: { program: string; lines: string[] }) {
+  const plain = !useSession().s3Address.startsWith("https:");
+  const hint = {
+    restic: t.restic,
+    veeam: t.veeam,
+    proxmox: t.proxmox,
+    Swift: t.swift,
+    SFTP: t.sftp,
+    "SMB/NFS": t.share,
+  }[program];
+  return (
+    <Stack gap="xs">
+      {hint && <Text c="dimmed">{hint}</Text>}
+      {plain && ["veeam", "proxmox"].includes(program) && (
+        <Alert color="yellow" icon={<TriangleAlert />}>
+          {t.needsHttps}
+        </Alert>
+      )}
+      <Snippet label={PROGRAMS[program] ?? program} text={lines.join("\n")} />
+    </Stack>
   );
 }

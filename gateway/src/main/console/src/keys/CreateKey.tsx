@@ -1,52 +1,43 @@
-import { Button, NativeSelect, TextInput } from "@mantine/core";
-import { Plus } from "lucide-react";
+import { NativeSelect, TextInput } from "@mantine/core";
+
 import { useState } from "react";
 import { admin, answer } from "../api/admin";
-import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
+import { useForm } from "../ui/useForm";
 import type { KeyPair, Target } from "./ClientLines";
 import { NewSecret } from "./NewSecret";
+import { lacksBuckets, ReachFields, reachBody, reachOptions } from "./Reach";
 import { t } from "./texts";
 import type { KeyOwner } from "./useOwnKeys";
 
 const ON_DAY = "day";
 
-export function CreateKeyButton({ variant, ...owner }: KeyOwner & { variant?: "default" }) {
-  const [dialog, open] = useDialog();
-  if (!useSession().may("CreateAccessKey")) return null;
-  return (
-    <>
-      <Button
-        variant={variant}
-        size={variant && "xs"}
-        leftSection={!variant && <Plus />}
-        onClick={() => open((close) => <CreateKey {...owner} onClose={close} />)}
-      >
-        {t.createKey}
-      </Button>
-      {dialog}
-    </>
-  );
-}
-
-interface Props extends KeyOwner {
-  /** The bucket that the ready lines name. */
+export interface Props extends KeyOwner {
+  /** The bucket that is chosen at first. */
   bucket?: Target;
   onCreated?: (pair: KeyPair) => void;
   onClose: () => void;
 }
 
-export function CreateKey({ account, user, bucket, onCreated, onClose }: Props) {
-  const [name, setName] = useState("");
-  const [lifetime, setLifetime] = useState("");
-  const [day, setDay] = useState("");
+export default function CreateKey({ account, user, bucket, onCreated, onClose }: Props) {
+  const form = useForm({ name: "", lifetime: "", day: "", reach: "write", buckets: bucket ? [bucket.name] : [] });
+  const { name, lifetime, day } = form.values;
+  const limit = reachBody(form.values);
+  const first = limit?.buckets[0];
   const [pair, setPair] = useState<KeyPair>();
-  if (pair) return <NewSecret pair={pair} bucket={bucket} onClose={onClose} />;
+  if (pair)
+    return (
+      <NewSecret pair={pair} bucket={first && first !== bucket?.name ? { name: first } : bucket} onClose={onClose} />
+    );
   const expires = lifetime === ON_DAY ? day : lifetime;
   const create = async () => {
-    const created = await answer(admin.POST("/v1/keys", { body: { account, user, name, expires } }));
+    const created = await answer(admin.POST("/v1/keys", { body: { account, user, name, expires, ...limit } }));
+    if (limit && !created.purpose) {
+      await admin.DELETE("/v1/keys/{accessKey}", { params: { path: { accessKey: created.accessKey } } });
+      throw new Error(t.oldGateway);
+    }
     setPair(created);
     onCreated?.(created);
   };
@@ -57,21 +48,18 @@ export function CreateKey({ account, user, bucket, onCreated, onClose }: Props) 
       onClose={onClose}
       onDone={() => {}}
       onSubmit={create}
+      disabled={lacksBuckets(form.values)}
       command={shell(
         "coffer admin key create --account",
         account,
         user && ["--user", user],
         name && ["--name", name],
+        reachOptions(form.values),
         expires && ["--expires", expires],
       )}
     >
-      <TextInput
-        label={common.name}
-        description={t.nameHint}
-        data-autofocus
-        value={name}
-        onChange={(event) => setName(event.target.value)}
-      />
+      <TextInput label={common.name} description={t.nameHint} data-autofocus {...form.text("name")} />
+      <ReachFields account={account} value={form.values} onChange={form.set} />
       <NativeSelect
         label={t.expires}
         data={[
@@ -79,12 +67,9 @@ export function CreateKey({ account, user, bucket, onCreated, onClose }: Props) 
           ...[7, 30, 90, 365].map((days) => ({ value: `${days}d`, label: t.inDays(days) })),
           { value: ON_DAY, label: t.onDay },
         ]}
-        value={lifetime}
-        onChange={(event) => setLifetime(event.target.value)}
+        {...form.text("lifetime")}
       />
-      {lifetime === ON_DAY && (
-        <TextInput type="date" label={t.day} required value={day} onChange={(event) => setDay(event.target.value)} />
-      )}
+      {lifetime === ON_DAY && <TextInput type="date" label={t.day} required {...form.text("day")} />}
     </FormDialog>
   );
 }

@@ -1,12 +1,14 @@
 import { NativeSelect, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
-import { shell } from "../ui/Command";
-import { FormDialog } from "../ui/Dialog";
+import { Snippet, shell } from "../ui/Command";
+import { Dialog, FormDialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
+import { useForm } from "../ui/useForm";
 import { Facts, Time } from "../ui/values";
 import type { KeyPair } from "./ClientLines";
 import { NewSecret } from "./NewSecret";
+import { lacksBuckets, ReachFields, reachBody, reachOptions } from "./Reach";
 import { t } from "./texts";
 
 export type Key = Schema["ListedKey"];
@@ -40,10 +42,47 @@ export function RenameKey({ of: key, onClose }: Props) {
   );
 }
 
+export function ChangeReach({ of: key, onClose }: Props) {
+  const { values, set } = useForm({ reach: key.policy ? key.reach : "full", buckets: key.buckets });
+  return (
+    <FormDialog
+      title={t.permissionsOf(titleOf(key))}
+      submit={common.save}
+      onClose={onClose}
+      disabled={values.reach === "custom" || lacksBuckets(values)}
+      command={shell(
+        "coffer admin key set",
+        key.accessKey,
+        values.reach === "full" ? "--policy=" : reachOptions(values),
+      )}
+      onSubmit={() =>
+        admin.PATCH("/v1/keys/{accessKey}", { ...pathOf(key), body: reachBody(values) ?? { policy: "" } })
+      }
+    >
+      <ReachFields account={key.accountId} value={values} onChange={set} />
+    </FormDialog>
+  );
+}
+
+export function KeyPolicy({ of: key, onClose }: Props) {
+  return (
+    <Dialog title={t.permissionsOf(titleOf(key))} size="lg" onClose={onClose}>
+      <Snippet label={t.permissions} text={JSON.stringify(key.policy, null, 2)} />
+    </Dialog>
+  );
+}
+
 export function RotateKey({ of: key, onClose }: Props) {
   const [overlap, setOverlap] = useState("");
   const [pair, setPair] = useState<KeyPair>();
-  if (pair) return <NewSecret pair={pair} onClose={onClose} />;
+  if (pair)
+    return (
+      <NewSecret
+        pair={{ ...pair, purpose: key.reach }}
+        bucket={key.buckets.map((name) => ({ name }))[0]}
+        onClose={onClose}
+      />
+    );
   return (
     <FormDialog
       title={t.rotateKey(titleOf(key))}

@@ -4,6 +4,7 @@ import { admin, answer } from "../api/admin";
 import { usePages } from "../api/queries";
 import { useSession } from "../session/useSession";
 import { CopyIcon } from "../ui/Command";
+import { stateColumn, timeColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
@@ -11,11 +12,12 @@ import { act } from "../ui/notices";
 import { Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
-import { Name, State, Time } from "../ui/values";
-import { CreateKeyButton } from "./CreateKey";
-import { DeleteKey, type Key, pathOf, RenameKey, RotateKey, titleOf } from "./KeyDialogs";
+import { Name, Time, type Tone } from "../ui/values";
+import { CreateKeyButton } from "./CreateKeyButton";
+import { ChangeReach, DeleteKey, type Key, KeyPolicy, pathOf, RenameKey, RotateKey, titleOf } from "./KeyDialogs";
+import { reachColumn } from "./Reach";
 import { t } from "./texts";
-import type { KeyOwner } from "./useOwnKeys";
+import { type KeyOwner, useMayForKeys } from "./useOwnKeys";
 
 /** A titled card with the keys of a user, or without one, of the account itself. */
 export function KeyList(owner: KeyOwner) {
@@ -27,7 +29,11 @@ export function KeyList(owner: KeyOwner) {
 }
 
 export function KeyTable({ account, user }: KeyOwner) {
-  const { sender, may } = useSession();
+  const { sender } = useSession();
+  const mayCreate = useMayForKeys({ account, user }, "CreateAccessKey");
+  const mayUpdate = useMayForKeys({ account, user }, "UpdateAccessKey");
+  const mayDelete = useMayForKeys({ account, user }, "DeleteAccessKey");
+
   const [dialog, open] = useDialog();
   const rows = usePages(["keys", account, user], (after, signal) =>
     answer(admin.GET("/v1/keys", { params: { query: { account, user, after, limit: 1000 } }, signal })),
@@ -36,18 +42,21 @@ export function KeyTable({ account, user }: KeyOwner) {
   const columns: Column<Key>[] = [
     {
       title: common.name,
+      sortBy: titleOf,
       cell: (key) => (
-        <Group gap="xs" wrap="nowrap">
+        <Text component="div" lh={1.2}>
           <Name>{titleOf(key)}</Name>
-          <Text c="dimmed" size="xs" truncate flex={1}>
-            {[inUse(key) && t.signedInWith, key.policy && t.limited].filter(Boolean).join(", ")}
+          <Text c="dimmed" size="xs" truncate>
+            {inUse(key) ? t.signedInWith : stateOf(key)[0] !== "good" && stateOf(key)[1]}
           </Text>
-        </Group>
+        </Text>
       ),
     },
+    reachColumn(),
     {
       title: t.accessKey,
-      width: 240,
+      sortBy: (key) => key.accessKey,
+      width: 225,
       wideOnly: true,
       cell: (key) => (
         <Group gap={4} wrap="nowrap" ff="monospace" fz={13}>
@@ -56,27 +65,35 @@ export function KeyTable({ account, user }: KeyOwner) {
         </Group>
       ),
     },
-    { title: t.state, width: 130, cell: (key) => <KeyState of={key} /> },
-    { title: t.lastUsed, width: 180, wideOnly: true, cell: (key) => <LastUse of={key} /> },
-    {
-      title: t.expires,
-      width: 120,
-      wideOnly: true,
-      cell: (key) => (key.expires ? <Time at={key.expires} /> : t.never),
-    },
+    stateColumn(t.state, stateOf, { width: 130, wideOnly: true }),
+    timeColumn(t.lastUsed, (key) => key.lastUsed, { width: 150, cell: (key) => <LastUse of={key} /> }),
+    timeColumn(t.expires, (key) => key.expires, { width: 110 }),
   ];
   const menu = menuColumn<Key>(titleOf, (key) => (
     <>
-      {may("UpdateAccessKey") && (
+      <Menu.Item disabled={!key.policy} onClick={() => open((close) => <KeyPolicy of={key} onClose={close} />)}>
+        {t.showPolicy}
+      </Menu.Item>
+      {mayUpdate && (
         <>
           <Menu.Item onClick={() => open((close) => <RenameKey of={key} onClose={close} />)}>{t.rename}</Menu.Item>
-          <Menu.Item onClick={() => open((close) => <RotateKey of={key} onClose={close} />)}>{t.rotate}</Menu.Item>
+          {mayCreate && !key.configured && (
+            <>
+              <Menu.Item
+                disabled={inUse(key)}
+                onClick={() => open((close) => <ChangeReach of={key} onClose={close} />)}
+              >
+                {t.changePermissions}
+              </Menu.Item>
+              <Menu.Item onClick={() => open((close) => <RotateKey of={key} onClose={close} />)}>{t.rotate}</Menu.Item>
+            </>
+          )}
           <Menu.Item disabled={inUse(key)} onClick={() => toggle(key)}>
             {key.enabled ? t.deactivate : t.activate}
           </Menu.Item>
         </>
       )}
-      {may("DeleteAccessKey") && (
+      {mayDelete && (
         <Menu.Item
           color="red"
           disabled={inUse(key)}
@@ -93,7 +110,7 @@ export function KeyTable({ account, user }: KeyOwner) {
         label={t.keys}
         rows={rows}
         rowKey={(key) => key.accessKey}
-        columns={may("UpdateAccessKey") || may("DeleteAccessKey") ? [...columns, menu] : columns}
+        columns={[...columns, menu]}
         empty={<Empty icon={KeyRound} title={t.none} text={t.noneText} />}
       />
       {dialog}
@@ -109,10 +126,9 @@ function toggle(key: Key) {
     : act(enable, t.activated(titleOf(key)), disable);
 }
 
-function KeyState({ of: key }: { of: Key }) {
-  if (!key.enabled) return <State tone="neutral">{t.inactive}</State>;
-  if (key.expires && new Date(key.expires) <= new Date()) return <State tone="warning">{t.expired}</State>;
-  return <State tone="good">{t.active}</State>;
+function stateOf(key: Key): [Tone, string] {
+  if (!key.enabled) return ["neutral", t.inactive];
+  return key.expires && new Date(key.expires) <= new Date() ? ["warning", t.expired] : ["good", t.active];
 }
 
 function LastUse({ of: key }: { of: Key }) {

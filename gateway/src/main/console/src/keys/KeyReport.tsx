@@ -1,12 +1,12 @@
-import { Text } from "@mantine/core";
 import { ShieldCheck } from "lucide-react";
 import { admin, answer, type Schema } from "../api/admin";
 import { usePages } from "../api/queries";
+import { textColumn, timeColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
-import { Name, Time } from "../ui/values";
+import { reachColumn } from "./Reach";
 import { t } from "./texts";
 
 /** The keys of an account and of its users that are unused, old or overprivileged. */
@@ -15,25 +15,11 @@ export function KeyReport({ account }: { account: string }) {
     answer(admin.GET("/v1/key-report", { params: { query: { account, after } }, signal })),
   );
   const columns: Column<Schema["ReportedKey"]>[] = [
-    { title: common.name, cell: (key) => <Name>{key.name || key.accessKey}</Name> },
-    { title: t.owner, cell: (key) => <Name>{key.user || key.account}</Name> },
-    {
-      title: t.findings,
-      cell: ({ findings }) => {
-        const text = findings.map((finding) => t.finding[finding]).join(", ");
-        return (
-          <Text inherit truncate title={text}>
-            {text}
-          </Text>
-        );
-      },
-    },
-    {
-      title: t.lastUsed,
-      width: 180,
-      wideOnly: true,
-      cell: (key) => (key.lastUsed ? <Time at={key.lastUsed} /> : t.never),
-    },
+    textColumn(common.name, (key) => key.name || key.accessKey),
+    textColumn(t.owner, (key) => key.user || key.account),
+    { ...reachColumn(), wideOnly: true },
+    textColumn(t.findings, (key) => key.findings.map((finding) => t.finding[finding]).join(", ")),
+    timeColumn(t.lastUsed, (key) => key.lastUsed),
   ];
   return (
     <Section title={t.review} description={t.reviewText}>

@@ -1,5 +1,6 @@
 import { Alert, Button, Group, Stack, Title } from "@mantine/core";
 import { TriangleAlert } from "lucide-react";
+import type { ReactNode } from "react";
 import { Snippet } from "../ui/Command";
 import { Dialog } from "../ui/Dialog";
 import { ClientLines, type KeyPair, type Target } from "./ClientLines";
@@ -8,10 +9,8 @@ import { t } from "./texts";
 /** Shows a secret for the only time. */
 export function NewSecret({ pair, bucket, onClose }: { pair: KeyPair; bucket?: Target; onClose: () => void }) {
   return (
-    <Dialog title={t.newKey} size="lg" onClose={onClose}>
-      <Alert color="yellow" icon={<TriangleAlert />}>
-        {t.shownOnce}
-      </Alert>
+    <ShownOnce title={t.newKey} onClose={onClose}>
+      {" "}
       <Stack gap="xs">
         <Title order={3}>{t.accessKey}</Title>
         <Snippet label={t.accessKey} text={pair.accessKey} />
@@ -22,6 +21,17 @@ export function NewSecret({ pair, bucket, onClose }: { pair: KeyPair; bucket?: T
         </Title>
         <ClientLines pair={pair} bucket={bucket} />
       </Stack>
+    </ShownOnce>
+  );
+}
+
+export function ShownOnce({ title, onClose, children }: { title: string; onClose: () => void; children: ReactNode }) {
+  return (
+    <Dialog title={title} size="lg" onClose={onClose}>
+      <Alert color="yellow" icon={<TriangleAlert />}>
+        {t.shownOnce}
+      </Alert>
+      {children}
       <Group justify="flex-end">
         <Button onClick={onClose}>{t.done}</Button>
       </Group>

@@ -1,3 +1,4 @@
+import { useAdmin } from "../api/admin";
 import { useSession } from "../session/useSession";
 
 export interface KeyOwner {
@@ -10,4 +11,16 @@ export interface KeyOwner {
 export function useOwnKeys(): KeyOwner | undefined {
   const { account, user, arn } = useSession().sender;
   return user || arn.endsWith(":root") ? { account, user: user || undefined } : undefined;
+}
+
+/** Like `may`, but for the keys of this owner. Everybody is offered the routes for their own keys. */
+export function useMayForKeys({ account, user }: KeyOwner, route: `${"Create" | "Update" | "Delete"}AccessKey`) {
+  const { sender, may } = useSession();
+  const inAccount = [sender.account, sender.accountId].includes(account);
+  const own = inAccount && (user ?? "") === sender.user;
+  const asks = inAccount && !own && !!user && !may("CreateAccount");
+  const body = { action: `iam:${route}`, resource: `arn:aws:iam::${sender.accountId}:user/${user}` };
+  const { data, error } = useAdmin("post", "/v1/explain", { body }, { enabled: asks && may("Explain") });
+  if (asks) return data ? data.decision === "ALLOWED" : !!error || !may("Explain");
+  return may(route) && (own ? ["KEY", "LOGIN"].includes(sender.kind) : may("CreateAccount"));
 }

@@ -3,7 +3,6 @@ import type { en } from "./en";
 
 export const de: typeof en = {
   myKeys: "Meine Schlüssel",
-  purpose: "Programme signieren ihre S3-Anfragen mit einem Zugriffsschlüssel und erhalten die Rechte seines Inhabers.",
   keys: "Zugriffsschlüssel",
   accessKey: "Zugriffsschlüssel",
   secretKey: "Geheimer Schlüssel",
@@ -11,7 +10,6 @@ export const de: typeof en = {
   active: "Aktiv",
   inactive: "Deaktiviert",
   expired: "Abgelaufen",
-  limited: "durch Richtlinie begrenzt",
   signedInWith: "diese Sitzung",
   lastUsed: "Zuletzt verwendet",
   usedFrom: (service, address) => `${service} von ${address}`,
@@ -70,6 +68,60 @@ export const de: typeof en = {
   sftp: "Das Passwort ist der geheime Schlüssel. Benutzer können sich auch mit ihrem Namen und einem SSH-Schlüssel anmelden.",
   share:
     "Bereiten Sie einen Linux-Host nach der Handbuchseite zu Freigaben vor, und führen Sie dies dort als root aus. Eine der beiden letzten Optionen genügt. Alle Benutzer der Freigabe handeln mit diesem Schlüssel. Die Seite zeigt auch, wie Benutzer aus Active Directory eigene Rechte erhalten.",
-  veeamNeedsHttps:
-    "Veeam verlangt HTTPS, aber diese Adresse verwendet HTTP. Fragen Sie den Betreiber nach einer HTTPS-Adresse.",
+  purpose: "Geben Sie jedem Programm einen eigenen Schlüssel, nur mit den nötigen Buckets und Rechten.",
+  needsHttps:
+    "Dieses Programm verlangt HTTPS, aber diese Adresse nutzt nur HTTP. Fragen Sie den Betreiber nach einer HTTPS-Adresse.",
+  restic:
+    "restic fragt nach einem neuen Passwort. Bewahren Sie eine Kopie an anderer Stelle auf, denn ohne es lässt sich kein Backup wiederherstellen.",
+  proxmox:
+    "Führen Sie diese Zeilen ab Version 4 als root aus. Das Verzeichnis ist ein lokaler Cache, der 64 bis 128 GiB braucht. Ergänzen Sie bei einem selbstsignierten Zertifikat --fingerprint in der ersten Zeile.",
+  permissions: "Rechte",
+  permissionsOf: (key: string) => `Rechte von ${key}`,
+  changePermissions: "Rechte ändern",
+  showPolicy: "Richtlinie anzeigen",
+  reaches: {
+    read: "Nur lesen",
+    write: "Lesen und schreiben",
+    "write-no-delete": "Schreiben ohne Löschen",
+    full: "Volle Rechte",
+    operator: "Administrator",
+    custom: "Eigene Richtlinie",
+  },
+  reachHints: {
+    read: "Listet Dateien auf und lädt sie herunter, auch ältere Versionen.",
+    write: "Liest, schreibt und löscht Dateien. Er kann weder ältere Versionen löschen noch Einstellungen ändern.",
+    "write-no-delete":
+      "Liest und schreibt Dateien. Er kann sie auch überschreiben; den alten Inhalt bewahrt nur die Versionierung oder ein Wiederherstellungsfenster.",
+    veeam:
+      "Liest, schreibt und sperrt Dateien und löscht ungesperrte Versionen. Er sieht auch die Namen der anderen Buckets des Kontos.",
+  },
+  programHint:
+    "Liest, schreibt und löscht Dateien. Geben Sie dem Bucket ein Wiederherstellungsfenster, damit ein gestohlener Schlüssel die Backups nicht zerstören kann.",
+  fullWarning:
+    "Wer diesen Schlüssel hat, darf alles, was sein Besitzer darf. Bei einem Administrator kann das alle Konten und den ganzen Cluster umfassen. Geben Sie ihn keinem Backup-Programm.",
+  chosenBuckets: "In ausgewählten Buckets",
+  backupPrograms: "Für ein Backup-Programm",
+  noLimit: "Keine Begrenzung",
+  buckets: "Buckets",
+  chooseBucket: "Namen wählen oder eingeben",
+  bucketsHint: "Ein Schlüssel hat nie mehr Rechte als sein Besitzer.",
+  unknownBuckets: (names: string) => `Nicht in der Liste: ${names}. Der Schlüssel kann keine Buckets anlegen.`,
+  oldGateway:
+    "Ein Server mit älterer Version konnte den Schlüssel nicht begrenzen, daher wurde er gelöscht. Versuchen Sie es nach dem Upgrade erneut.",
+  targetText: "Dies erstellt einen geschützten Bucket und einen Schlüssel, der nur dessen Dateien erreicht.",
+  setUp: "Einrichten",
+  targetReady: "Das Backup-Ziel ist bereit",
+  account: "Konto",
+  bucketName: "Name des Buckets",
+  existing: "Vorhandenen Bucket verwenden",
+  existingHint: "Der Schlüssel kann die schon vorhandenen Dateien lesen und löschen. Kein Schutz wird geschwächt.",
+  window: "Wiederherstellungsfenster",
+  windowHint:
+    "So lange können Sie gelöschte oder überschriebene Backups zurückholen, auch wenn der Schlüssel gestohlen wird.",
+  usual: "Standard",
+  noWindow:
+    "Alle Programme außer Veeam brauchen ein Wiederherstellungsfenster, das Sie für diesen Bucket nicht festlegen können. Fragen Sie einen Administrator.",
+  lockText: "Object Lock schützt die Backups nur, wenn Sie in Veeam „Make recent backups immutable“ wählen.",
+  quota: "Kontingent",
+  quotaHint: "Eine Größe wie 500 GiB oder 2 TB. Gelöschte Backups zählen, solange sie aufbewahrt werden.",
 };

@@ -2,7 +2,6 @@ import { count } from "../../language/format";
 
 export const en = {
   myKeys: "My keys",
-  purpose: "Programs sign their S3 requests with an access key, and get the permissions of its owner.",
   keys: "Access keys",
   accessKey: "Access key",
   secretKey: "Secret key",
@@ -10,7 +9,6 @@ export const en = {
   active: "Active",
   inactive: "Deactivated",
   expired: "Expired",
-  limited: "limited by a policy",
   signedInWith: "this session",
   lastUsed: "Last used",
   usedFrom: (service: string, address: string) => `${service} from ${address}`,
@@ -68,5 +66,56 @@ export const en = {
   sftp: "The password is the secret key. Users can also log in with their name and an SSH key.",
   share:
     "Prepare a Linux host as the manual's page on shares describes, and run this there as root. One of the last two options is enough. All users of the share act with this key. That page also shows how users of Active Directory get their own rights.",
-  veeamNeedsHttps: "Veeam requires HTTPS, but this address uses plain HTTP. Ask the operator for an HTTPS address.",
+  purpose: "Give each program its own key, with only the buckets and permissions that it needs.",
+  needsHttps: "This program requires HTTPS, but this address uses plain HTTP. Ask the operator for an HTTPS address.",
+  restic: "restic asks for a new password. Keep a copy elsewhere, because no backup can be restored without it.",
+  proxmox:
+    "Run these lines as root on version 4 or later. The directory is a local cache that needs 64 to 128 GiB. For a self-signed certificate, add --fingerprint to the first line.",
+  permissions: "Permissions",
+  permissionsOf: (key: string) => `Permissions of ${key}`,
+  changePermissions: "Change permissions",
+  showPolicy: "Show policy",
+  reaches: {
+    read: "Read only",
+    write: "Read and write",
+    "write-no-delete": "Write without delete",
+    full: "Full rights",
+    operator: "Administrator",
+    custom: "Custom policy",
+  },
+  reachHints: {
+    read: "Lists and downloads files, including older versions.",
+    write: "Reads, uploads and deletes files. It cannot delete older versions or change settings.",
+    "write-no-delete":
+      "Reads and uploads files. It can still overwrite them, so only versioning or a recovery window keeps the old content.",
+    veeam:
+      "Reads, uploads and locks files, and deletes unlocked versions. It also sees the names of the account's other buckets.",
+  },
+  programHint:
+    "Reads, uploads and deletes files. Give the bucket a recovery window, so that a stolen key cannot destroy the backups.",
+  fullWarning:
+    "Whoever has this key can do all that its owner can. For an administrator, that can include every account and the whole cluster. Do not give it to a backup program.",
+  chosenBuckets: "In chosen buckets",
+  backupPrograms: "For a backup program",
+  noLimit: "No limit",
+  buckets: "Buckets",
+  chooseBucket: "Choose or type a name",
+  bucketsHint: "A key never has more rights than its owner.",
+  unknownBuckets: (names: string) => `Not in the list: ${names}. The key cannot create buckets.`,
+  oldGateway: "A server of an older release could not limit the key, so it was deleted. Try again after the upgrade.",
+  targetText: "This creates a protected bucket, and a key that reaches only its files.",
+  setUp: "Set up",
+  targetReady: "The backup target is ready",
+  account: "Account",
+  bucketName: "Bucket name",
+  existing: "Use an existing bucket",
+  existingHint: "The key can read and delete the files that are already there. No protection is weakened.",
+  window: "Recovery window",
+  windowHint: "For this long, you can bring back deleted or overwritten backups, even if the key is stolen.",
+  usual: "Default",
+  noWindow:
+    "All programs but Veeam need a recovery window, which you cannot set for this bucket. Ask an administrator.",
+  lockText: "Object Lock protects the backups only if you choose “Make recent backups immutable” in Veeam.",
+  quota: "Quota",
+  quotaHint: "A size such as 500 GiB or 2 TB. Deleted backups count while they are kept.",
 };

@@ -39,11 +39,14 @@ import io.coffer.gateway.api.admin.safeguard.HardeningRoutes;
 import io.coffer.gateway.api.admin.safeguard.SafeguardRoutes;
 import io.coffer.gateway.api.admin.search.SearchRoutes;
 import io.coffer.gateway.api.admin.session.SessionRoutes;
+import io.coffer.gateway.api.admin.setup.BackupTargetRoutes;
+import io.coffer.gateway.api.admin.setup.SetupSteps;
 import io.coffer.gateway.api.admin.storage.AccessLogRoutes;
 import io.coffer.gateway.api.admin.storage.StorageRoutes;
 import io.coffer.gateway.api.admin.storage.TierRoutes;
 import io.coffer.gateway.api.admin.usage.StatementRoutes;
 import io.coffer.gateway.api.admin.usage.UsageRoutes;
+import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +61,8 @@ final class AdminRoutes {
             StoreLayer store,
             AccessLayer access,
             FeatureLayer features,
-            Authenticator authenticator) {
+            Authenticator authenticator,
+            S3Bridge bridge) {
         AdminParts admin = new AdminParts(
                 store.metadata,
                 store.bucketService,
@@ -139,6 +143,13 @@ final class AdminRoutes {
                 access.newBuckets,
                 parts.sealer().sealer());
         routes.addAll(WindowRoutes.of(admin, reach, settings.locks().longestWindow(), rollbacks));
+        routes.addAll(new BackupTargetRoutes(
+                        admin,
+                        new SetupSteps(routes, bridge, access.audit),
+                        access.newBuckets,
+                        access.addresses,
+                        settings.locks().longestWindow())
+                .routes());
         routes.addAll(MonitoringRoutes.of(admin, features.alarmDelivery, features.health, features.history));
         routes.addAll(TimelineRoutes.of(admin, reach, features.windowWatch.incidents()));
         routes.addAll(BrandingRoutes.of(reach, features.branding));

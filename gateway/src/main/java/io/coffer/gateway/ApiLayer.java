@@ -337,6 +337,6 @@ final class ApiLayer {
                         new ScrapeService(features.scrapes),
                         features.health::outage,
                         parts.clock()),
-                AdminRoutes.of(settings, parts, store, access, features, authenticator));
+                AdminRoutes.of(settings, parts, store, access, features, authenticator, bridge));
     }
 }

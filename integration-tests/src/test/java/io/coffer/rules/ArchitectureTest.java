@@ -61,6 +61,7 @@ final class ArchitectureTest {
             "bridge uses s3", // It passes the work of other protocols to the same pipeline.
             "swift uses bridge", // It translates its requests into those of S3.
             "sftp uses bridge",
+            "admin uses bridge", // It creates the bucket of a backup target as S3 does.
             "sftp uses files",
             "admin uses web", // It sends downloads as a delivery host does.
             "alert uses health", // It announces the alarms.

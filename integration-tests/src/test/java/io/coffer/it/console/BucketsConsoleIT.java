@@ -68,6 +68,9 @@ class BucketsConsoleIT {
             assertThat(console.field("Expires")).isVisible();
             console.field("Name").fill("laptop");
             console.field("Expires").selectOption("30d");
+            assertThat(console.button("Create")).isDisabled();
+            console.field("Permissions").selectOption("full");
+            assertThat(console.text("Whoever has this key")).isVisible();
             console.button("Create").click();
             try (Store laptop = shownKey(console, store)) {
                 assertThat(laptop.s3().listBuckets().buckets()).isEmpty();

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -25,6 +26,8 @@ import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.ObjectLockEnabled;
 import software.amazon.awssdk.services.s3.model.ObjectLockMode;
 import software.amazon.awssdk.services.s3.model.ObjectLockRetentionMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Uses a bucket as Veeam does: every block of a backup is locked by itself in compliance mode, the locks of the
@@ -35,13 +38,27 @@ class BackupCycleIT {
     private static final int BLOCKS = 30;
 
     private final Store store;
+
+    @AutoClose
+    private final Store veeam;
+
     private final S3Client s3;
     private final String bucket;
 
     BackupCycleIT(Store store) {
         this.store = store;
-        this.s3 = store.s3();
         this.bucket = store.freshName();
+        JsonNode key = JsonMapper.shared()
+                .readTree(store.admin("POST", "/v1/keys")
+                        .body("{\"account\":\"-\",\"purpose\":\"veeam\",\"buckets\":[\"" + bucket + "\"]}")
+                        .send()
+                        .text());
+        this.veeam = new Store(
+                store.endpoint(),
+                store.adminEndpoint(),
+                key.get("accessKey").asString(),
+                key.get("secretKey").asString());
+        this.s3 = veeam.s3();
     }
 
     private static Instant in(Duration duration) {
@@ -94,7 +111,7 @@ class BackupCycleIT {
 
     @Test
     void blocksAreKeptForTheirTimeAndNoLonger() {
-        s3.createBucket(create -> create.bucket(bucket).objectLockEnabledForBucket(true));
+        store.s3().createBucket(create -> create.bucket(bucket).objectLockEnabledForBucket(true));
         assertThat(s3.getBucketVersioning(get -> get.bucket(bucket)).status())
                 .isEqualTo(BucketVersioningStatus.ENABLED);
         var lock = s3.getObjectLockConfiguration(get -> get.bucket(bucket)).objectLockConfiguration();
@@ -133,7 +150,7 @@ class BackupCycleIT {
                 .until(() -> delete(increment).errors().size() == 1);
         assertThat(Instant.now()).isAfterOrEqualTo(ends.getLast());
         assertThat(versions()).hasSize(BLOCKS + 1).contains(kept + " " + increment.get(kept));
-        assertRefused(409, "BucketNotEmpty", () -> s3.deleteBucket(delete -> delete.bucket(bucket)));
+        assertRefused(409, "BucketNotEmpty", () -> store.s3().deleteBucket(delete -> delete.bucket(bucket)));
         assertThat(store.request("GET", "/" + bucket + "/" + first).send().status())
                 .isEqualTo(200);
     }

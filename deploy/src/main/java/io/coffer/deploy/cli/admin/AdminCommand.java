@@ -87,6 +87,7 @@ public final class AdminCommand implements Callable<Integer> {
             CommandGroup.of(
                     "Manage buckets",
                     ListingCommands.Buckets.class,
+                    BackupTargetCommand.class,
                     SearchCommand.class,
                     InventoryCommand.class,
                     EventCommand.class,

@@ -31,6 +31,16 @@ final class KeyCommand extends Noun {
         private @Nullable String policy;
 
         @Option(
+                names = "--purpose",
+                paramLabel = "PURPOSE",
+                description =
+                        "Limits the key to read, write, write-no-delete (which can still overwrite), restic, veeam, proxmox or rclone.")
+        private @Nullable String purpose;
+
+        @Option(names = "--bucket", paramLabel = "NAME", description = "A bucket for --purpose. Repeat it for more.")
+        private @Nullable List<String> buckets;
+
+        @Option(
                 names = "--expires",
                 paramLabel = "TIME",
                 description = "A time such as 2030-01-31T12:00:00Z, a day, or a duration such as 90d.")
@@ -41,6 +51,8 @@ final class KeyCommand extends Noun {
             Optional.ofNullable(name).ifPresent(value -> members.put("name", value));
             Optional.ofNullable(description).ifPresent(value -> members.put("description", value));
             Optional.ofNullable(expires).ifPresent(value -> members.put("expires", value));
+            Optional.ofNullable(purpose).ifPresent(value -> members.put("purpose", value));
+            Optional.ofNullable(buckets).ifPresent(value -> members.put("buckets", value));
             if (policy != null) {
                 members.put("policy", policy.isEmpty() ? "" : TextFile.read(policy, "policy"));
             }
@@ -58,7 +70,7 @@ final class KeyCommand extends Noun {
                             paramLabel = "NAME",
                             defaultValue = "",
                             description =
-                                    "The id or name of the owning account. Without --user the key has all rights of the account.")
+                                    "The id or name of the owning account. Without --user, --purpose or --policy the key has all rights of the account.")
                     String account,
             @Option(
                             names = "--user",
@@ -91,7 +103,13 @@ final class KeyCommand extends Noun {
                     key.put("user", caller.path("user").asString(""));
                 }
             }
-            admin.print(client.post(key, "keys"));
+            JsonNode made = client.post(key, "keys");
+            if ((key.containsKey("purpose") || key.containsKey("buckets")) && !made.has("purpose")) {
+                client.tell("DELETE", "keys", made.path("accessKey").asString(""));
+                throw new AdminFailure(
+                        "this gateway is too old for --purpose, so the key was deleted again: upgrade it, or use --policy");
+            }
+            admin.print(made);
         }
         return 0;
     }
@@ -109,7 +127,17 @@ final class KeyCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 given("account", account, "user", user, "users", "true"),
-                List.of("accessKey", "accountId", "user?", "name?", "enabled", "expires?", "lastUsed", "description?"),
+                List.of(
+                        "accessKey",
+                        "accountId",
+                        "user?",
+                        "name?",
+                        "enabled",
+                        "expires?",
+                        "lastUsed",
+                        "reach?",
+                        "buckets?",
+                        "description?"),
                 "keys");
     }
 
@@ -168,7 +196,16 @@ final class KeyCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 given("account", account, "unusedFor", unusedFor, "olderThan", olderThan),
-                List.of("accessKey", "account", "user?", "name?", "findings", "secretMade", "lastUsed"),
+                List.of(
+                        "accessKey",
+                        "account",
+                        "user?",
+                        "name?",
+                        "findings",
+                        "secretMade",
+                        "lastUsed",
+                        "reach?",
+                        "buckets?"),
                 "key-report");
     }
 

@@ -100,7 +100,7 @@ final class WindowCommand implements Callable<Integer> {
         }
     }
 
-    private static String span(JsonNode seconds) {
+    static String span(JsonNode seconds) {
         return seconds.asLong(0) == 0
                 ? "off"
                 : Durations.print(Duration.ofSeconds(seconds.asLong(0))).replace(" ", "");

@@ -15,11 +15,13 @@ import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.outbound.S3Clients;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.metadata.RequestDeadline;
 import io.coffer.gateway.store.payload.PayloadCheck;
+import java.io.InputStream;
 import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -79,6 +81,14 @@ public final class S3Bridge {
         Optional<RequestException> refusal = answer(sender, exchange, variation);
         if (refusal.isPresent()) {
             throw refusal.get();
+        }
+    }
+
+    /** Runs S3's CreateBucket. The SDK's call would refuse names that a profile may allow. */
+    public void createBucket(Sender sender, String name, Headers headers) throws RequestException {
+        RequestHead head = new RequestHead("PUT", "/" + UriEncoding.component(name), 1, headers, 0, true, false);
+        try (BridgedExchange exchange = new BridgedExchange(head, sender.peer(), InputStream.nullInputStream())) {
+            handle(sender, exchange, new Variation("", "", Variation.Step.UNCHANGED));
         }
     }
 

@@ -154,6 +154,8 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             *         GET own-buckets?usage=true
             *         GET own-permissions
             *         GET bucket-options
+            *         GET backup-target-options
+            FTA       POST backup-targets {'account':'lab','bucket':'vault','program':'veeam'}
             FORT      GET usage?tenant=campus
             FORTALP   GET usage/report?tenant=campus&account=lab
             FORTALP   GET usage/series?tenant=campus&account=lab

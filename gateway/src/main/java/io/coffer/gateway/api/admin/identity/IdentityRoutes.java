@@ -205,6 +205,10 @@ public final class IdentityRoutes {
             Field.name("name", "A text for human readers."),
             Field.text("description", "A text for human readers."),
             Field.document("policy", "Limits the key to what this policy allows."),
+            Field.name(
+                    "purpose",
+                    "Sets the policy for one of these: " + KeyPurpose.names(List.of(KeyPurpose.values())) + "."),
+            Field.names("buckets", "The buckets of the purpose. They need not exist yet."),
             Field.name("expires", "A time such as 2030-01-31T12:00:00Z, a day, or a duration such as 90d.")
         };
         Access see = READ_ONLY.orOwn("iam:ListAccessKeys");

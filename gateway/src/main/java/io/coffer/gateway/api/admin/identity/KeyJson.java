@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.identity;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.identity.KeyUse;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -10,11 +11,18 @@ import tools.jackson.databind.JsonNode;
 
 /** The answers of the admin interface about access keys. */
 final class KeyJson {
+    static final String REACH =
+            "The key's purpose; custom for any other policy; full for all rights of its owner; operator if these include an operator's role.";
+
     private KeyJson() {}
 
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record CreatedKey(
             String accessKey,
-            @Meaning("It is never shown again.") String secretKey) {
+            @Meaning("It is never shown again.") String secretKey,
+
+            @Meaning("Confirms the requested purpose, which releases before 0.4 ignore.") @Nullable
+            String purpose) {
         @Override
         public String toString() {
             return "CreatedKey[" + accessKey + "]";
@@ -46,7 +54,13 @@ final class KeyJson {
             @Meaning("The address of that use.") String lastUsedFrom,
 
             @Meaning("The service of that use, such as s3, iam or admin.")
-            String lastUsedFor) {
+            String lastUsedFor,
+
+            @Meaning(REACH) String reach,
+            @Meaning("The buckets of its purpose.") List<String> buckets,
+
+            @Meaning("Whether the store is started with it, so that it cannot be limited or rotated.")
+            boolean configured) {
         static ListedKey of(OwnedKey owned) {
             AccessKey key = owned.key();
             KeyUse use = owned.lastUse();
@@ -64,7 +78,10 @@ final class KeyJson {
                     Times.textOrNever(key.rotation().previousUntilMillis()),
                     Times.textOrNever(owned.lastUsedMillis()),
                     use == null ? "" : use.address(),
-                    use == null ? "" : use.service());
+                    use == null ? "" : use.service(),
+                    owned.reach(),
+                    owned.buckets(),
+                    owned.isConfigured());
         }
     }
 
@@ -75,5 +92,7 @@ final class KeyJson {
             String name,
             List<KeyFinding> findings,
             String secretMade,
-            String lastUsed) {}
+            String lastUsed,
+            @Meaning(REACH) String reach,
+            List<String> buckets) {}
 }

@@ -112,7 +112,9 @@ final class KeyLists {
                         owned.key().name(),
                         findings,
                         Times.text(owned.secretMadeMillis()),
-                        Times.textOrNever(owned.lastUsedMillis())));
+                        Times.textOrNever(owned.lastUsedMillis()),
+                        owned.reach(),
+                        owned.buckets()));
             }
         }
         return new Page<>(items, page.next());

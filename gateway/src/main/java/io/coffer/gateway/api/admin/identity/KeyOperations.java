@@ -13,6 +13,8 @@ import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Makes and changes access keys in the admin interface. Thread-safe. */
 final class KeyOperations {
@@ -38,7 +40,7 @@ final class KeyOperations {
     }
 
     KeyJson.CreatedKey create(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        request.refuseMisspelt("user", "policy", "expires");
+        request.refuseMisspelt("user", "policy", "expires", "purpose", "buckets");
         Account account = reach.account(request, request.required("account"));
         String userName = request.optional("user");
         String user = "";
@@ -52,18 +54,20 @@ final class KeyOperations {
                 "",
                 request.optional("name"),
                 description(request),
-                request.document("policy"),
+                policy(request, account),
                 expires(request),
                 true);
         boolean plain =
                 user.isEmpty() && wanted.name().isEmpty() && wanted.policy().isEmpty() && wanted.expiresMillis() == 0;
-        notePolicy(request);
+        notePolicy(request, wanted.policy());
         KeyJson.CreatedKey made;
         if (plain && named.areOfEarlierRelease(request)) {
             AccountKeys.NewKey key = earlier.createKey(account.id(), wanted.description());
-            made = new KeyJson.CreatedKey(key.accessKey(), key.secretKey());
+            made = new KeyJson.CreatedKey(key.accessKey(), key.secretKey(), null);
         } else {
-            made = created(keys.create(request.caller(), account.id(), user, wanted));
+            made = created(
+                    keys.create(request.caller(), account.id(), user, wanted),
+                    request.has("purpose") ? request.required("purpose") : null);
         }
         request.note("accessKey", made.accessKey());
         return made;
@@ -75,16 +79,17 @@ final class KeyOperations {
 
     KeyJson.ListedKey update(AdminRequest request) throws AdminException, RefusedException, RequestException {
         OwnedKey owned = key(request);
-        if (request.has("policy") || request.has("expires")) {
+        boolean setsPolicy = request.has("policy") || hasPurpose(request);
+        if (setsPolicy || request.has("expires")) {
             named.require(request, owned, CREATE);
             refuseConfigured(owned, "limited");
             refuseOwn(request, owned, "limited");
         }
         String name = request.optional("name");
         String description = description(request);
-        String policy = request.document("policy");
+        String policy = policy(request, owned.account());
         long expires = expires(request);
-        notePolicy(request);
+        notePolicy(request, policy);
         if (request.has("expires") && expires == 0) {
             request.note("expires", "never");
         }
@@ -93,7 +98,7 @@ final class KeyOperations {
                 owned.key(),
                 key -> key.withName(request.has("name") ? name : key.name())
                         .withDescription(request.has("description") ? description : key.description())
-                        .withPolicy(request.has("policy") ? policy : key.policy())
+                        .withPolicy(setsPolicy ? policy : key.policy())
                         .withExpiresMillis(request.has("expires") ? expires : key.expiresMillis()));
 
         return KeyJson.ListedKey.of(new OwnedKey(changed, owned.account(), owned.user(), owned.lastUse()));
@@ -103,11 +108,13 @@ final class KeyOperations {
         OwnedKey owned = key(request);
         named.require(request, owned, CREATE);
         refuseConfigured(owned, "rotated");
-        return created(keys.rotate(
-                request.caller(),
-                owned.key(),
-                "",
-                Times.duration("overlap", request.optional("overlap"), Duration.ZERO)));
+        return created(
+                keys.rotate(
+                        request.caller(),
+                        owned.key(),
+                        "",
+                        Times.duration("overlap", request.optional("overlap"), Duration.ZERO)),
+                null);
     }
 
     void enable(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -155,15 +162,30 @@ final class KeyOperations {
         return Times.future("expires", request.optional("expires"), clock.millis());
     }
 
-    private static void notePolicy(AdminRequest request) throws AdminException {
+    private static boolean hasPurpose(AdminRequest request) {
+        return request.has("purpose") || request.has("buckets");
+    }
+
+    private static String policy(AdminRequest request, Account account) throws AdminException {
+        if (!hasPurpose(request)) {
+            return request.document("policy");
+        }
         if (request.has("policy")) {
-            request.note("policy", request.document("policy").isEmpty() ? "removed" : "set");
-            request.note("document", request.document("policy"));
+            throw AdminException.invalid("give either a policy, or a purpose with buckets");
+        }
+        return KeyPurpose.read(request, "purpose", List.of(KeyPurpose.values()))
+                .policy(request.names("buckets"), account.tenant());
+    }
+
+    private static void notePolicy(AdminRequest request, String policy) {
+        if (request.has("policy") || hasPurpose(request)) {
+            request.note("policy", policy.isEmpty() ? "removed" : "set");
+            request.note("document", policy);
         }
     }
 
-    private static KeyJson.CreatedKey created(AccessKeys.Issued issued) {
-        return new KeyJson.CreatedKey(issued.key().accessKey(), issued.secret());
+    private static KeyJson.CreatedKey created(AccessKeys.Issued issued, @Nullable String purpose) {
+        return new KeyJson.CreatedKey(issued.key().accessKey(), issued.secret(), purpose);
     }
 
     private static void refuseOwn(AdminRequest request, OwnedKey owned, String what) throws AdminException {
@@ -174,7 +196,7 @@ final class KeyOperations {
 
     /** The next start would silently bring the old secret back. */
     private static void refuseConfigured(OwnedKey owned, String what) throws AdminException {
-        if (owned.account().root() && owned.key().isRootKey()) {
+        if (owned.isConfigured()) {
             throw new AdminException(
                     409,
                     "RootKey",

@@ -3,10 +3,12 @@ package io.coffer.gateway.api.admin.identity;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.KeyUse;
+import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.rights.Holders;
 import io.coffer.gateway.core.policy.IdentityPolicy;
 import io.coffer.gateway.core.policy.Rights;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,5 +47,29 @@ record OwnedKey(
     Rights rights(Holders holders) {
         return holders.rights(user)
                 .withKeyPolicy(key.policy().isEmpty() ? null : IdentityPolicy.parseStored(key.policy(), "of the key"));
+    }
+
+    /** The key's own limit in one word. Its holder may have fewer rights. */
+    String reach() {
+        if (!key.policy().isEmpty()) {
+            return KeyPurpose.of(EntityJson.document(key.policy()))
+                    .map(KeyPurpose::text)
+                    .orElse("custom");
+        }
+        return !key.isLimited() && (user == null ? account.root() : user.operator() != OperatorRole.NONE)
+                ? "operator"
+                : "full";
+    }
+
+    /** The buckets of the key's purpose; empty without one. */
+    List<String> buckets() {
+        return key.policy().isEmpty() || reach().equals("custom")
+                ? List.of()
+                : KeyPurpose.buckets(EntityJson.document(key.policy()));
+    }
+
+    /** Whether the store is started with this key. */
+    boolean isConfigured() {
+        return account.root() && key.isRootKey();
     }
 }

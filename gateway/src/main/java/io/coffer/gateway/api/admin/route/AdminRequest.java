@@ -247,6 +247,15 @@ public final class AdminRequest {
         return texts;
     }
 
+    /** An array of strings in the body; empty when it is not there. */
+    public List<String> names(String name) throws AdminException {
+        JsonNode array = member(name);
+        if (!array.isMissingNode() && !(array.isArray() && array.valueStream().allMatch(JsonNode::isString))) {
+            throw AdminException.invalid("'" + name + "' must be an array of strings");
+        }
+        return array.valueStream().map(JsonNode::asString).toList();
+    }
+
     /** A truth value of the body; false when it is not there. */
     public boolean flag(String name) throws AdminException {
         JsonNode value = member(name);
@@ -357,7 +366,7 @@ public final class AdminRequest {
             value.forEachEntry((key, text) ->
                     values.put(field.name() + '.' + key, text.asString("").isEmpty() ? "(empty)" : text.asString("")));
         } else {
-            values.put(field.name(), value.isObject() ? value.toString() : value.asString(""));
+            values.put(field.name(), value.isContainer() ? value.toString() : value.asString(""));
         }
     }
 

@@ -19,7 +19,7 @@ public record Field(String name, Type type, boolean required, boolean audited, S
         AMOUNT,
         DOCUMENT,
         TEXTS,
-        /** A parameter of the query that may be repeated. */
+        /** A parameter of the query that may be repeated, or an array of strings in the body. */
         NAMES
     }
 

@@ -22,6 +22,7 @@ public final class Offers {
             "RevokeUserSessions",
             "ListAccessKeys",
             "CreateAccessKey",
+            "SetUpBackupTarget",
             "GetAccessKey",
             "UpdateAccessKey",
             "RotateAccessKey",

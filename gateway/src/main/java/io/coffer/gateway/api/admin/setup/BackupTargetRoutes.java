@@ -1,0 +1,355 @@
+package io.coffer.gateway.api.admin.setup;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.unit.Durations;
+import io.coffer.gateway.access.browser.ClientAddresses;
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.IdentityAccess;
+import io.coffer.gateway.access.settings.NewBuckets;
+import io.coffer.gateway.api.admin.identity.KeyPurpose;
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.Sender;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.host.Regions;
+import io.coffer.gateway.core.policy.Verdict;
+import io.coffer.gateway.core.sender.Identity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Sets up a backup target. Foreseeable refusals come before the first change, and the key is made last. Thread-safe. */
+public record BackupTargetRoutes(
+        AdminParts parts, SetupSteps steps, NewBuckets defaults, ClientAddresses addresses, Duration longest) {
+    private static final Duration USUAL_WINDOW = Duration.ofDays(14);
+    private static final String SET_WINDOW = "SetRecoveryWindow";
+    private static final String SET_QUOTA = "PatchBucketQuota";
+
+    record TargetOptions(
+            @Meaning("The default recovery window.") long windowSeconds,
+
+            @Meaning("The longest window that the caller can give the bucket; 0 for none.")
+            long longestSeconds,
+
+            @Meaning("Whether the caller may set the bucket's quota.")
+            boolean quota,
+
+            @Meaning("By program, with YOUR_ACCESS_KEY and YOUR_SECRET_KEY.")
+            Map<String, List<String>> lines) {}
+
+    record ReadyTarget(
+            String bucket,
+            String region,
+            boolean objectLock,
+            @Meaning("0 without a window.") long windowSeconds,
+            String accessKey,
+            @Meaning("It is never shown again.") String secretKey,
+            List<String> lines,
+            List<String> warnings) {
+        @Override
+        public String toString() {
+            return "ReadyTarget[" + bucket + "]";
+        }
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.route(
+                                "GetBackupTargetOptions",
+                                "GET backup-target-options",
+                                Access.SIGNED,
+                                "Shows the caller's choices for a backup target, and the lines for each program.")
+                        .query(Field.name("bucket", "It need not exist."), Field.name("region", "The bucket's region."))
+                        .answers(TargetOptions.class, this::options),
+                Route.route(
+                                "SetUpBackupTarget",
+                                "POST backup-targets",
+                                Access.FULL.orOwn("iam:CreateAccessKey"),
+                                "Creates a protected bucket and a key for a backup program. It needs the rights of each step.")
+                        .body(
+                                Field.name("bucket", "The name of the bucket.").needed(),
+                                Field.name("program", "One of " + KeyPurpose.names(ProgramLines.PROGRAMS) + ".")
+                                        .needed(),
+                                Field.name(
+                                        "account",
+                                        "This account itself gets the bucket and the key. Default: the caller."),
+                                Field.name(
+                                        "window",
+                                        "The least recovery window. Default: that of the bucket or the profile, or else 14d. Veeam needs none."),
+                                Field.amount("quotaBytes", "The quota of the bucket."),
+                                Field.flag(
+                                        "existing",
+                                        "Accepts a bucket that the account already has. Otherwise that is 409 BucketExists."))
+                        .answers(ReadyTarget.class, this::setUp));
+    }
+
+    private TargetOptions options(AdminRequest request) throws AdminException, RequestException {
+        Caller caller = request.caller();
+        String bucket = request.parameter("bucket").isEmpty()
+                ? "YOUR_BUCKET"
+                : KeyPurpose.checkedBucket(request.parameter("bucket"));
+        String region = request.parameter("region").isEmpty()
+                ? Regions.of(parts.switches().ofAccountNow(caller.account().id()))
+                        .standard()
+                : request.parameter("region");
+        String address = addresses.s3(request.signed().headers());
+        Duration given =
+                Duration.ofMillis(defaults.window(caller.account().id()).lengthMillis());
+        boolean sets =
+                steps.isOpen(caller, SET_WINDOW, bucket) && parts.metadata().hasReached(KnownVersions.RELEASE_0_4);
+        return new TargetOptions(
+                usual(given).toSeconds(),
+                (sets ? longest : given).toSeconds(),
+                steps.isOpen(caller, SET_QUOTA, bucket),
+                ProgramLines.PROGRAMS.stream()
+                        .collect(Collectors.toMap(
+                                KeyPurpose::text,
+                                program -> ProgramLines.of(
+                                        program, address, region, bucket, "YOUR_ACCESS_KEY", "YOUR_SECRET_KEY"))));
+    }
+
+    private Duration usual(Duration given) {
+        return given.isZero() ? Collections.min(List.of(USUAL_WINDOW, longest)) : given;
+    }
+
+    private ReadyTarget setUp(AdminRequest request)
+            throws AdminException, BackupException, RefusedException, RequestException {
+        Identity.Signed owner = owner(request);
+        KeyPurpose program = KeyPurpose.read(request, "program", ProgramLines.PROGRAMS);
+        boolean locks = program == KeyPurpose.VEEAM;
+        String name = KeyPurpose.checkedBucket(request.required("bucket"));
+        long quota = request.amount("quotaBytes", -1);
+        if (quota == 0) {
+            throw AdminException.invalid("a quota of 0 allows no backup; leave it out for no limit");
+        }
+        Bucket bucket = find(owner.account(), name).orElse(null);
+        requireUse(request.caller(), owner, name, bucket, locks);
+        if (!request.flag("existing") && bucket != null) {
+            throw new AdminException(
+                    409,
+                    "BucketExists",
+                    "the bucket '" + name
+                            + "' exists already. Choose another name, or use the existing bucket (--existing); the key then reaches all its files");
+        }
+        boolean setsQuota = quota > 0 && (bucket == null || lacksQuota(request, bucket, quota));
+        if (setsQuota && !steps.isOpen(request.caller(), SET_QUOTA, name)) {
+            throw AdminException.denied(
+                    "a quota needs the permission admin:SetBucketQuota; leave the quota out, or ask an administrator");
+        }
+        Duration window = window(request, owner, name, bucket, locks);
+        List<String> done = new ArrayList<>();
+        try {
+            if (bucket == null) {
+                steps.createBucket(request, owner, name, locks);
+                done.add("the bucket was created");
+                bucket = find(owner.account(), name)
+                        .orElseThrow(() -> new RequestException(RequestError.NO_SUCH_BUCKET));
+            }
+            if (locks) {
+                requireFitForVeeam(bucket);
+            }
+            long seconds = Math.max(
+                    window.toSeconds(),
+                    TimeUnit.MILLISECONDS.toSeconds(bucket.window().lengthMillis()));
+            // In an existing bucket, even the present length is set, which withdraws a shortening that waits.
+            if (!window.isZero()
+                    && (done.isEmpty() || window.toMillis() > bucket.window().lengthMillis())) {
+                steps.call(request, SET_WINDOW, bucket, Map.of("length", seconds + "s"));
+                done.add("the recovery window is set");
+            }
+            if (setsQuota) {
+                steps.call(request, SET_QUOTA, bucket, Map.of("bytes", quota));
+                done.add("the quota is set");
+            }
+            return withKey(request, owner, program, bucket, seconds);
+        } catch (AdminException e) {
+            throw halfway(e, done);
+        } catch (RefusedException e) {
+            throw halfway(AdminException.of(e), done);
+        } catch (RequestException e) {
+            throw halfway(
+                    new AdminException(e.error().status(), e.error().code(), String.valueOf(e.getMessage())), done);
+        }
+    }
+
+    /** The holder of the new key, who also creates the bucket. A caller who may make an account's own keys has that power already. */
+    private Identity.Signed owner(AdminRequest request) throws AdminException, RequestException {
+        Caller caller = request.caller();
+        AdminScopeCheck reach = new AdminScopeCheck(parts);
+        boolean named = request.has("account");
+        Account account = named ? reach.account(request, request.required("account")) : caller.account();
+        if (!caller.identity().standing().isHolder()
+                || (named && !caller.is(account.id(), "") && !IdentityAccess.administers(caller, account))) {
+            throw AdminException.denied(
+                    "the key can be made only by an administrator, or by its owner after a sign-in or with an unlimited key");
+        }
+        if (!account.enabled()) {
+            throw AdminException.denied("the account is disabled; enable it first");
+        }
+        Identity.Signed owner =
+                named && !caller.is(account.id(), "") ? new Identity.Signed(account, "") : caller.identity();
+        reach.require(request, account, owner.principal().arn(), named ? "" : caller.user());
+        return owner;
+    }
+
+    private Optional<Bucket> find(Account account, String name) throws RequestException {
+        try {
+            return Optional.of(parts.metadata().bucket(name, account.tenant()))
+                    .filter(bucket -> bucket.owner().equals(account.id()));
+        } catch (RequestException e) {
+            if (e.error() != RequestError.NO_SUCH_BUCKET) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** A key has no more rights than its holder, and would be of no use without these. */
+    private void requireUse(Caller caller, Identity.Signed owner, String name, @Nullable Bucket bucket, boolean locks)
+            throws AdminException, RequestException {
+        if (bucket == null
+                && SetupSteps.verdict(caller, "s3:CreateBucket", name).outcome() == Verdict.Outcome.EXPLICIT_DENY) {
+            throw AdminException.denied("a policy denies s3:CreateBucket");
+        }
+        Caller holder = new Caller(owner, caller.facts(), null);
+        List<String> actions =
+                new ArrayList<>(List.of("s3:ListBucket", "s3:GetObject", "s3:PutObject", "s3:DeleteObject"));
+        actions.addAll(locks ? List.of("s3:PutObjectRetention", "s3:DeleteObjectVersion") : List.of());
+        for (String action : actions) {
+            String key = action.endsWith("Bucket") ? null : "any-key";
+            Verdict verdict = bucket == null
+                    ? SetupSteps.verdict(holder, action, key == null ? name : name + "/" + key)
+                    : holder.verdictOn(bucket, key, action, parts.resources());
+            if (!verdict.isAllowed()) {
+                throw AdminException.denied(
+                        "the key would not work, because its owner lacks " + action + " in the bucket '" + name
+                                + "'. An administrator can grant that, or name an account as the owner (--account)");
+            }
+        }
+    }
+
+    /** The least window; zero if none is needed. */
+    private Duration window(
+            AdminRequest request, Identity.Signed owner, String name, @Nullable Bucket bucket, boolean locks)
+            throws AdminException, RefusedException, RequestException {
+        if (locks && !request.has("window")) {
+            return Duration.ZERO;
+        }
+        parts.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Recovery windows");
+        Duration given = Duration.ofMillis(
+                (bucket == null ? defaults.window(owner.accountId()) : bucket.window()).lengthMillis());
+        Duration window = Times.duration("window", request.optional("window"), usual(given));
+        boolean longer = window.compareTo(given) > 0;
+        if (window.isZero() || window.toNanosPart() != 0 || (longer && window.compareTo(longest) > 0)) {
+            throw AdminException.invalid("'window' must be whole seconds from 1s to " + Durations.print(longest)
+                    + ", which is the setting locks.longest-window of the hosts");
+        }
+        if ((longer || bucket != null) && !steps.isOpen(request.caller(), SET_WINDOW, name)) {
+            throw AdminException.denied(
+                    "the recovery window needs the permission admin:SetRecoveryWindow; ask an administrator");
+        }
+        return window;
+    }
+
+    private boolean lacksQuota(AdminRequest request, Bucket bucket, long quota)
+            throws AdminException, BackupException, RefusedException, RequestException {
+        JsonNode present =
+                steps.call(request, "GetBucketQuota", bucket, Map.of()).path("bytes");
+        if (present.isNumber() && present.asLong() != quota) {
+            throw new AdminException(
+                    409, "BucketUnfit", "the bucket has another quota; leave the quota out to keep that one");
+        }
+        return !present.isNumber();
+    }
+
+    private static void requireFitForVeeam(Bucket bucket) throws AdminException {
+        if (!bucket.settings().partition().lock().equals(new ObjectLock(true, null))
+                || bucket.settings().documents().containsKey(DocumentKind.LIFECYCLE)) {
+            throw new AdminException(
+                    409,
+                    "BucketUnfit",
+                    "Veeam needs Object Lock without a default retention or lifecycle rules; choose a new bucket");
+        }
+    }
+
+    private ReadyTarget withKey(
+            AdminRequest request, Identity.Signed owner, KeyPurpose program, Bucket bucket, long window)
+            throws AdminException, BackupException, RefusedException, RequestException {
+        // An earlier attempt may have stored a setting that has not reached every partition.
+        parts.buckets()
+                .settle(parts.buckets()
+                        .find(bucket.id())
+                        .orElseThrow(() -> new RequestException(RequestError.NO_SUCH_BUCKET)));
+        JsonNode key = steps.call(
+                request,
+                "CreateAccessKey",
+                bucket,
+                Map.of(
+                        "account",
+                        owner.accountId().value(),
+                        "user",
+                        Sender.of(owner).user(),
+                        "name",
+                        bucket.name() + " (" + program.text() + ")",
+                        "purpose",
+                        program.text(),
+                        "buckets",
+                        List.of(bucket.name())));
+        String id = key.path("accessKey").asString();
+        String secret = key.path("secretKey").asString();
+        String address = addresses.s3(request.signed().headers());
+        List<String> warnings = new ArrayList<>();
+        if (program == KeyPurpose.VEEAM) {
+            warnings.add("Backups are locked only if you choose 'Make recent backups immutable' in Veeam.");
+        } else if (bucket.versioning() != Versioning.UNVERSIONED) {
+            warnings.add(
+                    "The bucket has versioning, so pruned backups take space until a lifecycle rule removes them.");
+        }
+        if ((program == KeyPurpose.VEEAM || program == KeyPurpose.PROXMOX) && address.startsWith("http:")) {
+            warnings.add("This program requires HTTPS, but the address uses plain HTTP.");
+        }
+        return new ReadyTarget(
+                bucket.name(),
+                bucket.region(),
+                bucket.settings().partition().lock().enabled(),
+                window,
+                id,
+                secret,
+                ProgramLines.of(program, address, bucket.region(), bucket.name(), id, secret),
+                warnings);
+    }
+
+    private static AdminException halfway(AdminException e, List<String> done) {
+        return done.isEmpty()
+                ? e
+                : new AdminException(
+                        e.status(),
+                        e.code(),
+                        "%s. So far, %s. No key was handed out. To finish, repeat this with the existing bucket (--existing)"
+                                .formatted(
+                                        String.valueOf(e.getMessage()).replaceFirst("\\.$", ""),
+                                        String.join(" and ", done)));
+    }
+}

@@ -1,0 +1,54 @@
+package io.coffer.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.options.AriaRole;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.store.Store;
+import io.coffer.it.store.StoreExtension;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(StoreExtension.class)
+@Tag(Suite.CONSOLE)
+final class KeysConsoleIT {
+    @AutoClose
+    static final Chromium CHROMIUM = new Chromium();
+
+    @Test
+    void aBackupTargetAndAKeyForItsBucketAreListedWithTheirReach(Store store) {
+        String bucket = store.freshName();
+        try (Store account = store.newAccount();
+                Console console = CHROMIUM.signedIn(account).go("/buckets?do=backup-target")) {
+            console.find(AriaRole.COMBOBOX, "Program").selectOption("proxmox");
+            console.field("Bucket name").fill(bucket);
+            console.field("Quota").fill("2 GB");
+            console.assertAccessible();
+            console.button("Set up").click();
+            assertThat(console.find(AriaRole.FIGURE, "Proxmox Backup Server"))
+                    .containsText("--port " + store.endpoint().getPort() + " --region");
+            console.assertAccessible();
+            console.button("Done").click();
+            assertThat(account.admin("GET", "/v1/buckets/" + bucket + "/quota")
+                            .send()
+                            .text())
+                    .contains("2000000000");
+
+            console.go("/buckets/" + bucket + "/connect").button("Create key").click();
+            console.field("Name").fill("camera");
+            console.assertAccessible();
+            console.button("Create").click();
+            console.button("Done").click();
+            console.go("/keys");
+            assertThat(console.row("Proxmox Backup Server")).containsText(bucket);
+            assertThat(console.row("camera")).containsText("Read and write" + bucket);
+            console.choose("camera", "Change permissions");
+            console.find(AriaRole.COMBOBOX, "Permissions").selectOption("read");
+            console.button("Save").click();
+            assertThat(console.row("camera")).containsText("Read only" + bucket);
+        }
+    }
+}
