@@ -127,7 +127,7 @@ export function LevelProfile({ level }: { level: Level }) {
                 rowKey={(row) => row.name}
                 empty={wanted ? nothingFound : allDefaults}
                 columns={[
-                  { title: t.setting, cell: (row) => <Meaning setting={row} /> },
+                  { title: t.setting, sortBy: (row) => row.name, cell: (row) => <Meaning setting={row} /> },
                   { title: t.valueAndOrigin, cell: (row) => <Value row={row} /> },
                   ...(editable ? [menu] : []),
                 ]}

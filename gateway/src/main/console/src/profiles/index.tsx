@@ -1,3 +1,4 @@
+import { textColumn, numberColumn } from "../ui/columns";
 import { Anchor, Menu } from "@mantine/core";
 import { Route, Routes } from "react-router";
 import { admin, useAdmin } from "../api/admin";
@@ -79,23 +80,17 @@ function ProfileList() {
         empty={nothingFound}
         columns={[
           {
-            title: common.name,
+            title: common.name, sortBy: (profile) => profile.name,
             cell: ({ name }) => (
               <Anchor component="button" type="button" maw="100%" onClick={() => setOpened(name)}>
                 <Name>{name}</Name>
               </Anchor>
             ),
           },
-          { title: t.type, width: 130, cell: (profile) => (profile.builtIn ? t.builtIn : t.custom) },
-          { title: t.version, width: 100, alignRight: true, wideOnly: true, cell: (profile) => profile.version },
-          {
-            title: t.settings,
-            width: 130,
-            alignRight: true,
-            wideOnly: true,
-            cell: (profile) => Object.keys(profile.switches).length,
-          },
-          ...(may("PutProfile") ? [menu] : []),
+          textColumn(t.type, (profile) => (profile.builtIn ? t.builtIn : t.custom), { width: 130 }),
+numberColumn(t.version, (profile) => profile.version, { wideOnly: true }),
+numberColumn(t.settings, (profile) => Object.keys(profile.switches).length, { width: 130, wideOnly: true }),
+...(may("PutProfile") ? [menu] : []),
         ]}
       />
       {shown && (

@@ -1,3 +1,4 @@
+import { timeColumn } from "../ui/columns";
 import { Anchor, Group, Menu, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { Link } from "react-router";
@@ -11,7 +12,7 @@ import { FormDialog, useDialog } from "../ui/Dialog";
 import { Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
-import { Name, State, Time } from "../ui/values";
+import { Name, State, } from "../ui/values";
 import { about, deleteView, useMay } from "./queries";
 import { t } from "./texts";
 
@@ -34,9 +35,9 @@ export function Views({ bucket, own }: { bucket: string; own: boolean }) {
     </Group>
   );
   const columns: Column<View>[] = [
-    { title: common.name, cell: nameCell },
-    { title: t.moment, cell: (view) => exactTime(view.at) },
-    { title: t.expires, width: 140, wideOnly: true, cell: (view) => <Time at={view.expires} /> },
+    { title: common.name, cell: nameCell, sortBy: (view) => view.name },
+    { title: t.moment, cell: (view) => exactTime(view.at), sortBy: (view) => view.at },
+    timeColumn(t.expires, (view) => view.expires),
   ];
   const remove = ({ name }: View) =>
     open((close) => (

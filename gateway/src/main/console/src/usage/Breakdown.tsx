@@ -35,7 +35,7 @@ export function Breakdown({ selection }: { selection: Selection }) {
     .map(
       (level): Column<Row> => ({
         title: t.level[level],
-        wideOnly: level !== by,
+        wideOnly: level !== by, sortBy: (row) => row[level],
         cell: (row) => <SubjectLink row={row} level={level} />,
       }),
     );

@@ -123,7 +123,7 @@ export function Series({ selection }: { selection: Selection }) {
             <DataTable
               label={t.overTime}
               rows={known(items.toReversed())}
-              columns={[{ title: t.time, cell: moment }, ...FIGURE_COLUMNS]}
+              columns={[{ title: t.time, cell: moment, sortBy: (row) => row.start }, ...FIGURE_COLUMNS]}
               rowKey={keyOf}
               empty={<Empty icon={ChartLine} title={t.noUsage} />}
             />

@@ -1,14 +1,13 @@
+import { textColumn, stateColumn } from "../ui/columns";
 import { Group, NativeSelect, Paper } from "@mantine/core";
 import { ReceiptText, Tags } from "lucide-react";
 import { isRefusal } from "../api/http";
 import { usePages } from "../api/queries";
-import { NameLink } from "../people/parts";
 import { AsCommand, shell } from "../ui/Command";
 import { type Column, DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
 import { common } from "../ui/texts";
 import { address } from "../ui/useParameter";
-import { State } from "../ui/values";
 import { money } from "./money";
 import { monthOptions } from "./months";
 import { customerOf, ExportStatements, type Statement, statementPages, useMonth } from "./statement";
@@ -18,17 +17,10 @@ const pageOf = ({ month, tenant, accountId }: Statement) =>
   address("/usage/statement", { month, tenant, account: accountId });
 
 const COLUMNS: Column<Statement>[] = [
-  { title: common.name, cell: (row) => <NameLink to={pageOf(row)}>{customerOf(row)}</NameLink> },
-  { title: t.kind, width: 140, wideOnly: true, cell: (row) => t.level[row.tenant ? "tenant" : "account"] },
-  {
-    title: t.state,
-    wideOnly: true,
-    width: 140,
-    cell: ({ provisional }) => (
-      <State tone={provisional ? "neutral" : "good"}>{provisional ? t.provisional : t.final}</State>
-    ),
-  },
-  { title: t.total, width: 130, alignRight: true, cell: (row) => money(row.total, row.currency) },
+textColumn(common.name, customerOf, { to: pageOf }),
+textColumn(t.kind, (row) => t.level[row.tenant ? "tenant" : "account"], { width: 140, wideOnly: true }),
+stateColumn(t.state, (row) => row.provisional ? ["neutral", t.provisional] : ["good", t.final], { wideOnly: true }),
+  { title: t.total, width: 130, alignRight: true, cell: (row) => money(row.total, row.currency), sortBy: (row) => Number(row.total) },
 ];
 
 export function Statements() {

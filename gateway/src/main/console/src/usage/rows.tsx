@@ -1,6 +1,6 @@
+import { bytesColumn, numberColumn } from "../ui/columns";
 import { Text } from "@mantine/core";
 import type { Schema } from "../api/admin";
-import { bytes, count } from "../language/format";
 import { NameLink } from "../people/parts";
 import type { Column } from "../ui/DataTable";
 import { address, useParameter } from "../ui/useParameter";
@@ -20,19 +20,13 @@ export const keyOf = (row: Row) => [row.start, row.tenant, row.tenantId, row.acc
 
 const levelsDownTo = (level: Level) => LEVELS.slice(0, LEVELS.indexOf(level) + 1);
 
-const figure = (title: string, cell: (row: Row) => string): Column<Row> => ({
-  title,
-  cell,
-  width: 116,
-  alignRight: true,
-  wideOnly: true,
-});
+const WIDE = { width: 124, wideOnly: true };
 
 export const FIGURE_COLUMNS: Column<Row>[] = [
-  { ...figure(t.stored, (row) => bytes(row.storedBytes)), wideOnly: false },
-  figure(t.objects, (row) => count(row.objects)),
-  figure(t.requests, (row) => count(requestsOf(row))),
-  ...TRAFFIC.map((way) => figure(t.direction[way], (row) => bytes(row[way]))),
+bytesColumn(t.stored, (row) => row.storedBytes),
+numberColumn(t.objects, (row) => row.objects, WIDE),
+numberColumn(t.requests, requestsOf, WIDE),
+...TRAFFIC.map((way) => bytesColumn<Row>(t.direction[way], (row) => row[way], WIDE)),
 ];
 
 /** Leads to the report on a row's tenant, account or bucket, for the same period. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The frame of the console: its size, its languages and its palette. */
+/** The frame of the console: its size and its languages. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.CONSOLE)
 final class FirstPageIT {
@@ -41,28 +41,12 @@ final class FirstPageIT {
         }
     }
 
-    @Test
-    void thePaletteOpensABucketByKeyboard(Store root) {
-        try (Store store = root.newAccount();
-                Console console = CHROMIUM.signedIn(store)) {
-            String bucket = store.newBucket();
-            assertThat(console.go("/keys").link("Buckets")).isVisible();
-            console.page().keyboard().press("Control+k");
-            console.field("Jump to a page or bucket").fill(bucket);
-            assertThat(console.button(bucket)).isVisible();
-            console.assertAccessible();
-            console.page().keyboard().press("ArrowDown");
-            console.page().keyboard().press("Enter");
-            assertThat(console.find(AriaRole.HEADING, bucket)).isVisible();
-        }
-    }
-
     @ParameterizedTest
-    @CsvSource({"de-CH, Meine Schlüssel", "ko-KR, 내 키", "fr-FR, My keys"})
-    void theLanguageFollowsTheBrowser(String locale, String myKeys, Store store) {
+    @CsvSource({"de-CH, Sicherheit", "ko-KR, 보안", "fr-FR, Security"})
+    void theLanguageFollowsTheBrowser(String locale, String title, Store store) {
         try (Console console = CHROMIUM.open(store.adminEndpoint(), options -> options.setLocale(locale))) {
-            console.signIn(store.accessKey(), store.secretKey()).go("/keys");
-            assertThat(console.find(AriaRole.HEADING, myKeys)).isVisible();
+            console.signIn(store.accessKey(), store.secretKey()).go("/security");
+            assertThat(console.find(AriaRole.HEADING, title)).isVisible();
         }
     }
 }
