@@ -1,8 +1,8 @@
 package io.coffer.gateway.access.auth;
 
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.common.metadata.upload.Upload;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Authentication;

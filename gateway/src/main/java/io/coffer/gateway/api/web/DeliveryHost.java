@@ -72,7 +72,7 @@ public final class DeliveryHost implements BucketHost {
 
     public DeliveryHost(Parts parts) {
         this.parts = parts;
-        this.linkPages = new LinkPages(parts.branding(), parts.buckets(), parts.lister());
+        this.linkPages = new LinkPages(parts.branding(), parts.lister());
         this.objects = parts.serving().objects();
     }
 

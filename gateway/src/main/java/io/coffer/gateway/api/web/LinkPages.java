@@ -18,7 +18,6 @@ import io.coffer.gateway.feature.delivery.Visit;
 import io.coffer.gateway.feature.delivery.link.LinkCheck;
 import io.coffer.gateway.feature.delivery.link.LinkPath;
 import io.coffer.gateway.feature.delivery.link.Pass;
-import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.object.BucketLister;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -28,7 +27,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The pages that a link's recipient sees in a browser: a folder, the form for a password, and refusals. Programs never get them. Thread-safe. */
-record LinkPages(Brandings brandings, BucketCache buckets, BucketLister lister) {
+record LinkPages(Brandings brandings, BucketLister lister) {
     private static final int PAGE = 1000;
 
     /** Many programs accept HTML too. Only a browser that opens a page sends one of the other headers, and over plain HTTP only the first. */
@@ -170,9 +169,7 @@ record LinkPages(Brandings brandings, BucketCache buckets, BucketLister lister) 
     private Branding brandingOf(Visit visit, @Nullable Bucket bucket) {
         Headers request = visit.head().headers();
         try {
-            return bucket == null
-                    ? brandings.atHostOf(request)
-                    : brandings.forRecipientsOf(buckets.tenantOf(bucket.owner()), request);
+            return bucket == null ? brandings.atHostOf(request) : brandings.forFilesOf(bucket.owner(), request);
         } catch (RequestException e) {
             // The page is useful without it.
             return Branding.NONE;

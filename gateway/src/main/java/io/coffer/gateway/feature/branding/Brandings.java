@@ -9,9 +9,6 @@ public interface Brandings {
     /** The branding for a visitor who has not signed in. */
     Branding atHostOf(Headers request) throws RequestException;
 
-    /** The same for an index of an account's files. At a tenant's host, those of others appear under no name, so that they cannot pass for its own. */
+    /** The same for a page with an account's files. At a tenant's host, those of others appear under no name, so that they cannot pass for its own. */
     Branding forFilesOf(AccountId owner, Headers request) throws RequestException;
-
-    /** The branding for a link's recipient: that of the files' tenant, but none at the host of another tenant. */
-    Branding forRecipientsOf(String tenant, Headers request) throws RequestException;
 }

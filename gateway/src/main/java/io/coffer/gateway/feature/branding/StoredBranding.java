@@ -131,12 +131,6 @@ public final class StoredBranding implements Brandings {
         return isForeign ? Branding.NONE : forPeopleOf(tenant);
     }
 
-    @Override
-    public Branding forRecipientsOf(String tenant, Headers request) throws RequestException {
-        String ofHost = tenantAt(request);
-        return ofHost.isEmpty() || ofHost.equals(tenant) ? forPeopleOf(tenant) : Branding.NONE;
-    }
-
     private String tenantAt(Headers request) throws RequestException {
         String host =
                 HostNames.normalize(Objects.toString(request.first("Host"), "").split(":", 2)[0]);

@@ -58,14 +58,16 @@ final class LinkPagesTest extends DeliveryFixture {
     }
 
     @Test
-    void onlyAValidTokenShowsTheTenantsBranding() {
+    void aTenantsBrandingAppearsOnlyAtItsOwnHost() {
         asRoot("PUT branding {'name':'Provider'}");
         asRoot("PUT tenants/campus/branding {'name':'<b>Campus'}");
+        asRoot("PUT tenants/campus/branding/hosts {'hosts':'campus.test'}");
         asRoot("POST tenants {'name':'rival'}");
         asRoot("PUT tenants/rival/branding/hosts {'hosts':'rival.test'}");
         String link = link(FOLDER).replace("/~link/", "/~link/media/");
 
-        says(visit("GET", S3, link, browser()), 200, "<header>&lt;b&gt;Campus");
+        says(visit("GET", S3, link, browser()), 200, "<header>Provider");
+        says(visit("GET", "campus.test", link, browser()), 200, "<header>&lt;b&gt;Campus");
         says(visit("GET", "rival.test", link, browser()), 200, "<header></header>");
         assertThat(visit("GET", S3, link.replaceFirst("-\\w{32}", "-" + "0".repeat(32)), browser())
                         .text())

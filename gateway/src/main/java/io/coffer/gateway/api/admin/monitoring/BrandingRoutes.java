@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The routes for branding. A tenant's administrator chooses its look, which its own people and the recipients of its links see. Others see it only at host names that a FULL
+ * The routes for branding. A tenant's administrator chooses its look, which only its own people see. Strangers see it only at host names that a FULL
  * operator has given to the tenant, because nothing proves who owns a name. Thread-safe.
  */
 public final class BrandingRoutes {
