@@ -1,4 +1,3 @@
-import { textColumn, numberColumn } from "../ui/columns";
 import { Anchor, Menu } from "@mantine/core";
 import { Route, Routes } from "react-router";
 import { admin, useAdmin } from "../api/admin";
@@ -7,6 +6,7 @@ import { ConfirmItem } from "../people/dialogs";
 import { CreateButton, nothingFound } from "../people/parts";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
+import { numberColumn, textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { Dialog, useDialog } from "../ui/Dialog";
 import { Page } from "../ui/Page";
@@ -73,14 +73,15 @@ function ProfileList() {
   );
   return (
     <Page {...frame} actions={may("PutProfile") && <CreateButton onClick={() => define()}>{t.define}</CreateButton>}>
-      <DataTable
+      <DataTable<Profile>
         label={t.profiles}
         rows={rows}
         rowKey={(profile) => profile.name}
         empty={nothingFound}
         columns={[
           {
-            title: common.name, sortBy: (profile) => profile.name,
+            title: common.name,
+            sortBy: (profile) => profile.name,
             cell: ({ name }) => (
               <Anchor component="button" type="button" maw="100%" onClick={() => setOpened(name)}>
                 <Name>{name}</Name>
@@ -88,9 +89,9 @@ function ProfileList() {
             ),
           },
           textColumn(t.type, (profile) => (profile.builtIn ? t.builtIn : t.custom), { width: 130 }),
-numberColumn(t.version, (profile) => profile.version, { wideOnly: true }),
-numberColumn(t.settings, (profile) => Object.keys(profile.switches).length, { width: 130, wideOnly: true }),
-...(may("PutProfile") ? [menu] : []),
+          numberColumn(t.version, (profile) => profile.version, { wideOnly: true }),
+          numberColumn(t.settings, (profile) => Object.keys(profile.switches).length, { width: 130, wideOnly: true }),
+          ...(may("PutProfile") ? [menu] : []),
         ]}
       />
       {shown && (

@@ -1,4 +1,3 @@
-import { timeColumn } from "../ui/columns";
 import { Anchor, Group, Menu, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { Link } from "react-router";
@@ -7,12 +6,13 @@ import { rowsOf } from "../api/queries";
 import { explorerAt } from "../explorer/names";
 import { exactTime } from "../language/format";
 import { shell } from "../ui/Command";
+import { timeColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
-import { Name, State, } from "../ui/values";
+import { Name, State } from "../ui/values";
 import { about, deleteView, useMay } from "./queries";
 import { t } from "./texts";
 

@@ -35,7 +35,8 @@ export function Breakdown({ selection }: { selection: Selection }) {
     .map(
       (level): Column<Row> => ({
         title: t.level[level],
-        wideOnly: level !== by, sortBy: (row) => row[level],
+        wideOnly: level !== by,
+        sortBy: (row) => row[level],
         cell: (row) => <SubjectLink row={row} level={level} />,
       }),
     );

@@ -1,9 +1,9 @@
-import { textColumn, stateColumn } from "../ui/columns";
 import { Group, NativeSelect, Paper } from "@mantine/core";
 import { ReceiptText, Tags } from "lucide-react";
 import { isRefusal } from "../api/http";
 import { usePages } from "../api/queries";
 import { AsCommand, shell } from "../ui/Command";
+import { stateColumn, textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
 import { common } from "../ui/texts";
@@ -17,10 +17,16 @@ const pageOf = ({ month, tenant, accountId }: Statement) =>
   address("/usage/statement", { month, tenant, account: accountId });
 
 const COLUMNS: Column<Statement>[] = [
-textColumn(common.name, customerOf, { to: pageOf }),
-textColumn(t.kind, (row) => t.level[row.tenant ? "tenant" : "account"], { width: 140, wideOnly: true }),
-stateColumn(t.state, (row) => row.provisional ? ["neutral", t.provisional] : ["good", t.final], { wideOnly: true }),
-  { title: t.total, width: 130, alignRight: true, cell: (row) => money(row.total, row.currency), sortBy: (row) => Number(row.total) },
+  textColumn(common.name, customerOf, { to: pageOf }),
+  textColumn(t.kind, (row) => t.level[row.tenant ? "tenant" : "account"], { width: 140, wideOnly: true }),
+  stateColumn(t.state, (row) => (row.provisional ? ["neutral", t.provisional] : ["good", t.final]), { wideOnly: true }),
+  {
+    title: t.total,
+    width: 130,
+    alignRight: true,
+    cell: (row) => money(row.total, row.currency),
+    sortBy: (row) => Number(row.total),
+  },
 ];
 
 export function Statements() {

@@ -1,7 +1,7 @@
-import { bytesColumn, numberColumn } from "../ui/columns";
 import { Text } from "@mantine/core";
 import type { Schema } from "../api/admin";
 import { NameLink } from "../people/parts";
+import { bytesColumn, numberColumn } from "../ui/columns";
 import type { Column } from "../ui/DataTable";
 import { address, useParameter } from "../ui/useParameter";
 import { REQUESTS, TRAFFIC } from "./items";
@@ -23,10 +23,10 @@ const levelsDownTo = (level: Level) => LEVELS.slice(0, LEVELS.indexOf(level) + 1
 const WIDE = { width: 124, wideOnly: true };
 
 export const FIGURE_COLUMNS: Column<Row>[] = [
-bytesColumn(t.stored, (row) => row.storedBytes),
-numberColumn(t.objects, (row) => row.objects, WIDE),
-numberColumn(t.requests, requestsOf, WIDE),
-...TRAFFIC.map((way) => bytesColumn<Row>(t.direction[way], (row) => row[way], WIDE)),
+  bytesColumn(t.stored, (row) => row.storedBytes),
+  numberColumn(t.objects, (row) => row.objects, WIDE),
+  numberColumn(t.requests, requestsOf, WIDE),
+  ...TRAFFIC.map((way) => bytesColumn<Row>(t.direction[way], (row) => row[way], WIDE)),
 ];
 
 /** Leads to the report on a row's tenant, account or bucket, for the same period. */
