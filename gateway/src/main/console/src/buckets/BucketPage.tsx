@@ -25,7 +25,7 @@ import { type Bucket, bucketAddress, recoveryAddress } from "./useBuckets";
 const Explorer = lazy(() => import("../explorer"));
 const BucketSearch = lazy(() => import("../search"));
 const BucketUsage = lazy(() => import("../usage/BucketUsage"));
-const Size = lazy(() => import("./Size"));
+const Size = lazy(() => import("../bucket-size"));
 const Recovery = lazy(() => import("../recovery"));
 const PastFiles = lazy(() => import("../recovery/PastFiles"));
 const Sharing = lazy(() => import("../sharing"));
@@ -48,6 +48,7 @@ export default function BucketPage() {
   const inPast = useMatch("/buckets/:bucket") && moment;
 
   const usable = lists || can("s3:GetObject") || can("s3:PutObject");
+  const onlyByRole = !usable && !moment && !isDeleted(name) && can.manage("GetBucketSize");
   const tabs = [
     (usable || !can.known) && { title: t.files, to: at },
     lists && { title: t.searchTab, to: `${at}/search` },
@@ -73,7 +74,16 @@ export default function BucketPage() {
     >
       <Suspense key={name} fallback={<Skeleton height={200} />}>
         <Routes>
-          <Route index element={<Files name={name} prefixes={bucket?.prefixes ?? []} />} />
+          <Route
+            index
+            element={
+              onlyByRole ? (
+                <Navigate to={`${at}/size`} replace />
+              ) : (
+                <Files name={name} prefixes={bucket?.prefixes ?? []} />
+              )
+            }
+          />
           <Route path="search" element={<BucketSearch />} />
           <Route path="recovery" element={<Recovery listed={!!bucket} />} />
           <Route path="size" element={<Size />} />

@@ -23,7 +23,8 @@ const BucketMenu = lazy(() => import("./BucketMenu"));
 const FOR_MENU_AND_NAMES = 680;
 
 function addressOf({ name, ownName, deleted, prefixes }: Row) {
-  return deleted ? recoveryAddress(ownName ?? name) : ownName && bucketAddress(ownName, prefixes?.[0]);
+  if (deleted) return recoveryAddress(ownName ?? name);
+  return ownName ? bucketAddress(ownName, prefixes?.[0]) : `${bucketAddress(name)}/size`;
 }
 
 function quota({ status }: Row) {

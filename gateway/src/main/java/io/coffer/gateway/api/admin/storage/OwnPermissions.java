@@ -125,7 +125,7 @@ final class OwnPermissions {
         }
         List<String> open = new ArrayList<>();
         for (Route route : routes) {
-            if (route.pattern().contains("{bucket}") && opens(route, caller, bucket)) {
+            if (!name.isEmpty() && route.pattern().contains("{bucket}") && opens(route, caller, bucket)) {
                 open.add(route.name());
             }
         }

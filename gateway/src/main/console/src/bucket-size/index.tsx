@@ -1,6 +1,8 @@
 import { Anchor, Progress, SimpleGrid, Stack, Text } from "@mantine/core";
 import { Link } from "react-router";
 import { useAdmin } from "../api/admin";
+import { useBucket } from "../buckets/useBucket";
+import { bucketAddress } from "../buckets/useBuckets";
 import { bytes } from "../language/format";
 import { usePermissions } from "../session/usePermissions";
 import { Loaded } from "../ui/Loaded";
@@ -8,8 +10,6 @@ import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
 import { t } from "./texts";
 import { UnfinishedUploads } from "./UnfinishedUploads";
-import { useBucket } from "./useBucket";
-import { bucketAddress } from "./useBuckets";
 
 /** The parts of a bucket's size, each with the way to reduce it. */
 export default function Size() {
