@@ -11,7 +11,7 @@ import { t } from "./texts";
 
 const MOST_SHOWN = 6;
 
-/** The overview's card of the hosts, or of a single server's disks. Of many, it shows the worst and the fullest. */
+/** The overview's card of the hosts, or of a single server's disks. If there are many, it shows the worst and the fullest. */
 export default function Glance() {
   const query = useInventory(POLLING);
   const { hosts = [], disks = [], single } = query.data ?? {};

@@ -3,7 +3,15 @@ import { useState } from "react";
 import { t } from "./texts";
 
 /** Two fields for a new password. The browser refuses to submit their form while they differ. */
-export function NewPassword({ value, onChange }: { value: string; onChange: (password: string) => void }) {
+export function NewPassword({
+  value,
+  onChange,
+  autoFocus,
+}: {
+  autoFocus?: boolean;
+  value: string;
+  onChange: (password: string) => void;
+}) {
   const [again, setAgain] = useState("");
   const shared = { type: "password", autoComplete: "new-password", required: true, withAsterisk: false };
   return (
@@ -17,6 +25,7 @@ export function NewPassword({ value, onChange }: { value: string; onChange: (pas
         value={value}
         onChange={(event) => onChange(event.target.value)}
         data-autofocus
+        autoFocus={autoFocus}
       />
       <TextInput
         {...shared}

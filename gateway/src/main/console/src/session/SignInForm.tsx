@@ -86,7 +86,7 @@ export function SignInForm({ method, previous, onDone }: Props) {
         {newPassword !== undefined && (
           <>
             <Alert icon={<KeyRound />}>{t.mustChange}</Alert>
-            <NewPassword value={newPassword} onChange={setNewPassword} />
+            <NewPassword value={newPassword} onChange={setNewPassword} autoFocus />
           </>
         )}
         {code !== undefined && (

@@ -555,6 +555,7 @@ final class SplitClients {
                 names.stream().flatMap(name -> of(name).reversed().stream()).toList();
         List<OpenUpload> open =
                 uploads.stream().filter(upload -> isThere.test(upload.name())).toList();
+        long uploaded = open.stream().mapToLong(upload -> upload.part().size()).sum();
         long markers = all.stream().filter(Version::marker).count();
         UsageReply usage = metadata.attempt(partition.group(), new GetUsage(ref(bucket, partition)));
         // RowInvariants checks the kept bytes.
@@ -564,16 +565,13 @@ final class SplitClients {
                         all.size() - markers,
                         markers,
                         open.size(),
-                        all.stream().mapToLong(Version::size).sum()
-                                + open.stream()
-                                        .mapToLong(upload -> upload.part().size())
-                                        .sum(),
+                        all.stream().mapToLong(Version::size).sum() + uploaded,
                         names.stream()
                                 .mapToLong(name ->
                                         kept.getOrDefault(name, List.of()).size())
                                 .sum(),
                         usage.keptBytes(),
-                        open.stream().mapToLong(upload -> upload.part().size()).sum()));
+                        uploaded));
         checkListing(partition, ref(bucket, partition), all);
         if (!moments.isEmpty()) {
             long moment = any(List.copyOf(moments.keySet()));
