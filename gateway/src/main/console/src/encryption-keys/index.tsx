@@ -26,6 +26,7 @@ export default function EncryptionKeys() {
   const keys = useAdmin("get", "/v1/kms/keys", {}, LIVE);
   const rewraps = useAdmin("get", "/v1/kms/rewraps", {}, LIVE).data?.items;
   const { items = [], hasRootKey = false, rootKeyConfigured = true } = keys.data ?? {};
+  const elsewhere = !hasRootKey && items.length > 0;
   const rewrapOf = (key: Key, state: string) => rewraps?.find((one) => one.keyId === key.keyId && one.state === state);
   const stateOf = (key: Key): [Tone, string] =>
     !key.enabled ? ["bad", t.disabled] : rewrapOf(key, "running") ? ["neutral", t.rewrapping] : ["good", t.enabled];
@@ -39,7 +40,8 @@ export default function EncryptionKeys() {
   const create = <Button onClick={() => open((close) => <CreateKey onClose={close} />)}>{t.create}</Button>;
   return (
     <Page title={t.title} description={t.about} actions={changes && hasRootKey && create}>
-      {!rootKeyConfigured && (
+      {elsewhere && <Warning title={t.noRootKey}>{t.rootKeyElsewhere}</Warning>}
+      {!rootKeyConfigured && !elsewhere && (
         <Warning title={t.noRootKey}>
           <Text size="sm" mb="xs">{`${hasRootKey ? t.ownRootKey : t.withoutRootKey} ${t.setRootKey}`}</Text>
           <Snippet label={t.noRootKey} text="(umask 077; set -C; openssl rand -base64 32 > root.key)" />

@@ -34,6 +34,8 @@ export const de: typeof en = {
   enable: "Aktivieren",
   enableText: "Objekte mit diesem Schlüssel lassen sich wieder lesen und schreiben.",
   noRootKey: "Auf diesem Server ist kein Root-Schlüssel eingerichtet",
+  rootKeyElsewhere:
+    "Diese Schlüssel brauchen den vorhandenen Root-Schlüssel. Erstellen Sie keinen neuen. Öffnen Sie die Konsole eines Gateways, das ihn hat, oder richten Sie ihn auf diesem Server ein.",
   withoutRootKey: "Der Root-Schlüssel schützt alle anderen, daher lässt sich ohne ihn keiner erstellen.",
   ownRootKey: "Der Speicher nutzt einen, der bei seinen Daten liegt. Das schützt gestohlene Platten nicht.",
   setRootKey:

@@ -31,6 +31,8 @@ export const en = {
   enable: "Enable",
   enableText: "The objects with this key can be read and written again.",
   noRootKey: "No root key is configured on this server",
+  rootKeyElsewhere:
+    "These keys need the existing root key, so do not create another. Open the console of a gateway that has it, or give it to this server.",
   withoutRootKey: "The root key protects all other keys, so none can be created without it.",
   ownRootKey: "The store uses one that it keeps beside its data, which does not protect stolen disks.",
   setRootKey:

@@ -33,6 +33,8 @@ export const ko: typeof en = {
   enable: "활성화",
   enableText: "이 키를 쓰는 객체를 다시 읽고 쓸 수 있습니다.",
   noRootKey: "이 서버에 루트 키가 설정되지 않았습니다",
+  rootKeyElsewhere:
+    "이 키에는 기존 루트 키가 필요하므로 새로 만들지 마세요. 루트 키가 있는 게이트웨이의 콘솔을 열거나 이 서버에 그 키를 설정하세요.",
   withoutRootKey: "루트 키는 다른 모든 키를 보호하므로 루트 키 없이는 키를 만들 수 없습니다.",
   ownRootKey: "저장소가 데이터 옆에 보관한 키를 사용하므로 도난당한 디스크는 보호되지 않습니다.",
   setRootKey:
