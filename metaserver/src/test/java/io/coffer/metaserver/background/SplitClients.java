@@ -555,7 +555,6 @@ final class SplitClients {
                 names.stream().flatMap(name -> of(name).reversed().stream()).toList();
         List<OpenUpload> open =
                 uploads.stream().filter(upload -> isThere.test(upload.name())).toList();
-        long uploaded = uploaded;
         long uploaded = open.stream().mapToLong(upload -> upload.part().size()).sum();
         long markers = all.stream().filter(Version::marker).count();
         UsageReply usage = metadata.attempt(partition.group(), new GetUsage(ref(bucket, partition)));
