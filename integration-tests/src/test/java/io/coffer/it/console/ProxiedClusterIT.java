@@ -197,7 +197,7 @@ class ProxiedClusterIT {
     }
 
     private static void planForSites(Console console) {
-        console.link("Protection").click();
+        console.link("Data protection").click();
         console.text("Per site").click();
         console.field("Scheme of each site").fill("");
         console.field("Scheme of each site").pressSequentially("UK2US1");
