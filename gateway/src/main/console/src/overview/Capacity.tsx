@@ -13,7 +13,7 @@ function forecast({ dailyGrowthBytes, expectedFull }: Schema["CapacityReport"] |
   return expectedFull ? t.around(date(expectedFull)) : t.notFullSoon;
 }
 
-export function Capacity({ capacity }: { capacity: Schema["CapacityReport"] }) {
+export function Capacity({ capacity, writable }: { capacity: Schema["CapacityReport"]; writable: boolean }) {
   const { totalBytes, freeBytes, usableBytes, fullestDisk, fullestDiskId, fullestDiskPercent } = capacity;
   const { dataBytes, otherBytes, unknownBytes } = capacity;
   const share = (part: number) => (totalBytes ? Math.round((100 * part) / totalBytes) : 0);
@@ -44,7 +44,7 @@ export function Capacity({ capacity }: { capacity: Schema["CapacityReport"] }) {
           [t.otherFiles, bytes(otherBytes)],
           unknownBytes > 0 && [t.onSilentHosts, bytes(unknownBytes)],
           [t.free, bytes(freeBytes)],
-          [t.roomForObjects, bytes(usableBytes)],
+          writable && [t.roomForObjects, bytes(usableBytes)],
           [
             t.full,
             <span key="full" title={growth}>

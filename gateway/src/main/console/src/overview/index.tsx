@@ -16,7 +16,7 @@ export default function Overview() {
   return (
     <Page title={t.overview}>
       <Verdict>
-        {({ capacity }) =>
+        {({ capacity, alarms }) =>
           capacity && (
             <>
               <FirstSteps />
@@ -24,7 +24,7 @@ export default function Overview() {
                 <Suspense fallback={<Skeleton />}>
                   <Glance />
                 </Suspense>
-                <Capacity capacity={capacity} />
+                <Capacity capacity={capacity} writable={!alarms.some(({ kind }) => kind === "NO_OPEN_VOLUME")} />
                 <RunningJobs />
               </div>
             </>
