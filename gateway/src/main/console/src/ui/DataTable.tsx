@@ -1,11 +1,11 @@
 import { Paper, Skeleton, Table, Text, UnstyledButton, VisuallyHidden } from "@mantine/core";
 import { useMediaQuery } from "@mantine/hooks";
-import { useWindowVirtualizer } from "@tanstack/react-virtual";
 import { ArrowDown, ArrowUp } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import type { Rows } from "../api/queries";
 import { Failure } from "./Failure";
 import { common } from "./texts";
+import { useRenderedRows } from "./useRenderedRows";
 import { type SortValue, useSorted } from "./useSorted";
 
 export interface Column<T> {
@@ -37,8 +37,6 @@ interface Props<T> {
   sorting?: Omit<ReturnType<typeof useSorted<T>>, "items">;
 }
 
-const ALWAYS_RENDERED = 100;
-
 /**
  * A list in its four states: loading, empty, failed and filled. In a long list, only the rows near the viewport are
  * rendered.
@@ -54,18 +52,7 @@ export function DataTable<T>({ label, rows, columns, rowKey, isSelected, empty, 
       !(narrow && wideOnly) && !(hideIfUniform && sortBy && new Set(items?.map(sortBy)).size < 2),
   );
   const count = items?.length ?? 0;
-  const virtual = count > ALWAYS_RENDERED;
-  const visible = useWindowVirtualizer({
-    count,
-    enabled: virtual,
-    estimateSize: () => height,
-    overscan: 20,
-    // By default it scrolls to the present position when it starts, which would cancel a scroll that the user has begun.
-    scrollToFn: () => {},
-    scrollMargin: (body.current?.getBoundingClientRect().top ?? 0) + window.scrollY,
-  }).getVirtualItems();
-  const first = virtual ? (visible[0]?.index ?? 0) : 0;
-  const end = virtual ? first + visible.length : count;
+  const [first, end] = useRenderedRows(body, count, height);
   useEffect(() => {
     if (end >= count && !error) loadMore?.();
   }, [end, count, error, loadMore]);

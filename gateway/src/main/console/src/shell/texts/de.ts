@@ -25,7 +25,7 @@ export const de: typeof en = {
   hardware: "Hardware",
   tiers: "Tiering",
   replication: "Replikation",
-  protection: "Datensicherheit",
+  protection: "Redundanz",
   requests: "Anfragen",
   pair: "Zweiter Standort",
   encryptionKeys: "Verschlüsselungsschlüssel",

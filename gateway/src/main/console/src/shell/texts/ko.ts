@@ -25,7 +25,7 @@ export const ko: typeof en = {
   hardware: "하드웨어",
   tiers: "계층화",
   replication: "복제",
-  protection: "데이터 보호",
+  protection: "보호 정책",
   requests: "요청",
   pair: "두 번째 사이트",
   encryptionKeys: "암호화 키",

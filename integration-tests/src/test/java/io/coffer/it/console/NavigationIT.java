@@ -41,9 +41,9 @@ final class NavigationIT {
         String name = unique();
         String account = "root";
         if (role.equals("TENANT_ADMIN")) {
-            account = name;
-            admin(root, "POST tenants", "{'name':'%s'}", name);
-            admin(root, "POST accounts", "{'name':'%1$s','tenant':'%1$s'}", name);
+            account = unique();
+            admin(root, "POST tenants", "{'name':'%s'}", account);
+            admin(root, "POST accounts", "{'name':'%1$s','tenant':'%1$s'}", account);
         }
         String users = "accounts/" + account + "/users";
         admin(root, "POST " + users, "{'name':'%s'}", name);
@@ -148,7 +148,7 @@ final class NavigationIT {
         console.page().keyboard().press("Control+k");
         assertThat(console.field("Search or jump to")).isFocused();
         console.page().keyboard().insertText(typed);
-        assertThat(console.page().locator("[role=option][aria-selected=true]")).containsText(found);
+        assertThat(console.page().locator("[data-combobox-selected]")).containsText(found);
         console.assertAccessible();
         console.page().keyboard().press("Enter");
     }

@@ -6,8 +6,8 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.coffer.common.suite.Suite;
-import io.coffer.it.OwnStore;
-import io.coffer.it.StoreProcess;
+import io.coffer.it.ClusterProcesses;
+import io.coffer.it.OwnCluster;
 import io.coffer.it.store.Store;
 import io.coffer.rules.Checkout;
 import java.awt.Color;
@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** Takes the README's screenshots of a real store. With {@code -Dcoffer.docs=write} it loads the store for the charts, and saves them in the manual. */
-@OwnStore
+@OwnCluster
 @Tag(Suite.CONSOLE)
 final class ScreenshotsIT {
     @AutoClose
@@ -41,20 +40,18 @@ final class ScreenshotsIT {
     @Test
     void theExplorerAndTheOverviewShowAStoreInUse(@TempDir Path temp) throws Exception {
         Path pictures = WRITE ? Checkout.directory().resolve("docs/console") : temp;
-        List<Path> disks = IntStream.rangeClosed(1, 6)
-                .mapToObj(number -> temp.resolve("disk" + number))
-                .toList();
-        try (StoreProcess process = StoreProcess.start(disks);
-                Store store =
-                        new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
+        try (ClusterProcesses cluster = ClusterProcesses.startNodes(temp, 3, "replica-3");
+                Store store = cluster.client();
                 Console console =
-                        CHROMIUM.open(process.admin(), options -> options.setColorScheme(ColorScheme.LIGHT))) {
+                        CHROMIUM.open(store.adminEndpoint(), options -> options.setColorScheme(ColorScheme.LIGHT))) {
+            List.of("node-1", "node-2", "node-3").forEach(cluster::awaitMember);
+            cluster.admin(0, "backup", "schedule", temp.resolve("backups").toString(), "--every", "1h", "--last", "24");
             fill(store);
             load(store);
 
             console.signIn(store.accessKey(), store.secretKey())
                     .go("/buckets/photos?prefix=2026/trips/&key=2026/trips/dolomites.png");
-            assertThat(console.page().locator("main img")).hasJSProperty("naturalWidth", 1200);
+            assertThat(console.page().locator("main img").last()).hasJSProperty("naturalWidth", 1200);
             console.assertAccessible();
             console.page().screenshot(new Page.ScreenshotOptions().setPath(pictures.resolve("explorer.png")));
 
@@ -74,26 +71,28 @@ final class ScreenshotsIT {
         for (String name : List.of(
                 "raw/0001.dng",
                 "selection/0001.jpg",
-                "azores.jpg",
                 "budget.xlsx",
-                "crete.jpg",
                 "ferry-tickets.pdf",
-                "gozo.jpg",
                 "harbour.mp4",
                 "itinerary.txt",
-                "lisbon.jpg")) {
+                "route.json",
+                "scans.zip",
+                "waves.mp3")) {
             store.s3()
                     .putObject(
                             request -> request.bucket("photos").key("2026/trips/" + name),
                             RequestBody.fromBytes(
-                                    new byte[random.nextInt(name.matches(".*(jpg|mp4)") ? 9_000_000 : 200_000)]));
+                                    new byte[random.nextInt(name.matches(".*(zip|mp.)") ? 9_000_000 : 200_000)]));
         }
-        store.s3()
-                .putObject(
-                        request -> request.bucket("photos")
-                                .key("2026/trips/dolomites.png")
-                                .contentType("image/png"),
-                        RequestBody.fromBytes(mountains()));
+        List<String> places = List.of("dolomites", "azores", "crete", "gozo", "lisbon", "madeira");
+        for (String place : places) {
+            store.s3()
+                    .putObject(
+                            request -> request.bucket("photos")
+                                    .key("2026/trips/" + place + ".png")
+                                    .contentType("image/png"),
+                            RequestBody.fromBytes(mountains(places.indexOf(place))));
+        }
     }
 
     /** Paces a load that rises and falls, for the charts. It runs only when the pictures are saved, and no assertion depends on it. */
@@ -112,16 +111,16 @@ final class ScreenshotsIT {
     }
 
     /** Draws four ridges before an evening sky. */
-    private static byte[] mountains() throws IOException {
+    private static byte[] mountains(int variant) throws IOException {
         BufferedImage image = new BufferedImage(1200, 720, BufferedImage.TYPE_INT_RGB);
         for (int x = 0; x < image.getWidth(); x++) {
             for (int y = 0; y < image.getHeight(); y++) {
-                int color = new Color(150 + y / 7, 180 + y / 20, 235 - y / 6).getRGB();
+                int color = new Color(150 - 25 * variant + y / 7, 180 + y / 20, 235 - y / 6).getRGB();
                 for (int ridge = 0; ridge < 4; ridge++) {
-                    double height =
-                            110 * Math.abs(Math.sin(x / 190.0 + 2 * ridge)) + 35 * Math.abs(Math.sin(x / 47.0 + ridge));
+                    double height = 110 * Math.abs(Math.sin(x / 190.0 + 2 * ridge + variant))
+                            + 35 * Math.abs(Math.sin(x / 47.0 + ridge));
                     color = y > 200 + 110 * ridge + height
-                            ? new Color(130 - 33 * ridge, 140 - 32 * ridge, 185 - 36 * ridge).getRGB()
+                            ? new Color(130 - 33 * ridge, 140 - 32 * ridge, 185 - 36 * ridge - 14 * variant).getRGB()
                             : color;
                 }
                 image.setRGB(x, y, color);
