@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 
 /** Sets and reads quotas for every protocol. The caller has authorised the sender. Thread-safe; blocks. */
 public final class Quotas {
@@ -164,8 +165,17 @@ public final class Quotas {
 
     /** A page of the quotas within a tenant, or of all quotas if its name is empty, with the oldest first. */
     public Listed list(String tenant, long after, int limit) throws RefusedException, RequestException {
+        return list(tenant, after, limit, _ -> true);
+    }
+
+    /** The same for some holders, so that the groups of the others are not asked. A page may be empty before the last. */
+    public Listed list(String tenant, long after, int limit, Predicate<QuotaHolder> wanted)
+            throws RefusedException, RequestException {
         QuotasReply page = ask(new QuotaQuery.ListQuotas(tenant, after, limit));
-        return new Listed(limiting(page), page.next());
+        List<QuotasReply.Counted> some = page.quotas().stream()
+                .filter(one -> wanted.test(one.quota().holder()))
+                .toList();
+        return new Listed(limiting(new QuotasReply(some)), page.next());
     }
 
     QuotasReply page(long after) throws RefusedException, RequestException {

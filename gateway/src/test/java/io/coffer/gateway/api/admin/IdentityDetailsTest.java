@@ -2,7 +2,11 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.quota.GetAllowances;
 import io.coffer.gateway.api.s3.FakeExchange;
+import io.coffer.metaserver.memory.Interceptor;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +35,21 @@ final class IdentityDetailsTest extends UsageFixture {
                 .containsExactly("lab 300 'FULL'", "office 40 -");
         use(denied);
         assertThat(rows("tenants?details=true", "accounts", "quotaBytes")).containsExactly("campus - -");
+    }
+
+    @Test
+    void aListReadsOnlyTheQuotasOfItsRowsAndOutlivesTheirGroups() throws Exception {
+        upgrade();
+        bucket("papers", "lab", 300);
+        bucket("goods", "shop", 5);
+        sample();
+        call("PUT buckets/papers/quota {'bytes':1000}");
+        call("PUT tenants/mall/quota {'bytes':1000}");
+        group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE, "down"))
+                .when(call -> call.message() instanceof GetAllowances));
+        assertThat(rows("tenants?details=true&limit=1", "storedBytes")).containsExactly("campus 300");
+        assertThat(rows("accounts?details=true&tenant=campus", "storedBytes")).containsExactly("lab 300", "office 0");
+        assertThat(rows("tenants?details=true", "accounts", "storedBytes")).containsExactly("campus 2 -", "mall 1 -");
     }
 
     @Test

@@ -29,7 +29,6 @@ import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Suspensions;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.quota.Quotas;
-import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.object.BucketService;
 import java.util.ArrayList;
@@ -107,20 +106,27 @@ final class AccountOperations {
                 : request.caller().account().tenant();
     }
 
-    Page<AccountJson.ListedAccount> list(AdminRequest request)
-            throws AdminException, RefusedException, RequestException {
+    Page<AccountJson.ListedAccount> list(AdminRequest request) throws AdminException, RequestException {
         String tenant = tenant(request, request.parameter("tenant"));
-        var held = holdings.read(request, tenant, UsageReports.By.ACCOUNT);
-        List<AccountJson.ListedAccount> items = new ArrayList<>();
+        List<Account> found = new ArrayList<>();
         String after = request.parameter("after");
         do {
             var page = identities.tenants().accounts(tenant, after, request.limit());
-            page.items()
-                    .forEach(account -> items.add(AccountJson.ListedAccount.of(
-                            account, held.apply(new QuotaHolder.OfAccount(account.id())))));
+            found.addAll(page.items());
             after = page.next();
         } while (!after.isEmpty() && !request.asksForPage());
-        return Page.of(items, after);
+        var held = holdings.read(
+                request,
+                tenant,
+                found.stream()
+                        .map(account -> new QuotaHolder.OfAccount(account.id()))
+                        .toList());
+        return Page.of(
+                found.stream()
+                        .map(account -> AccountJson.ListedAccount.of(
+                                account, held.apply(new QuotaHolder.OfAccount(account.id()))))
+                        .toList(),
+                after);
     }
 
     AccountJson.ListedAccount show(AdminRequest request) throws AdminException, RequestException {

@@ -18,7 +18,8 @@ import tools.jackson.databind.JsonNode;
 /** The answers of the admin interface about users, groups, roles and policies. */
 final class EntityJson {
     static final String INLINE = "The names of its inline policies.";
-    static final String SIGN_IN = "The last sign-in with a password at this site; empty if none is recorded.";
+    static final String SIGN_IN =
+            "The last time that its password was accepted at this site, even if a second factor then failed; empty if none is recorded.";
     static final String BOUNDARY = "The name of the policy that limits all others; empty for none.";
 
     private EntityJson() {}

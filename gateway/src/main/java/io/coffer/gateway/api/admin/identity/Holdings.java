@@ -20,7 +20,9 @@ import io.coffer.gateway.feature.usage.UsageRow;
 import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -38,15 +40,34 @@ record Holdings(AdminParts parts, Quotas quotas, UsageReports usage) {
         static final Holding UNKNOWN = new Holding(null, null, null);
     }
 
-    /** @param tenant one that the caller reaches; empty for the whole cluster */
-    Function<QuotaHolder, Holding> read(AdminRequest request, String tenant, UsageReports.By by)
-            throws AdminException, RefusedException, RequestException {
+    /**
+     * Call it after all other reads, because a group that does not answer uses up the request's time.
+     *
+     * @param tenant one that the caller reaches; empty for the whole cluster
+     * @param rows either tenants or accounts
+     */
+    Function<QuotaHolder, Holding> read(AdminRequest request, String tenant, List<? extends QuotaHolder> rows)
+            throws AdminException, RequestException {
         if (!request.switchedOn("details")
+                || rows.isEmpty()
                 || !parts.metadata().hasReached(KnownVersions.RELEASE_0_3)
                 || Scope.isDenied(request.caller(), "GetUsageReport")
                 || Scope.isDenied(request.caller(), "ListQuotas")) {
             return _ -> Holding.UNKNOWN;
         }
+        try {
+            return read(
+                    tenant,
+                    Set.copyOf(rows),
+                    rows.getFirst() instanceof QuotaHolder.OfTenant ? UsageReports.By.TENANT : UsageReports.By.ACCOUNT);
+        } catch (RefusedException | RequestException _) {
+            // Quotas span bucket groups, whose failure must not keep an operator from the tenants and accounts.
+            return _ -> Holding.UNKNOWN;
+        }
+    }
+
+    private Function<QuotaHolder, Holding> read(String tenant, Set<QuotaHolder> rows, UsageReports.By by)
+            throws RefusedException, RequestException {
         int hour = Hours.of(parts.clock().millis());
         UsagePeriod now = new UsagePeriod(Hours.start(hour), Hours.start(hour + 1));
         UsageFilter filter = new UsageFilter(UsageSubject.CLUSTER, tenant, "", "");
@@ -60,7 +81,7 @@ record Holdings(AdminParts parts, Quotas quotas, UsageReports usage) {
         Map<QuotaHolder, Holding> limited = new HashMap<>();
         long next = 0;
         do {
-            Quotas.Listed page = quotas.list(tenant, next, AdminRequest.MAX_LIMIT);
+            Quotas.Listed page = quotas.list(tenant, next, AdminRequest.MAX_LIMIT, rows::contains);
             for (QuotaUse use : page.quotas()) {
                 long limit = use.quota().limits().stored().bytes();
                 limited.put(

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 public final class IdentityRoutes {
     private static final Access SEE = READ_ONLY.orTenantAdmin();
     private static final Access MANAGE = FULL.orTenantAdmin();
-    private static final Field DETAILS = Field.flag("details", "Adds sizes and quotas, unless a policy denies them.");
+    private static final Field DETAILS =
+            Field.flag("details", "Adds sizes and quotas, unless a policy denies them or they cannot be read.");
 
     private IdentityRoutes() {}
 

@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.admin.identity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.gateway.access.identity.Tenants;
@@ -14,12 +13,10 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.store.metadata.Pages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Tenants in the admin interface. Thread-safe. */
@@ -64,11 +61,13 @@ final class TenantOperations {
         }
     }
 
-    Page<ListedTenant> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
+    Page<ListedTenant> list(AdminRequest request) throws AdminException, RequestException {
         String own = request.scope() == Scope.CLUSTER
                 ? ""
                 : request.caller().account().tenant();
-        var held = holdings.read(request, own, UsageReports.By.TENANT);
+        Page<Tenant> page = request.scope() == Scope.CLUSTER
+                ? Page.of(tenants.list(request.parameter("after"), request.limit()), tenant -> tenant)
+                : Page.all(List.of(reach.tenant(request, own)));
         boolean counts = request.switchedOn("details") && !Scope.isDenied(request.caller(), "ListAccounts");
         Map<String, Integer> accounts = new HashMap<>();
         if (counts) {
@@ -76,13 +75,19 @@ final class TenantOperations {
                     after -> tenants.accounts(own, after, AdminRequest.MAX_LIMIT),
                     account -> accounts.merge(account.tenant(), 1, Integer::sum));
         }
-        Function<Tenant, ListedTenant> row = tenant -> ListedTenant.of(
-                tenant,
-                counts ? accounts.getOrDefault(tenant.name(), 0) : null,
-                held.apply(new QuotaHolder.OfTenant(tenant.name())));
-        return request.scope() == Scope.CLUSTER
-                ? Page.of(tenants.list(request.parameter("after"), request.limit()), row)
-                : Page.all(List.of(row.apply(reach.tenant(request, own))));
+        var held = holdings.read(
+                request,
+                own,
+                page.items().stream()
+                        .map(tenant -> new QuotaHolder.OfTenant(tenant.name()))
+                        .toList());
+        List<ListedTenant> rows = page.items().stream()
+                .map(tenant -> ListedTenant.of(
+                        tenant,
+                        counts ? accounts.getOrDefault(tenant.name(), 0) : null,
+                        held.apply(new QuotaHolder.OfTenant(tenant.name()))))
+                .toList();
+        return new Page<>(rows, page.next());
     }
 
     ListedTenant create(AdminRequest request) throws AdminException, RequestException {
