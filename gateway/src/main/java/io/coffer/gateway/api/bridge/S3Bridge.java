@@ -78,17 +78,26 @@ public final class S3Bridge {
 
     /** The same with a part of the caller's own. A refusal is thrown after the exchange has got S3's answer to it. */
     public void handle(Sender sender, Exchange exchange, Variation variation) throws RequestException {
-        Optional<RequestException> refusal = answer(sender, exchange, variation);
+        Optional<RequestException> refusal = answer(sender, null, exchange, variation);
         if (refusal.isPresent()) {
             throw refusal.get();
         }
     }
 
-    /** Runs S3's CreateBucket. The SDK's call would refuse names that a profile may allow. */
-    public void createBucket(Sender sender, String name, Headers headers) throws RequestException {
+    /**
+     * Runs S3's CreateBucket. The SDK's call would refuse names that a profile may allow.
+     *
+     * @param actor the administrator whom the audit log names in place of the sender; null for none
+     */
+    public void createBucket(Sender sender, @Nullable Identity actor, String name, Headers headers)
+            throws RequestException {
         RequestHead head = new RequestHead("PUT", "/" + UriEncoding.component(name), 1, headers, 0, true, false);
         try (BridgedExchange exchange = new BridgedExchange(head, sender.peer(), InputStream.nullInputStream())) {
-            handle(sender, exchange, new Variation("", "", Variation.Step.UNCHANGED));
+            Optional<RequestException> refusal =
+                    answer(sender, actor, exchange, new Variation("", "", Variation.Step.UNCHANGED));
+            if (refusal.isPresent()) {
+                throw refusal.get();
+            }
         }
     }
 
@@ -97,11 +106,12 @@ public final class S3Bridge {
         if (variation == null) {
             handle(caller.sender(), exchange);
         } else {
-            RequestDeadline.during(() -> answer(caller.sender(), exchange, variation));
+            RequestDeadline.during(() -> answer(caller.sender(), null, exchange, variation));
         }
     }
 
-    private Optional<RequestException> answer(Sender sender, Exchange exchange, Variation variation) {
+    private Optional<RequestException> answer(
+            Sender sender, @Nullable Identity actor, Exchange exchange, Variation variation) {
         HostMatch host =
                 new HostMatch(HostMatch.Kind.S3, null, null, variation.tenant().isEmpty() ? null : variation.tenant());
         return s3.handleVaried(
@@ -109,6 +119,7 @@ public final class S3Bridge {
                 (method, target, headers) -> Request.parseAt(host, method, target, headers),
                 new Proven(sender.proof()),
                 sender.protocol(),
+                actor,
                 variation::of);
     }
 

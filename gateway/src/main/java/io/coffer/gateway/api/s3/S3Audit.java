@@ -13,6 +13,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.xml.DeleteResult;
 import io.coffer.gateway.store.payload.ObjectBody;
 import java.io.ByteArrayOutputStream;
@@ -52,24 +53,27 @@ final class S3Audit {
     private final AuditLog log;
     private final AuditEvent.Api api;
     private final boolean deletions;
+    private final @Nullable Identity actor;
 
     S3Audit(AuditLog log) {
-        this(log, AuditEvent.Api.S3, false);
+        this(log, AuditEvent.Api.S3, false, null);
     }
 
     /** @param deletions whether every deletion of objects counts as a change */
-    private S3Audit(AuditLog log, AuditEvent.Api api, boolean deletions) {
+    private S3Audit(AuditLog log, AuditEvent.Api api, boolean deletions, @Nullable Identity actor) {
+        this.actor = actor;
         this.api = api;
         this.log = log;
         this.deletions = deletions;
     }
 
     S3Audit withDeletions() {
-        return new S3Audit(log, api, true);
+        return new S3Audit(log, api, true, actor);
     }
 
-    S3Audit at(AuditEvent.Api other) {
-        return new S3Audit(log, other, deletions);
+    /** @param actor the administrator who sends the requests in an account's name; null if the sender acts for itself */
+    S3Audit at(AuditEvent.Api other, @Nullable Identity actor) {
+        return new S3Audit(log, other, deletions, actor);
     }
 
     /** If the request is an administrative change or a recorded deletion, notes that in its outcome and returns an operation that also notes its document. */
@@ -159,7 +163,12 @@ final class S3Audit {
 
     private AuditEvent.Builder begin(Outcome outcome, InetSocketAddress client) {
         return AuditEvent.begin(api, outcome.ids().requestId(), outcome.ids().nowMillis(), client)
-                .by(outcome.identity())
+                .by(actor == null ? outcome.identity() : actor)
+                .detail(
+                        "account",
+                        actor == null
+                                ? ""
+                                : AuditEvent.Who.of(outcome.identity()).account())
                 .operation(outcome.auditedOperation())
                 .target(outcome.target());
     }

@@ -181,7 +181,7 @@ public final class S3Service implements ExchangeHandler, Measured {
 
     /** Returns the same pipeline for the translated requests of another protocol, whose name their audit records carry. */
     public ExchangeHandler through(Parser otherParser, SenderCheck otherSenders, AuditEvent.Api protocol) {
-        return new S3Service(this, otherParser, otherSenders, audit.at(protocol), variation);
+        return new S3Service(this, otherParser, otherSenders, audit.at(protocol, null), variation);
     }
 
     /** Answers one translated request with a variation of the operation that it is routed to. Returns the refusal that it has sent, if any. */
@@ -190,8 +190,9 @@ public final class S3Service implements ExchangeHandler, Measured {
             Parser otherParser,
             SenderCheck otherSenders,
             AuditEvent.Api protocol,
+            @Nullable Identity actor,
             UnaryOperator<Operation> varied) {
-        return Optional.ofNullable(new S3Service(this, otherParser, otherSenders, audit.at(protocol), varied)
+        return Optional.ofNullable(new S3Service(this, otherParser, otherSenders, audit.at(protocol, actor), varied)
                 .process(exchange)
                 .refusal());
     }

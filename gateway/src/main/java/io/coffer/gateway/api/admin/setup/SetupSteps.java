@@ -26,9 +26,11 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs the steps of a setup as the ordinary calls of S3 and the admin API, each with its own checks and audit record. Thread-safe. */
 public record SetupSteps(List<Route> routes, S3Bridge bridge, AuditLog audit) {
     void createBucket(AdminRequest request, Identity creator, String name, boolean locked) throws AdminException {
+        Identity caller = request.caller().identity();
         try {
             bridge.createBucket(
                     new S3Bridge.Sender(AuditEvent.Api.ADMIN, request.signed().peer(), () -> creator),
+                    creator.equals(caller) ? null : caller,
                     name,
                     Headers.of("x-amz-bucket-object-lock-enabled", Boolean.toString(locked)));
         } catch (RequestException e) {
