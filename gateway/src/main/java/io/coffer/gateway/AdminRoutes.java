@@ -41,6 +41,7 @@ import io.coffer.gateway.api.admin.search.SearchRoutes;
 import io.coffer.gateway.api.admin.session.SessionRoutes;
 import io.coffer.gateway.api.admin.setup.BackupTargetRoutes;
 import io.coffer.gateway.api.admin.setup.SetupSteps;
+import io.coffer.gateway.api.admin.setup.TargetFitness;
 import io.coffer.gateway.api.admin.storage.AccessLogRoutes;
 import io.coffer.gateway.api.admin.storage.StorageRoutes;
 import io.coffer.gateway.api.admin.storage.TierRoutes;
@@ -146,6 +147,7 @@ final class AdminRoutes {
         routes.addAll(new BackupTargetRoutes(
                         admin,
                         new SetupSteps(routes, bridge, access.audit),
+                        new TargetFitness(admin, features.deliveryAccess),
                         access.newBuckets,
                         access.addresses,
                         settings.locks().longestWindow())

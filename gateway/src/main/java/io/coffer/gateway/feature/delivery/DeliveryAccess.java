@@ -4,6 +4,8 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.gateway.access.auth.PublicAccess;
+import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.request.PublicBlocks;
 import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestError;
@@ -91,6 +93,12 @@ public final class DeliveryAccess {
     /** The check that an object in a public bucket must still pass. */
     public Terms.Check checkOfPublic(Bucket bucket, Switches switches) {
         return new Audience(bucket, switches, this, null, 0);
+    }
+
+    /** Whether S3 or the delivery host opens the bucket to everybody. A website serves only what one of these has opened. */
+    public boolean isPublicAnywhere(Bucket bucket, ResourceFacts resources) throws RequestException {
+        return new PublicAccess(resources).isPublic(bucket)
+                || of(bucket, resources.switches(bucket)).policy() == Choices.DeliveryPolicy.PUBLIC;
     }
 
     public State of(Bucket bucket, Switches switches) throws RequestException {

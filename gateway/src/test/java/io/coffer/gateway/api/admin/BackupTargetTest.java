@@ -3,13 +3,20 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.lifecycle.LifecycleCodec;
+import io.coffer.common.lifecycle.LifecycleFilter;
+import io.coffer.common.lifecycle.LifecycleRule;
+import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.gateway.Wiring;
 import io.coffer.gateway.api.admin.identity.KeyPurpose;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.store.object.BucketService;
 import io.coffer.metaserver.memory.Interceptor;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,6 +47,8 @@ final class BackupTargetTest extends TenantsFixture {
                         "PatchBucketQuota",
                         "CreateAccessKey",
                         "SetUpBackupTarget");
+        assertThat(events).allMatch(event -> event.who().principal().endsWith(":user/head"));
+        assertThat(events.getFirst().details()).containsEntry("account", "lab");
         assertThat(events.toString()).doesNotContain(key.secret());
         assertThat(call("GET buckets/vault/window").get("lengthSeconds").asLong())
                 .isEqualTo(14 * 86_400);
@@ -103,6 +112,48 @@ final class BackupTargetTest extends TenantsFixture {
                 "POST backup-targets {'bucket':'vault','program':'veeam','existing':true}", 409, "needs Object Lock");
         use(ROOT_KEY);
         refused(send(RESTIC + ",'existing':true}"), 409, "BucketAlreadyExists");
+    }
+
+    @Test
+    void aTargetWhoseKeyWouldNotWorkIsRefused() {
+        call("POST tenants/mall/disable");
+        changesNothing(RESTIC + ",'account':'shop'}", 403, "its tenant is disabled");
+        call("PATCH accounts/lab/profile {'switches':{'s3.access-mode':'write-only'}}");
+        changesNothing(RESTIC + ",'account':'lab'}", 409, "s3.access-mode is write-only");
+        assertThat(call("POST backup-targets {'bucket':'drop','program':'rclone','account':'lab'}")
+                        .get("warnings"))
+                .map(JsonNode::asString)
+                .containsExactly("The key cannot download the backups, because of the setting s3.access-mode.");
+    }
+
+    @Test
+    void aPublicBucketGetsNoKey() {
+        call("PATCH accounts/lab/profile {'switches':{'delivery.policy':'public'}}");
+        use(key("'account':'lab'"));
+        assertThat(send(RESTIC + "}").text()).contains("the bucket is public", "No key was handed out");
+        changesNothing(RESTIC + ",'existing':true}", 409, "the bucket is public");
+        assertThat(all("keys?account=lab", "reach")).containsExactly("full");
+    }
+
+    @Test
+    void aRepositoryIsNotPutUnderARuleThatExpiresItsFiles() throws Exception {
+        call(RESTIC + "}");
+        expire(new LifecycleRule.Expiration.LoneMarker(true));
+        call(RESTIC + ",'existing':true}");
+        expire(new LifecycleRule.Expiration.AfterDays(30));
+        changesNothing(RESTIC + ",'existing':true}", 409, "lifecycle rule 'tidy'");
+        changesNothing("POST backup-targets {'bucket':'vault','program':'proxmox','existing':true}", 409, "'tidy'");
+        call("POST backup-targets {'bucket':'vault','program':'rclone','existing':true}");
+    }
+
+    private void expire(LifecycleRule.Expiration expiration) throws Exception {
+        LifecycleRule rule =
+                new LifecycleRule("tidy", true, false, LifecycleFilter.ALL, expiration, null, 0, false, List.of());
+        Wiring.find(gateway, BucketService.class)
+                .change(
+                        metadata.bucket("vault", ""),
+                        DocumentKind.LIFECYCLE,
+                        _ -> LifecycleCodec.encode(new LifecycleRules(List.of(rule), false)));
     }
 
     @Test

@@ -5,9 +5,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.DocumentKind;
-import io.coffer.common.metadata.bucket.ObjectLock;
-import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.identity.Caller;
@@ -42,7 +40,12 @@ import tools.jackson.databind.JsonNode;
 
 /** Sets up a backup target. Foreseeable refusals come before the first change, and the key is made last. Thread-safe. */
 public record BackupTargetRoutes(
-        AdminParts parts, SetupSteps steps, NewBuckets defaults, ClientAddresses addresses, Duration longest) {
+        AdminParts parts,
+        SetupSteps steps,
+        TargetFitness fitness,
+        NewBuckets defaults,
+        ClientAddresses addresses,
+        Duration longest) {
     private static final Duration USUAL_WINDOW = Duration.ofDays(14);
     private static final String SET_WINDOW = "SetRecoveryWindow";
     private static final String SET_QUOTA = "PatchBucketQuota";
@@ -162,14 +165,13 @@ public record BackupTargetRoutes(
         List<String> done = new ArrayList<>();
         try {
             if (bucket == null) {
+                TargetFitness.requireReadable(program, parts.switches().ofAccountNow(owner.accountId()));
                 steps.createBucket(request, owner, name, locks);
                 done.add("the bucket was created");
                 bucket = find(owner.account(), name)
                         .orElseThrow(() -> new RequestException(RequestError.NO_SUCH_BUCKET));
             }
-            if (locks) {
-                requireFitForVeeam(bucket);
-            }
+            fitness.require(program, bucket);
             long seconds = Math.max(
                     window.toSeconds(),
                     TimeUnit.MILLISECONDS.toSeconds(bucket.window().lengthMillis()));
@@ -207,6 +209,15 @@ public record BackupTargetRoutes(
         }
         if (!account.enabled()) {
             throw AdminException.denied("the account is disabled; enable it first");
+        }
+        if (!account.tenant().isEmpty()
+                && parts.identities()
+                        .tenants()
+                        .find(account.tenant())
+                        .filter(Tenant::enabled)
+                        .isEmpty()) {
+            throw AdminException.denied(
+                    "the account cannot be used, because its tenant is disabled; enable that first");
         }
         Identity.Signed owner =
                 named && !caller.is(account.id(), "") ? new Identity.Signed(account, "") : caller.identity();
@@ -278,20 +289,9 @@ public record BackupTargetRoutes(
         JsonNode present =
                 steps.call(request, "GetBucketQuota", bucket, Map.of()).path("bytes");
         if (present.isNumber() && present.asLong() != quota) {
-            throw new AdminException(
-                    409, "BucketUnfit", "the bucket has another quota; leave the quota out to keep that one");
+            throw TargetFitness.unfit("the bucket has another quota; leave the quota out to keep that one");
         }
         return !present.isNumber();
-    }
-
-    private static void requireFitForVeeam(Bucket bucket) throws AdminException {
-        if (!bucket.settings().partition().lock().equals(new ObjectLock(true, null))
-                || bucket.settings().documents().containsKey(DocumentKind.LIFECYCLE)) {
-            throw new AdminException(
-                    409,
-                    "BucketUnfit",
-                    "Veeam needs Object Lock without a default retention or lifecycle rules; choose a new bucket");
-        }
     }
 
     private ReadyTarget withKey(
@@ -320,16 +320,6 @@ public record BackupTargetRoutes(
         String id = key.path("accessKey").asString();
         String secret = key.path("secretKey").asString();
         String address = addresses.s3(request.signed().headers());
-        List<String> warnings = new ArrayList<>();
-        if (program == KeyPurpose.VEEAM) {
-            warnings.add("Backups are locked only if you choose 'Make recent backups immutable' in Veeam.");
-        } else if (bucket.versioning() != Versioning.UNVERSIONED) {
-            warnings.add(
-                    "The bucket has versioning, so pruned backups take space until a lifecycle rule removes them.");
-        }
-        if ((program == KeyPurpose.VEEAM || program == KeyPurpose.PROXMOX) && address.startsWith("http:")) {
-            warnings.add("This program requires HTTPS, but the address uses plain HTTP.");
-        }
         return new ReadyTarget(
                 bucket.name(),
                 bucket.region(),
@@ -338,7 +328,7 @@ public record BackupTargetRoutes(
                 id,
                 secret,
                 ProgramLines.of(program, address, bucket.region(), bucket.name(), id, secret),
-                warnings);
+                fitness.warnings(program, bucket, address));
     }
 
     private static AdminException halfway(AdminException e, List<String> done) {

@@ -8,11 +8,9 @@ import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.quota.QuotaQuery;
-import io.coffer.gateway.access.auth.PublicAccess;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.QuotaUse;
@@ -81,7 +79,7 @@ final class BucketSurvey {
                         .findFirst()
                 : Optional.empty();
         return new BucketStatus(
-                caller.allows("s3:GetBucketPolicyStatus") ? isPublic(bucket) : null,
+                caller.allows("s3:GetBucketPolicyStatus") ? delivery.isPublicAnywhere(bucket, parts.resources()) : null,
                 caller.allows("s3:GetBucketVersioning") ? bucket.versioning() == Versioning.ENABLED : null,
                 caller.allows("s3:GetBucketObjectLockConfiguration")
                         ? bucket.settings().partition().lock().enabled()
@@ -107,12 +105,6 @@ final class BucketSurvey {
                         .map(use -> Math.max(0, use.left().bytes()))
                         .min(Long::compare)
                         .orElse(null);
-    }
-
-    /** A website serves only what one of these two ways has opened. */
-    private boolean isPublic(Bucket bucket) throws RequestException {
-        return new PublicAccess(parts.resources()).isPublic(bucket)
-                || delivery.of(bucket, parts.resources().switches(bucket)).policy() == Choices.DeliveryPolicy.PUBLIC;
     }
 
     private static Optional<Long> limit(QuotaUse use, Function<Quantity, Long> unit) {
