@@ -489,9 +489,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             }
         }
         assertThat(wrong).isEmpty();
-        tried.add("GetOpenApi");
-        tried.add("GetSignInMethods");
-        tried.addAll(List.of("GetBranding", "GetHostBranding"));
+        tried.addAll(List.of("GetOpenApi", "GetSignInMethods", "GetBranding", "GetHostBranding"));
         assertThat(tried)
                 .containsExactlyInAnyOrderElementsOf(
                         service.routes().stream().map(Route::name).toList());
