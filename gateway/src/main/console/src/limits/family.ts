@@ -57,7 +57,7 @@ export interface Family {
   meters: Meter[];
   /** The fields that are not limits themselves. */
   options: Field[];
-  state?: (limits: { state?: string }) => ReactNode;
+  state?: (limits: Partial<Limits>) => ReactNode;
   /** The interval at which a card reads the use again. */
   refreshMillis?: number;
 }
@@ -65,6 +65,12 @@ export interface Family {
 export interface Subject {
   family: Family;
   holder: Holder;
+}
+
+/** The list names a user as `account/user`. */
+export function holderOf({ kind, name }: { kind: string; name: string }): Holder {
+  const [account, user = ""] = name.split("/");
+  return kind === "user" ? { kind, account, name: user } : { kind: kind as Holder["kind"], name };
 }
 
 export function routeOf({ family, holder }: Subject): Route {

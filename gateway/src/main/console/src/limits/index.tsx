@@ -1,14 +1,20 @@
+import { Menu } from "@mantine/core";
 import { ChartPie, type LucideIcon, Timer } from "lucide-react";
 import { usePages } from "../api/queries";
 import { accountPage, bucketLimitsPage, pageOf, tenantPage } from "../people/entity";
+import { CreateButton } from "../people/parts";
 import { textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
+import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Fill } from "../ui/Fill";
 import { Page } from "../ui/Page";
+import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
 import { useParameter } from "../ui/useParameter";
-import type { Family, Holder, Limits } from "./family";
+import { AddLimits, useLevels } from "./AddLimits";
+import { LoadAndEditLimits, RemoveLimits } from "./dialogs";
+import { type Family, holderOf, type Limits, useMayChange } from "./family";
 import { LimitCards } from "./LimitCards";
 import { QUOTA } from "./quota";
 import { RATE_LIMIT } from "./rate";
@@ -27,10 +33,9 @@ export function Quotas() {
   );
 }
 
-/** The list names a user as `account/user`. */
-function holderPage({ kind, name }: Limits) {
-  const [account = "", user = ""] = name.split("/");
-  if (kind === "user") return pageOf({ kind, account, name: user });
+function holderPage(row: Limits) {
+  const { kind, name, account = "" } = holderOf(row);
+  if (kind === "user") return pageOf({ kind, account, name });
   return (kind === "bucket" ? bucketLimitsPage : kind === "tenant" ? tenantPage : accountPage)(name);
 }
 
@@ -48,23 +53,50 @@ function nearest({ meters }: Family, limits: Limits) {
 
 function List({ family, icon }: { family: Family; icon: LucideIcon }) {
   const { texts, state } = family;
+  const [dialog, open] = useDialog();
+  const mayChange = useMayChange();
+  const add = useLevels(family).length > 0 && (
+    <CreateButton onClick={() => open((close) => <AddLimits family={family} onClose={close} />)}>
+      {texts.add}
+    </CreateButton>
+  );
+  const subjectOf = (row: Limits) => ({ family, holder: holderOf(row) });
+  const menu = menuColumn<Limits>(
+    (row) => row.name,
+    (row) => (
+      <>
+        <Menu.Item onClick={() => open((close) => <LoadAndEditLimits {...subjectOf(row)} onClose={close} />)}>
+          {texts.edit}
+        </Menu.Item>
+        <Menu.Item color="red" onClick={() => open((close) => <RemoveLimits {...subjectOf(row)} onClose={close} />)}>
+          {texts.remove}
+        </Menu.Item>
+      </>
+    ),
+  );
   const sortBy = (row: Limits) => nearest(family, row)?.share;
   const columns: Column<Limits>[] = [
     textColumn(common.name, (row) => row.name, { to: holderPage }),
-    textColumn(t.kind, (row) => t.kinds[row.kind as Holder["kind"]], { width: 96 }),
+    textColumn(t.kind, (row) => t.kinds[holderOf(row).kind], { width: 96, wideOnly: true }),
     textColumn(t.nearest, (row) => nearest(family, row)?.text, { wideOnly: true }),
     { title: t.used, width: 140, sortBy, cell: (row) => nearest(family, row)?.bar },
     ...(state ? [{ title: t.state, width: 170, wideOnly: true, sortBy, cell: state }] : []),
+    ...(add ? [{ ...menu, cell: (row: Limits) => mayChange(subjectOf(row), row) && menu.cell(row) }] : []),
   ];
   return (
-    <Page title={texts.many} description={texts.whereToSet}>
+    <Page title={texts.many} description={add ? undefined : texts.whereToSet} actions={add}>
       <DataTable
         label={texts.many}
         rows={usePages([family.command], family.list)}
         rowKey={({ kind, name }) => `${kind} ${name}`}
         columns={columns}
-        empty={<Empty icon={icon} title={texts.empty} text={texts.purpose} />}
+        empty={
+          <Empty icon={icon} title={texts.empty} text={texts.purpose}>
+            {add}
+          </Empty>
+        }
       />
+      {dialog}
     </Page>
   );
 }

@@ -2,7 +2,7 @@ import { admin, answer, type Schema } from "../api/admin";
 import { bytes, count } from "../language/format";
 import { bytesColumn } from "../ui/columns";
 import type { Column } from "../ui/DataTable";
-import { Fill } from "../ui/Fill";
+import { Fill, NEARLY_FULL } from "../ui/Fill";
 import { State } from "../ui/values";
 import { exactSize, parseCount, parsePercent, parseSize } from "./amounts";
 import { type Family, QUOTA_ROUTES } from "./family";
@@ -40,9 +40,11 @@ export const QUOTA: Family = {
       error: t.errors.percent,
     },
   ],
-  state: ({ state }) => {
+  state: (limits) => {
+    const { state } = limits;
+    const near = QUOTA.meters.some(({ name, used }) => (limits[used] ?? 0) >= NEARLY_FULL * (limits[name] || Infinity));
     if (state === "FULL") return <State tone="bad">{t.full}</State>;
-    return state === "WARNING" ? (
+    return state === "WARNING" || near ? (
       <State tone="warning">{t.nearlyFull}</State>
     ) : (
       <State tone="neutral">{t.withinLimits}</State>
@@ -62,8 +64,12 @@ const share = (row: Holding) =>
   row.quotaState === "FULL" ? 1 : row.quotaBytes && (row.storedBytes ?? 0) / row.quotaBytes;
 
 /** The size and the quota in a list of tenants or accounts. */
-export const holdingColumns: Column<Holding>[] = [
-  bytesColumn(t.fields.bytes, (row) => row.storedBytes, { width: 100 }),
-  bytesColumn(t.quota.one, (row) => row.quotaBytes, { wideOnly: true }),
-  { title: t.used, wideOnly: true, cell: fill, sortBy: share },
-];
+export function holdingColumns(rows: Holding[] = []): Column<Holding>[] {
+  const size = bytesColumn<Holding>(t.fields.bytes, (row) => row.storedBytes, { width: 100 });
+  if (!rows.some((row) => row.quotaState || row.quotaBytes !== undefined)) return [size];
+  return [
+    size,
+    bytesColumn(t.quota.one, (row) => row.quotaBytes, { wideOnly: true }),
+    { title: t.used, width: 170, wideOnly: true, cell: fill, sortBy: share },
+  ];
+}

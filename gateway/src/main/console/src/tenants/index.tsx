@@ -54,9 +54,9 @@ function TenantList() {
         }
         columns={[
           textColumn(common.name, (tenant) => tenant.name, { to: (tenant) => tenantPage(tenant.name) }),
-          descriptionColumn,
+          ...(rows.items?.some((tenant) => tenant.description) ? [descriptionColumn] : []),
           numberColumn(people.accounts, (tenant) => tenant.accounts, { wideOnly: true }),
-          ...holdingColumns,
+          ...holdingColumns(rows.items),
           stateColumn(people.state, ({ enabled }) => (enabled ? ["good", t.active] : ["warning", t.suspended]), {
             wideOnly: true,
           }),

@@ -71,7 +71,7 @@ export function AccountTable({ tenant, filter = "", open }: { tenant?: string; f
         textColumn(common.name, (account) => account.name, { to: (account) => accountPage(account.name) }),
         textColumn(t.tenant, (account) => account.tenant, { to, wideOnly: true, hideIfUniform: true }),
         textColumn(t.accountId, (account) => account.accountId, { wideOnly: true }),
-        ...holdingColumns,
+        ...holdingColumns(query.data?.items),
         { ...stateColumn, wideOnly: true },
         ...(may("DeleteAccount") ? [menu] : []),
       ]}

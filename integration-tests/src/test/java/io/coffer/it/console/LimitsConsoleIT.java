@@ -77,6 +77,25 @@ final class LimitsConsoleIT {
     }
 
     @Test
+    void theListAddsAndRemovesAQuotaAndCallsItNearlyFull() {
+        String bucket = store.newBucket();
+        store.s3().putObject(put -> put.bucket(bucket).key("first"), RequestBody.fromBytes(new byte[950]));
+        try (Console operator = CHROMIUM.signedIn(store).go("/quotas")) {
+            operator.button("Add a quota").first().click();
+            operator.find(AriaRole.COMBOBOX, "Level").selectOption("bucket");
+            operator.assertAccessible();
+            operator.page().getByPlaceholder("Type to search").pressSequentially(bucket);
+            operator.page().getByRole(AriaRole.LISTBOX).getByText(bucket).click();
+            operator.page().getByRole(AriaRole.DIALOG).getByLabel("Size").fill("1 KiB");
+            submit(operator, "Save");
+            assertThat(operator.row(bucket)).containsText("Nearly full");
+            operator.choose(bucket, "Remove the quota");
+            submit(operator, "Remove");
+            assertThat(operator.row(bucket)).hasCount(0);
+        }
+    }
+
+    @Test
     void anOperatorLimitsATenantAndRemovesTheQuota() {
         String tenant = store.freshName();
         admin("POST", "tenants", "{'name':'%s'}", tenant);
