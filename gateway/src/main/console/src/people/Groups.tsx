@@ -5,7 +5,7 @@ import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { usePages } from "../api/queries";
 import { count } from "../language/format";
 import { useSession } from "../session/useSession";
-import { textColumn } from "../ui/columns";
+import { numberColumn, textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
@@ -21,7 +21,7 @@ import { EntityList } from "./EntityList";
 import { EntityPage } from "./EntityPage";
 import { about, type Entity, KINDS, listOf, pageOf, ROUTES, useAccount, useEntity } from "./entity";
 import { DescriptionField, NameField, NamesPicker } from "./fields";
-import { Copyable, createdColumn, Enabled, type Open, SectionButton, stateColumn } from "./parts";
+import { Copyable, createdColumn, Enabled, namesColumn, type Open, SectionButton, stateColumn } from "./parts";
 import { Permissions } from "./policies/Permissions";
 import { t } from "./texts";
 import { apply, useChanges } from "./useChanges";
@@ -32,8 +32,14 @@ export function Groups() {
     <EntityList<Schema["ListedUserGroup"]>
       kind="group"
       icon={UsersRound}
-      fetchPage={(query) => answer(admin.GET(KINDS.group.list, { params: { path: { account }, query } }))}
-      columns={[createdColumn]}
+      fetchPage={(query) =>
+        answer(admin.GET(KINDS.group.list, { params: { path: { account }, query: { ...query, details: true } } }))
+      }
+      columns={[
+        namesColumn(t.permissions, (group) => group.details?.policies),
+        numberColumn(t.members, (group) => group.details?.members),
+        createdColumn,
+      ]}
       creation={(close) => <CreateGroup account={account} onClose={close} />}
     />
   );

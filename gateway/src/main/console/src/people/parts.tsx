@@ -89,7 +89,8 @@ export function Toolbar({ label, action, children }: { label: string; action: Re
         aria-label={label}
         placeholder={label}
         leftSection={<Search />}
-        flex="0 1 280px"
+        flex="1 1 140px"
+        maw={280}
         value={filter}
         onChange={(event) => setFilter(event.target.value)}
       />
@@ -110,6 +111,11 @@ export const descriptionColumn: Column<{ description: string }> = {
   wideOnly: true,
   cell: (row) => <span title={row.description}>{row.description}</span>,
 };
+
+export function namesColumn<T>(title: string, names: (row: T) => string[] | undefined): Column<T> {
+  const sortBy = (row: T) => names(row)?.join(", ");
+  return { title, wideOnly: true, sortBy, cell: (row) => <span title={sortBy(row)}>{sortBy(row) || "–"}</span> };
+}
 
 export const stateColumn: Column<{ enabled: boolean }> = {
   title: t.state,

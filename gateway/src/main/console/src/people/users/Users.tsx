@@ -3,26 +3,15 @@ import { UserRound } from "lucide-react";
 import { admin, answer, type Schema } from "../../api/admin";
 import { useSession } from "../../session/useSession";
 import { numberColumn, textColumn } from "../../ui/columns";
-import type { Column } from "../../ui/DataTable";
 import { useParameter } from "../../ui/useParameter";
 import { EntityList } from "../EntityList";
 import { accountPage, KINDS, useAccount } from "../entity";
-import { stateColumn } from "../parts";
+import { namesColumn, stateColumn } from "../parts";
 import { t } from "../texts";
 import { CreateUser } from "./CreateUser";
 import { signInColumn, UserItems } from "./UserItems";
 
 type Row = Schema["ListedUser"] | Schema["FoundUser"];
-
-function namesColumn(title: string, names: (user: Row) => string[] | undefined): Column<Row> {
-  const sortBy = (user: Row) => names(user)?.join(", ");
-  return {
-    title,
-    wideOnly: true,
-    sortBy,
-    cell: (user) => <span title={sortBy(user)}>{sortBy(user) || "–"}</span>,
-  };
-}
 
 export function Users() {
   const { may } = useSession();
@@ -43,8 +32,8 @@ export function Users() {
       }
       columns={[
         ...(everywhere ? [accountColumn] : []),
-        namesColumn(t.group.many, (user) => user.details?.groups),
-        namesColumn(t.permissions, ({ operator, details }) => [
+        namesColumn<Row>(t.group.many, (user) => user.details?.groups),
+        namesColumn<Row>(t.permissions, ({ operator, details }) => [
           ...(operator === "NONE" ? [] : [t.operators[operator]]),
           ...(details?.policies ?? []),
         ]),

@@ -59,17 +59,24 @@ final class IdentityDetailsTest extends UsageFixture {
         call("POST accounts/lab/groups {'name':'staff'}");
         call("PUT accounts/lab/groups/staff/members/bob");
         call("PUT accounts/lab/groups/staff/inline-policies/read {'document':" + READ + "}");
-        grant("lab", "bob", "{'Effect':'Allow','Action':['iam:ListUsers','iam:GetPolicyVersion'],'Resource':'*'}");
+        grant(
+                "lab",
+                "bob",
+                "{'Effect':'Allow','Action':['iam:ListUsers','iam:ListGroups','iam:GetPolicyVersion'],'Resource':'*'}");
         call("PUT accounts/lab/users/ann/boundary/of-bob");
         assertThat(rows("users?details=true", "details"))
                 .containsExactly(
                         "ann {'groups':[],'policies':[],'keys':1,'origin':''}",
                         "bob {'groups':['staff'],'policies':['of-bob','read'],'keys':1,'origin':''}");
+        assertThat(rows("accounts/lab/groups", "details")).containsExactly("staff -");
+        assertThat(rows("accounts/lab/groups?details=true", "details"))
+                .containsExactly("staff {'members':1,'policies':['read']}");
         assertThat(text(call("GET accounts/lab/users/bob").path("groupPolicies")))
                 .isEqualTo("[{'name':'read','group':'staff','inline':true}]");
         assertThat(text(call("GET accounts/lab/policies/of-bob").path("attachedTo")))
                 .contains("'ann','boundary':true", "'bob','boundary':false");
         use(bob);
+        assertThat(rows("accounts/lab/groups?details=true", "details")).containsExactly("staff -");
         assertThat(rows("accounts/lab/users?details=true", "details"))
                 .containsExactly("ann -", "bob {'groups':['staff'],'policies':['of-bob'],'keys':1,'origin':''}");
         assertThat(call("GET accounts/lab/policies/of-bob").get("attachedTo")).isEmpty();

@@ -114,16 +114,27 @@ final class EntityJson {
             @Meaning(INLINE) List<String> inlinePolicies,
             @Meaning(BOUNDARY) String boundary) {}
 
-    record ListedUserGroup(String name, String arn, String description, boolean enabled, String created) {
-        static ListedUserGroup of(Group group) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record ListedUserGroup(
+            String name,
+            String arn,
+            String description,
+            boolean enabled,
+            String created,
+            @Nullable GroupDetails details) {
+        static ListedUserGroup of(Group group, @Nullable GroupDetails details) {
             return new ListedUserGroup(
                     group.name(),
                     group.arn(),
                     group.info().description(),
                     group.enabled(),
-                    Times.text(group.info().createdMillis()));
+                    Times.text(group.info().createdMillis()),
+                    details);
         }
     }
+
+    record GroupDetails(
+            long members, @Meaning("Attached and inline.") List<String> policies) {}
 
     record ShownGroup(
             String name,

@@ -156,7 +156,11 @@ final class EntityRoutes {
                                 READ_ONLY.orOwn("iam:ListGroups"),
                                 "Lists the groups by name.")
                         .paged()
-                        .query(PREFIX)
+                        .query(
+                                PREFIX,
+                                Field.flag(
+                                        "details",
+                                        "Adds the number of members and the policies, if the caller may see them."))
                         .lists(EntityJson.ListedUserGroup.class, groups::list),
                 route("CreateGroup", "POST" + IN + "groups", FULL.orOwn("iam:CreateGroup"), "Creates a group.")
                         .body(NAME, PATH, DESCRIPTION)

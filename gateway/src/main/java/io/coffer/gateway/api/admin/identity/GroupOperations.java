@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.admin.identity;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.User;
@@ -11,6 +12,8 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Groups and their members in the admin interface. Thread-safe. */
 final class GroupOperations {
@@ -24,15 +27,27 @@ final class GroupOperations {
 
     Page<EntityJson.ListedUserGroup> list(AdminRequest request) throws AdminException, RequestException {
         AccountId account = named.listable(request, EntityKind.GROUP);
-        return Page.of(
-                entities.startingWith(
-                        Group.class, account, request.parameter("prefix"), request.parameter("after"), request.limit()),
-                EntityJson.ListedUserGroup::of);
+        var page = entities.startingWith(
+                Group.class, account, request.parameter("prefix"), request.parameter("after"), request.limit());
+        Account owner = named.account(request);
+        List<EntityJson.ListedUserGroup> items = new ArrayList<>();
+        for (Group group : page.items()) {
+            boolean detailed =
+                    request.switchedOn("details") && named.shows(request, owner, group, "GetGroup", "iam:GetGroup");
+            items.add(EntityJson.ListedUserGroup.of(group, detailed ? details(group) : null));
+        }
+        return Page.of(items, page.next());
+    }
+
+    private EntityJson.GroupDetails details(Group group) throws RequestException {
+        List<String> policies = new ArrayList<>(named.names(group.permissions().attached()));
+        policies.addAll(EntityJson.inline(group));
+        return new EntityJson.GroupDetails(entities.count(EntityKind.USER, group.account(), group.id()), policies);
     }
 
     EntityJson.ListedUserGroup create(AdminRequest request) throws AdminException, RequestException {
         Group group = new Group(named.newInfo(request, EntityKind.GROUP));
-        return EntityJson.ListedUserGroup.of(entities.create(request.caller(), group));
+        return EntityJson.ListedUserGroup.of(entities.create(request.caller(), group), null);
     }
 
     void delete(AdminRequest request) throws AdminException, RequestException {
