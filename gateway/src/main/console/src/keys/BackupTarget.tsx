@@ -7,6 +7,7 @@ import { checkName } from "../buckets/names";
 import { t as buckets } from "../buckets/texts";
 import { duration } from "../language/format";
 import { exactSize, parseSize } from "../limits/amounts";
+import { t as limits } from "../limits/texts";
 import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
@@ -14,7 +15,7 @@ import { FormDialog } from "../ui/Dialog";
 import { Failure } from "../ui/Failure";
 import { useForm } from "../ui/useForm";
 import { Facts } from "../ui/values";
-import { Lines, PROGRAMS } from "./ClientLines";
+import { Lines, NeedsHttps, PROGRAMS } from "./ClientLines";
 import { ShownOnce } from "./NewSecret";
 import { t } from "./texts";
 
@@ -32,6 +33,7 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
     useAdmin("get", "/v1/accounts", { params: { query: { limit: 1000 } } }, { enabled: administers }).data?.items ?? [];
   const features = useAdmin("get", "/v1/bucket-options").data;
   const [settled] = useDebouncedValue(bucket, 700);
+  const [settledQuota] = useDebouncedValue(quota, 700);
   const { rules, fault } = checkName(settled, features?.naming);
   const {
     data: options,
@@ -94,6 +96,7 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
         {...form.text("program")}
         value={program}
       />
+      <NeedsHttps program={program} />
       {accounts.length > 1 && (
         <Autocomplete
           label={t.account}
@@ -137,7 +140,7 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
           label={t.quota}
           description={t.quotaHint}
           placeholder={t.noLimit}
-          error={badQuota}
+          error={badQuota && quota === settledQuota && limits.errors.size}
           {...form.text("quota")}
         />
       )}

@@ -1,9 +1,9 @@
-import { Alert, Stack, Tabs, Text } from "@mantine/core";
-import { TriangleAlert } from "lucide-react";
+import { Stack, Tabs, Text } from "@mantine/core";
 import { type Schema, useAdmin } from "../api/admin";
 import { useSession } from "../session/useSession";
 import { Snippet, shell } from "../ui/Command";
 import { Failure } from "../ui/Failure";
+import { Warning } from "../ui/Warning";
 import { t } from "./texts";
 
 export type KeyPair = Schema["CreatedKey"];
@@ -91,7 +91,6 @@ export function ClientLines({ pair = PLACEHOLDER, bucket }: { pair?: KeyPair; bu
 }
 
 export function Lines({ program, lines }: { program: string; lines: string[] }) {
-  const plain = !useSession().s3Address.startsWith("https:");
   const hint = {
     restic: t.restic,
     veeam: t.veeam,
@@ -103,12 +102,13 @@ export function Lines({ program, lines }: { program: string; lines: string[] }) 
   return (
     <Stack gap="xs">
       {hint && <Text c="dimmed">{hint}</Text>}
-      {plain && ["veeam", "proxmox"].includes(program) && (
-        <Alert color="yellow" icon={<TriangleAlert />}>
-          {t.needsHttps}
-        </Alert>
-      )}
+      <NeedsHttps program={program} />
       <Snippet label={PROGRAMS[program] ?? program} text={lines.join("\n")} />
     </Stack>
   );
+}
+
+export function NeedsHttps({ program }: { program: string }) {
+  const plain = useSession().s3Address.startsWith("http:");
+  return plain && ["veeam", "proxmox"].includes(program) && <Warning>{t.needsHttps}</Warning>;
 }

@@ -1,7 +1,8 @@
 import { NativeSelect, TextInput } from "@mantine/core";
-
 import { useState } from "react";
 import { admin, answer } from "../api/admin";
+import { usePermissions } from "../session/usePermissions";
+import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
@@ -22,9 +23,19 @@ export interface Props extends KeyOwner {
 }
 
 export default function CreateKey({ account, user, bucket, onCreated, onClose }: Props) {
-  const form = useForm({ name: "", lifetime: "", day: "", reach: "write", buckets: bucket ? [bucket.name] : [] });
+  const form = useForm({ name: "", lifetime: "", day: "", reach: "", buckets: bucket ? [bucket.name] : [] });
   const { name, lifetime, day } = form.values;
-  const limit = reachBody(form.values);
+  const { sender } = useSession();
+  const can = usePermissions();
+  const readOnly =
+    account === sender.account &&
+    !!user &&
+    user === sender.user &&
+    can.known &&
+    !can("s3:PutObject") &&
+    !can("s3:CreateBucket");
+  const reach = { ...form.values, reach: form.values.reach || (readOnly ? "read" : "write") };
+  const limit = reachBody(reach);
   const first = limit?.buckets[0];
   const [pair, setPair] = useState<KeyPair>();
   if (pair)
@@ -48,18 +59,18 @@ export default function CreateKey({ account, user, bucket, onCreated, onClose }:
       onClose={onClose}
       onDone={() => {}}
       onSubmit={create}
-      disabled={lacksBuckets(form.values)}
+      disabled={lacksBuckets(reach)}
       command={shell(
         "coffer admin key create --account",
         account,
         user && ["--user", user],
         name && ["--name", name],
-        reachOptions(form.values),
+        reachOptions(reach),
         expires && ["--expires", expires],
       )}
     >
       <TextInput label={common.name} description={t.nameHint} data-autofocus {...form.text("name")} />
-      <ReachFields account={account} value={form.values} onChange={form.set} />
+      <ReachFields account={account} readOnly={readOnly} value={reach} onChange={form.set} />
       <NativeSelect
         label={t.expires}
         data={[

@@ -67,7 +67,7 @@ export function KeyTable({ account, user }: KeyOwner) {
     },
     stateColumn(t.state, stateOf, { width: 130, wideOnly: true }),
     timeColumn(t.lastUsed, (key) => key.lastUsed, { width: 150, cell: (key) => <LastUse of={key} /> }),
-    timeColumn(t.expires, (key) => key.expires, { width: 110 }),
+    timeColumn(t.expires, (key) => key.expires, { width: 124 }),
   ];
   const menu = menuColumn<Key>(titleOf, (key) => (
     <>

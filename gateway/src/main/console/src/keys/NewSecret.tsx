@@ -10,7 +10,6 @@ import { t } from "./texts";
 export function NewSecret({ pair, bucket, onClose }: { pair: KeyPair; bucket?: Target; onClose: () => void }) {
   return (
     <ShownOnce title={t.newKey} onClose={onClose}>
-      {" "}
       <Stack gap="xs">
         <Title order={3}>{t.accessKey}</Title>
         <Snippet label={t.accessKey} text={pair.accessKey} />
@@ -28,7 +27,8 @@ export function NewSecret({ pair, bucket, onClose }: { pair: KeyPair; bucket?: T
 export function ShownOnce({ title, onClose, children }: { title: string; onClose: () => void; children: ReactNode }) {
   return (
     <Dialog title={title} size="lg" onClose={onClose}>
-      <Alert color="yellow" icon={<TriangleAlert />}>
+      {/* With the focus on "Close", a second Enter would discard the secret. */}
+      <Alert color="yellow" icon={<TriangleAlert />} tabIndex={-1} data-autofocus>
         {t.shownOnce}
       </Alert>
       {children}

@@ -1,9 +1,10 @@
-import { Alert, NativeSelect, TagsInput, Text } from "@mantine/core";
-import { TriangleAlert } from "lucide-react";
+import { NativeSelect, TagsInput, Text } from "@mantine/core";
+import { useState } from "react";
 import { useAdmin } from "../api/admin";
 import { useSession } from "../session/useSession";
 import type { Column } from "../ui/DataTable";
 import { State } from "../ui/values";
+import { Warning } from "../ui/Warning";
 import { PROGRAMS } from "./ClientLines";
 import { t } from "./texts";
 
@@ -41,14 +42,18 @@ export const reachColumn = <T extends Reach>(): Column<T> => ({
 
 export function ReachFields({
   account,
+  readOnly,
   value,
   onChange,
 }: {
   account: string;
+  /** The owner may write nowhere, so neither can the key. */
+  readOnly?: boolean;
   value: Reach;
   onChange: (part: Partial<Reach>) => void;
 }) {
   const { sender, may } = useSession();
+  const [opened, setOpened] = useState(false);
   const own = [sender.account, sender.accountId].includes(account);
   const mine = useAdmin("get", "/v1/own-buckets", {}, { enabled: own });
   const theirs = useAdmin(
@@ -69,8 +74,8 @@ export function ReachFields({
         description={hasPurpose(value) && (hints[value.reach] ?? t.programHint)}
         data={[
           ...(value.reach === "custom" ? choices("custom") : []),
-          { group: t.chosenBuckets, items: choices("read", "write", "write-no-delete") },
-          { group: t.backupPrograms, items: choices(...Object.keys(PROGRAMS)) },
+          { group: t.chosenBuckets, items: readOnly ? choices("read") : choices("read", "write", "write-no-delete") },
+          ...(readOnly ? [] : [{ group: t.backupPrograms, items: choices(...Object.keys(PROGRAMS)) }]),
           { group: t.noLimit, items: choices("full") },
         ]}
         value={value.reach}
@@ -82,19 +87,25 @@ export function ReachFields({
           placeholder={t.chooseBucket}
           withAsterisk
           inputWrapperOrder={["label", "input", "description"]}
-          description={unknown.length ? t.unknownBuckets(unknown.join(", ")) : t.bucketsHint}
+          description={t.bucketsHint}
           data={known}
           limit={50}
           comboboxProps={{ position: "bottom-start", width: "max-content", shadow: "md" }}
           value={value.buckets}
-          onChange={(buckets) => onChange({ buckets })}
+          dropdownOpened={opened}
+          onDropdownOpen={() => setOpened(true)}
+          onDropdownClose={() => setOpened(false)}
+          onInput={() => setOpened(true)}
+          onClick={() => setOpened(true)}
+          onChange={(buckets) => {
+            // The open list would cover the remark on unknown names, and the dialog's buttons.
+            setOpened(false);
+            onChange({ buckets });
+          }}
         />
       )}
-      {value.reach === "full" && (
-        <Alert color="yellow" icon={<TriangleAlert />}>
-          {t.fullWarning}
-        </Alert>
-      )}
+      {hasPurpose(value) && unknown.length > 0 && <Warning>{t.unknownBuckets(unknown.join(", "))}</Warning>}
+      {value.reach === "full" && <Warning>{t.fullWarning}</Warning>}
     </>
   );
 }

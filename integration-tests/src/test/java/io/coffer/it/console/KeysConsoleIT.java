@@ -11,6 +11,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.CONSOLE)
@@ -31,6 +33,11 @@ final class KeysConsoleIT {
             assertThat(console.find(AriaRole.FIGURE, "Proxmox Backup Server"))
                     .containsText("--port " + store.endpoint().getPort() + " --region");
             console.assertAccessible();
+            assertThat(console.page()
+                            .getByRole(AriaRole.DIALOG)
+                            .getByRole(AriaRole.ALERT)
+                            .first())
+                    .isFocused();
             console.button("Done").click();
             assertThat(account.admin("GET", "/v1/buckets/" + bucket + "/quota")
                             .send()
@@ -49,6 +56,40 @@ final class KeysConsoleIT {
             console.find(AriaRole.COMBOBOX, "Permissions").selectOption("read");
             console.button("Save").click();
             assertThat(console.row("camera")).containsText("Read only" + bucket);
+        }
+    }
+
+    @Test
+    void aUserWhoMayOnlyReadIsOfferedNoKeyThatWrites(Store store) {
+        try (Store account = store.newAccount()) {
+            String bucket = account.newBucket();
+            String users = "/v1/accounts/" + account.accountId() + "/users";
+            store.admin("POST", users).body("{\"name\":\"rita\"}").send();
+            store.admin("PUT", users + "/rita/policies/AmazonS3ReadOnlyAccess").send();
+            JsonNode key = JsonMapper.shared()
+                    .readTree(store.admin("POST", "/v1/keys")
+                            .body("{\"account\":\"%s\",\"user\":\"rita\"}".formatted(account.accountId()))
+                            .send()
+                            .text());
+            try (Console rita = CHROMIUM.open(store.adminEndpoint())
+                    .signIn(
+                            key.get("accessKey").asString(),
+                            key.get("secretKey").asString())) {
+                rita.go("/keys").button("Create key").click();
+                assertThat(rita.find(AriaRole.COMBOBOX, "Permissions").locator("option"))
+                        .hasText(new String[] {"Read only", "Full rights"});
+                rita.field("Name").fill("viewer");
+                rita.page().getByPlaceholder("Choose or type a name").fill(bucket + "x");
+                rita.page().keyboard().press("Enter");
+                assertThat(rita.text("Not in the list")).isVisible();
+                assertThat(rita.page().getByRole(AriaRole.LISTBOX)).isHidden();
+                rita.page().keyboard().press("Backspace");
+                rita.page().keyboard().type(bucket);
+                rita.page().getByRole(AriaRole.LISTBOX).getByText(bucket).click();
+                rita.button("Create").click();
+                rita.button("Done").click();
+                assertThat(rita.row("viewer")).containsText("Read only" + bucket);
+            }
         }
     }
 }
