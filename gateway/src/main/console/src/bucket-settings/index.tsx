@@ -20,6 +20,7 @@ import { ObjectLock } from "./ObjectLock";
 import { Ownership } from "./Ownership";
 import { Policy } from "./Policy";
 import { PublicAccess } from "./PublicAccess";
+import { Recovery } from "./Recovery";
 import { Replication } from "./Replication";
 import { Tags } from "./Tags";
 import { t } from "./texts";
@@ -37,6 +38,7 @@ export default function BucketSettings() {
       <Stack miw={0}>
         <Cards title={t.dataGroup}>
           <Versioning />
+          {can.manage("GetRecoveryWindow") && <Recovery bucket={bucket} />}
           <ObjectLock />
           <Encryption />
           {can.manage("ListBucketReplications") && <Replication />}

@@ -5,10 +5,15 @@ import {
   Download,
   Ellipsis,
   FolderPlus,
+  History,
   Link,
   RefreshCw,
   Search,
 } from "lucide-react";
+import { useNavigate } from "react-router";
+import { recoveryAddress } from "../buckets/useBuckets";
+import { useWindow } from "../recovery/queries";
+import { usePermissions } from "../session/usePermissions";
 import { useParameter } from "../ui/useParameter";
 import { UploadButton } from "../uploads/UploadControls";
 import { NewFolderDialog } from "./NewFolderDialog";
@@ -57,9 +62,23 @@ export function FolderButtons({ bucket, prefix, actions }: { bucket: string; pre
               {t.restoreDeleted}
             </Menu.Item>
           )}
+          <RecoveryItem bucket={bucket} />
         </Menu.Dropdown>
       </Menu>
     </Group>
+  );
+}
+
+/** Files that a recovery window keeps are not among the deleted files of the list. */
+function RecoveryItem({ bucket }: { bucket: string }) {
+  const navigate = useNavigate();
+  const { data } = useWindow(bucket, usePermissions(bucket).manage("GetRecoveryWindow"));
+  return (
+    data?.earliest && (
+      <Menu.Item leftSection={<History />} onClick={() => navigate(recoveryAddress(bucket))}>
+        {t.goBack}
+      </Menu.Item>
+    )
   );
 }
 

@@ -209,6 +209,8 @@ export const de: typeof en = {
   defaultClass: "Standard-Speicherklasse",
   defaultClassText: "Neue Objekte erhalten diese Klasse, wenn ihr Upload keine andere nennt.",
   defaultClassHint: "STANDARD oder eine Klasse, die der Betreiber angelegt hat.",
+  manage: "Verwalten",
+  recoveryText: "Damit lässt sich der Bucket auf einen früheren Zeitpunkt zurücksetzen.",
   dataGroup: "Schutz der Daten",
   spaceGroup: "Platz und Grenzen",
   accessGroup: "Zugriff und Veröffentlichung",

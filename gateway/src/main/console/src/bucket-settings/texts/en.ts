@@ -205,6 +205,8 @@ export const en = {
   defaultClass: "Default storage class",
   defaultClassText: "New objects get this class unless their upload names another.",
   defaultClassHint: "STANDARD, or a class that the operator has defined.",
+  manage: "Manage",
+  recoveryText: "Lets you return the bucket to an earlier moment.",
   dataGroup: "Data protection",
   spaceGroup: "Space and limits",
   accessGroup: "Access and publishing",

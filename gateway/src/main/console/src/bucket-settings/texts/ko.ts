@@ -202,6 +202,8 @@ export const ko: typeof en = {
   defaultClass: "기본 스토리지 클래스",
   defaultClassText: "업로드에서 다른 클래스를 지정하지 않으면 새 객체에 이 클래스가 적용됩니다.",
   defaultClassHint: "STANDARD 또는 운영자가 정의한 클래스입니다.",
+  manage: "관리",
+  recoveryText: "버킷을 이전 시점으로 되돌릴 수 있습니다.",
   dataGroup: "데이터 보호",
   spaceGroup: "공간 및 한도",
   accessGroup: "접근 및 게시",

@@ -116,6 +116,7 @@ export const de: typeof en = {
   restoreFolder: "Diesen Ordner wiederherstellen",
   restoreAll: "Alles wiederherstellen",
   restoring: "Wiederherstellen läuft",
+  goBack: "Früheren Stand zurückholen",
   restoreDeleted: "Gelöschte Dateien wiederherstellen",
   restoreTitle: (what) => `${what} wiederherstellen?`,
   restoreText:

@@ -111,6 +111,7 @@ export const en = {
   restoreFolder: "Restore this folder",
   restoreAll: "Restore everything",
   restoring: "Restoring",
+  goBack: "Recover from an earlier moment",
   restoreDeleted: "Restore deleted files",
   restoreTitle: (what: string) => `Restore ${what}?`,
   restoreText:

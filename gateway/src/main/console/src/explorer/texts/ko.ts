@@ -111,6 +111,7 @@ export const ko: typeof en = {
   restoreFolder: "이 폴더 복원",
   restoreAll: "전체 복원",
   restoring: "복원 중",
+  goBack: "이전 시점에서 복구",
   restoreDeleted: "삭제된 파일 복원",
   restoreTitle: (what) => `${what}을(를) 복원할까요?`,
   restoreText:

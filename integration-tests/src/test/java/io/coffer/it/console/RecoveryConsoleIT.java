@@ -13,6 +13,7 @@ import io.coffer.it.store.Store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.zip.ZipFile;
@@ -194,9 +195,17 @@ final class RecoveryConsoleIT {
                     .isVisible();
             console.assertAccessible();
             console.link("Files").click();
+            List<String> asked = new ArrayList<>();
+            console.page().onRequest(request -> asked.add(request.url()));
             assertDeletionSays(console, "This may be final.");
+            assertThat(asked).noneMatch(url -> url.endsWith("/window"));
         }
         try (Console console = userWith("bob", "'s3:*','admin:GetRecoveryWindow','admin:CreateBucketView'")) {
+            console.link("Settings").click();
+            assertThat(console.find(AriaRole.REGION, "Recovery window")).containsText("14 days");
+            console.link("Files").click();
+            console.button("Actions for this folder").click();
+            console.find(AriaRole.MENUITEM, "Recover from an earlier moment").click();
             assertThat(console.button("Show the files")).isVisible();
             assertThat(console.button("Restore").or(console.button("Switch off")))
                     .hasCount(0);

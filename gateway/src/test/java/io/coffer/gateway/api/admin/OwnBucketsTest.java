@@ -60,6 +60,24 @@ final class OwnBucketsTest extends TenantsFixture {
     }
 
     @Test
+    void anAdministratorSeesTheRecoveryWindowUnlessAPolicyDeniesIt() {
+        Key dean = user("lab", "dean", "TENANT_ADMIN");
+        Key eve = user("lab", "eve", "TENANT_ADMIN");
+        String lists = "{'Effect':'Allow','Action':'s3:ListBucket','Resource':'*'}";
+        grant("lab", "ann", lists);
+        grant("lab", "dean", lists);
+        grant("lab", "eve", lists + ",{'Effect':'Deny','Action':'admin:GetRecoveryWindow','Resource':'*'}");
+        use(dean);
+        assertThat(call("GET own-buckets?usage=true").at("/items/0/status").toString())
+                .contains("\"windowSeconds\":0", "\"versioned\":null");
+        for (Key other : List.of(ann, eve)) {
+            use(other);
+            assertThat(call("GET own-buckets?usage=true").at("/items/0/status").toString())
+                    .contains("\"windowSeconds\":null");
+        }
+    }
+
+    @Test
     void theOptionsFollowTheProfileOfTheAccount() {
         call("PATCH accounts/lab/profile {'switches':{'naming.bucket':'b2style','features.versioning':'false'}}");
         use(ann);

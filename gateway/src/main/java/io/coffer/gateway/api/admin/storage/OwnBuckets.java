@@ -3,8 +3,10 @@ package io.coffer.gateway.api.admin.storage;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.gateway.access.auth.BucketAccess;
 import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -12,8 +14,10 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.Verdict;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.object.BucketService;
 import java.util.ArrayList;
@@ -130,13 +134,19 @@ final class OwnBuckets {
                 keptBytes,
                 survey == null || deleting
                         ? null
-                        : survey.status(
-                                bucket,
-                                action -> request.caller()
-                                        .verdictOn(bucket, null, action, resources)
-                                        .isAllowed()),
+                        : survey.status(bucket, action -> sees(request.caller(), bucket, action)),
                 survey == null || bucket.quotas().isEmpty() || !access.writes(sender, bucket)
                         ? null
                         : survey.roomBytes(bucket));
+    }
+
+    /** A role counts for the settings that only the admin API has. */
+    private boolean sees(Caller caller, Bucket bucket, String action) throws RequestException {
+        Verdict verdict = caller.verdictOn(bucket, null, action, resources);
+        return verdict.isAllowed()
+                || (action.startsWith("admin:")
+                        && caller.operator() != OperatorRole.NONE
+                        && verdict.outcome() != Verdict.Outcome.EXPLICIT_DENY
+                        && !Scope.isDenied(caller, action.substring("admin:".length())));
     }
 }
