@@ -1,6 +1,6 @@
 import { Button, Group, NativeSelect, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
 import { Search, SearchX } from "lucide-react";
-import type { FormEvent } from "react";
+import { type FormEvent, useEffect, useRef } from "react";
 import { useSearchParams } from "react-router";
 import { admin, answer, type Schema } from "../api/admin";
 import { queries, usePages } from "../api/queries";
@@ -52,6 +52,12 @@ export default function BucketSearch() {
   const bucket = useBucket();
   const [typed, setTyped] = useSearchParams();
   const state = useIndex(bucket).data?.state;
+  const form = useRef<HTMLFormElement>(null);
+  // The fields follow the address. A new form for each search would take the focus away.
+  useEffect(() => {
+    for (const field of form.current?.querySelectorAll<HTMLInputElement>("[name]") ?? [])
+      field.value = typed.get(field.name) ?? (field.name === "sort" ? "key" : "");
+  }, [typed]);
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const values = [...new FormData(event.currentTarget)].flatMap(([name, value]) =>
@@ -63,7 +69,7 @@ export default function BucketSearch() {
   };
   return (
     <Stack gap="sm">
-      <form key={`${typed}`} onSubmit={submit}>
+      <form ref={form} onSubmit={submit}>
         <Stack gap="sm">
           <Group gap="sm" wrap="nowrap">
             <TextInput
@@ -73,7 +79,6 @@ export default function BucketSearch() {
               leftSection={<Search />}
               aria-label={t.name}
               placeholder={t.nameExample}
-              defaultValue={typed.get("name") ?? ""}
             />
             <Button type="submit" flex="none">
               {t.search}
@@ -81,18 +86,11 @@ export default function BucketSearch() {
           </Group>
           <SimpleGrid cols={{ base: 2, md: 4 }} spacing="sm" verticalSpacing="xs">
             {FIELDS.map(([name, , example]) => (
-              <TextInput
-                key={name}
-                name={name}
-                label={t.fields[name]}
-                placeholder={example}
-                defaultValue={typed.get(name) ?? ""}
-              />
+              <TextInput key={name} name={name} label={t.fields[name]} placeholder={example} />
             ))}
             <NativeSelect
               name="sort"
               label={t.order}
-              defaultValue={typed.get("sort") ?? "key"}
               data={Object.entries(t.orders).map(([value, label]) => ({ value, label }))}
             />
           </SimpleGrid>

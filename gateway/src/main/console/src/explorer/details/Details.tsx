@@ -102,7 +102,14 @@ function Content({ place, actions, onEnlarge }: Omit<Props, "onClose">) {
       {past && <Remark>{t.asOf(past.moment)}</Remark>}
       {query.data !== null && <Buttons actions={actions.for([entry])} onEnlarge={query.data && onEnlarge} />}
       {restorable && can("s3:DeleteObjectVersion") && (
-        <Button leftSection={<ArchiveRestore />} onClick={() => actions.restore([newest])}>
+        <Button
+          leftSection={<ArchiveRestore />}
+          onClick={({ currentTarget }) => {
+            // The button is about to go, and the keyboard would fall back to the top of the page.
+            currentTarget.parentElement?.closest<HTMLElement>("[tabindex]")?.focus({ preventScroll: true });
+            actions.restore([newest]);
+          }}
+        >
           {t.restore}
         </Button>
       )}

@@ -19,11 +19,24 @@ interface Props {
   file: Head;
 }
 
-/** Shows a file by its stored type. Nothing stored can run: HTML is text, SVG is a picture, and the server fixes a PDF's type. */
+const BY_ENDING: [RegExp, string][] = [
+  [/\.pdf$/i, "application/pdf"],
+  [/\.(mp4|m4v|mov|webm)$/i, "video/*"],
+  [/\.(mp3|m4a|flac|wav|ogg|opus)$/i, "audio/*"],
+  [/\.(txt|md|log|[ct]sv|json|xml|ya?ml|toml|ini|conf|html?|css|m?js|py|java|go|rs|c|h|cpp|sh|sql)$/i, "text/plain"],
+];
+
+/** Many programs store every file as plain bytes, and the ending of the name then decides. */
+function typeOf({ key }: Place, file: Head) {
+  const stored = file.type.replace(/;.*/, "").trim().toLowerCase();
+  return (/^$|\/octet-stream$/.test(stored) && BY_ENDING.find(([ending]) => ending.test(key))?.[1]) || stored;
+}
+
+/** Shows a file by its type. Nothing stored can run: HTML is text, SVG is a picture, and the server fixes a PDF's type. */
 export function Preview({ place, file }: Props) {
   const [asked, setAsked] = useState(false);
   const [failed, setFailed] = useState(false);
-  const type = file.type.replace(/;.*/, "").trim().toLowerCase();
+  const type = typeOf(place, file);
   const isPdf = type === "application/pdf";
   // The ETag only keeps the browser from showing the picture of a replaced file.
   const shown = {

@@ -308,6 +308,7 @@ class ExplorerIT {
             assertThat(console.text("This file was deleted on")).isVisible();
             console.button("Restore").click();
             assertThat(console.find(AriaRole.REGION, "Preview")).hasText("first");
+            assertThat(console.find(AriaRole.COMPLEMENTARY, "Details")).isFocused();
         }
     }
 
@@ -410,6 +411,7 @@ class ExplorerIT {
     void storedPagesAndPicturesNeverRun() {
         String script = "<script>localStorage.setItem('ran', 'yes')</script>";
         put("page.html", "<h1>Hello</h1>" + script, "text/html");
+        put("untyped.html", "<h1>Untyped</h1>" + script, "binary/octet-stream");
         put(
                 "logo.svg",
                 "<svg xmlns='http://www.w3.org/2000/svg' width='9' height='9'>" + script + "</svg>",
@@ -418,6 +420,8 @@ class ExplorerIT {
             Page page = console.page();
             console.link("page.html").click();
             assertThat(console.find(AriaRole.REGION, "Preview")).containsText(script);
+            console.link("untyped.html").click();
+            assertThat(console.find(AriaRole.REGION, "Preview")).containsText("<h1>Untyped</h1>" + script);
             console.link("logo.svg").click();
             Locator picture = console.find(AriaRole.IMG, "Preview");
             assertThat(picture).hasJSProperty("naturalWidth", 9);

@@ -55,10 +55,12 @@ final class SearchConsoleIT {
             assertThat(console.row(".jpg")).hasCount(1);
             console.assertAccessible();
 
-            console.field("Least size").fill("much");
+            console.field("Minimum size").fill("much");
             console.button("Search").click();
             assertThat(console.text("must be a number of bytes")).isVisible();
+            assertThat(console.button("Search")).isFocused();
             console.page().goBack();
+            assertThat(console.field("Minimum size")).hasValue("");
             console.link("2026/Red cat.jpg").click();
             assertThat(console.field("Search by prefix")).isVisible();
 
