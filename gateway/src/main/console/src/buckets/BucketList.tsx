@@ -34,9 +34,6 @@ export function BucketList() {
   useRequestedAction("create", create);
   const actions = (
     <>
-      <Button variant="default" onClick={() => open((close) => <OpenBucket onClose={close} />)}>
-        {t.openByName}
-      </Button>
       <BackupTargetButton />
       {can("s3:CreateBucket") && (
         <Button leftSection={<Plus />} onClick={create}>
@@ -50,13 +47,17 @@ export function BucketList() {
       <Group gap="xs" justify="space-between">
         <TextInput
           type="search"
-          flex="0 1 360px"
+          flex="1 1 140px"
+          maw={360}
           leftSection={<Search />}
           aria-label={all ? t.filterByPrefix : t.filter}
           placeholder={all ? t.filterByPrefix : t.filter}
           value={filter}
           onChange={(event) => setFilter(event.target.value)}
         />
+        <Button variant="default" mr="auto" onClick={() => open((close) => <OpenBucket onClose={close} />)}>
+          {t.openByName}
+        </Button>
         {oversees && (
           <SegmentedControl
             aria-label={t.owner}

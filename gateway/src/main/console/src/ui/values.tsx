@@ -3,12 +3,12 @@ import { CircleCheck, CircleDashed, CircleX, TriangleAlert } from "lucide-react"
 import type { ReactNode } from "react";
 import { exactTime, type Moment, relativeTime } from "../language/format";
 
-const TAIL = 10;
+const TAIL = 8;
 
 /** A user's text on one line. A long one is cut in the middle, so that its ending stays visible. */
 export function Name({ children: name }: { children: string }) {
   const characters = [...name];
-  const cut = characters.length > 2 * TAIL ? characters.length - TAIL : characters.length;
+  const cut = characters.length > 20 ? characters.length - TAIL : characters.length;
   return (
     <bdi className="name" title={name}>
       <span>{characters.slice(0, cut).join("")}</span>

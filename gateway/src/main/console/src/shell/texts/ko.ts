@@ -31,7 +31,7 @@ export const ko: typeof en = {
   encryptionKeys: "암호화 키",
   verification: "검증",
   keys: "키",
-  people: "액세스",
+  people: "접근 관리",
   activity: "활동",
   dataProtection: "데이터 보호",
   backups: "메타데이터 백업",
