@@ -24,11 +24,15 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The pages that a link's recipient sees in a browser: a folder, the form for a password, and refusals. Programs never get them. Thread-safe. */
 record LinkPages(Brandings brandings, BucketLister lister) {
     private static final int PAGE = 1000;
+
+    /** These controls can show a name backwards, so that a program looks like a document. */
+    private static final Pattern REORDERING = Pattern.compile("[\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");
 
     /** Many programs accept HTML too. Only a browser that opens a page sends one of the other headers, and over plain HTTP only the first. */
     static boolean isFromBrowser(Visit visit) {
@@ -98,7 +102,10 @@ record LinkPages(Brandings brandings, BucketLister lister) {
         StringBuilder files = new StringBuilder();
         for (Entry<ObjectVersion> entry : entries) {
             String name = FolderListing.keyOf(entry).substring(folder.length());
-            String link = "<td><a href=\"" + Redirects.inFolder(name) + query + "\">";
+            // A browser would resolve such a name to another folder.
+            String link = LinkPath.hasDotSegment(name)
+                    ? "<td><a>"
+                    : "<td><a href=\"" + Redirects.inFolder(name) + query + "\">";
             if (!(entry instanceof Entry.Item<ObjectVersion>(ObjectVersion file))) {
                 String shown = text(name.substring(0, Math.max(1, name.length() - 1)));
                 folders.append("<tr class=\"folder\">%s%s%s</a><td><td>\n".formatted(link, LinkFrame.FOLDER, shown));
@@ -177,7 +184,7 @@ record LinkPages(Brandings brandings, BucketLister lister) {
     }
 
     private static String text(String name) {
-        return "<bdi>" + Html.escape(name) + "</bdi>";
+        return "<bdi>" + Html.escape(REORDERING.matcher(name).replaceAll("\ufffd")) + "</bdi>";
     }
 
     private static String time(long millis, String language) {

@@ -152,7 +152,7 @@ public final class FolderArchives {
                 hold(BYTES_PER_ARCHIVE);
             }
             if (paths.add(path)) {
-                hold(BYTES_PER_ENTRY + BYTES_PER_CHARACTER * path.length());
+                hold(BYTES_PER_ENTRY + BYTES_PER_CHARACTER * path.length() + ZipSink.extraField(path).length);
             }
             if (paths.size() > MAX_OBJECTS) {
                 throw new RequestException(

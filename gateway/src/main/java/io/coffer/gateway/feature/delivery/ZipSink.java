@@ -7,8 +7,11 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
+import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -18,6 +21,9 @@ import java.util.zip.ZipOutputStream;
  * so an archive that breaks off cannot be opened. Used by one thread.
  */
 final class ZipSink implements AutoCloseable {
+    private static final short UNICODE_PATH = 0x7075;
+    private static final byte[] NO_FIELD = {};
+
     private final ResponseSink target;
     private final Zip zip;
     private final byte[] piece = new byte[ResponseSink.COPIED_BYTES];
@@ -30,9 +36,29 @@ final class ZipSink implements AutoCloseable {
     void add(String name, long modifiedMillis, S3Response.Body body) throws IOException {
         ZipEntry entry = new ZipEntry(name);
         entry.setTime(modifiedMillis);
+        entry.setExtra(extraField(name));
         zip.putNextEntry(entry);
         body.writeTo(new Entry());
         zip.closeEntry();
+    }
+
+    /** Info-ZIP's Unicode Path field; empty for ASCII. Without an extra field, {@code unzip} ignores that a name is marked as UTF-8. */
+    static byte[] extraField(String name) {
+        byte[] utf8 = name.getBytes(StandardCharsets.UTF_8);
+        if (utf8.length == name.length()) {
+            return NO_FIELD;
+        }
+        CRC32 checksum = new CRC32();
+        checksum.update(utf8);
+        int length = 1 + Integer.BYTES + utf8.length;
+        return ByteBuffer.allocate(2 * Short.BYTES + length)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putShort(UNICODE_PATH)
+                .putShort((short) length)
+                .put((byte) 1)
+                .putInt((int) checksum.getValue())
+                .put(utf8)
+                .array();
     }
 
     void finish() throws IOException {

@@ -11,10 +11,12 @@ import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.metaserver.memory.Interceptor;
+import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +57,17 @@ final class LinkPagesTest extends DeliveryFixture {
                 get(link).text());
         policy("public");
         assertThat(browse("/missing?link=other").text()).startsWith("NoSuchKey: ");
+    }
+
+    @Test
+    void aNameCanNeitherDisguiseItsEndingNorLeadOutOfTheFolder() {
+        put("a/invoice" + Character.toString(0x202e) + "fdp.exe", "x");
+        put("a/../up", "x");
+        put("a/.", "x");
+
+        assertThat(browse(link(FOLDER)).text())
+                .contains("invoice\ufffdfdp.exe", "<bdi>..</bdi>")
+                .doesNotContain("href=\"./.\"", "href=\"./../\"");
     }
 
     @Test
@@ -133,6 +146,17 @@ final class LinkPagesTest extends DeliveryFixture {
         has(visit("HEAD", HOST, link), 200, "");
         says(get(link.replace("/a/", "/")), 403, "does not cover");
         says(get(link("'prefix':'a/'") + "?download=zip"), 404, "NoSuchKey");
+    }
+
+    @Test
+    void anArchiveRepeatsANameOutsideAsciiInTheFieldThatUnzipReads() throws Exception {
+        put("a/ö", "x");
+
+        try (var zip = new ZipInputStream(
+                new ByteArrayInputStream(get(link(FOLDER) + "?download=zip").bytes()))) {
+            assertThat(zip.getNextEntry().getExtra()).isNull();
+            assertThat(zip.getNextEntry().getExtra()).asHexString().isEqualTo("7570070001CB800C83C3B6");
+        }
     }
 
     @ParameterizedTest
