@@ -1,27 +1,58 @@
 import { admin } from "../api/admin";
 import { isRefusal, Refusal } from "../api/http";
 import { bytes } from "../language/format";
+import { sleep } from "./request";
 import { t } from "./texts";
-import type { Upload } from "./upload";
+import type { Batch, Upload } from "./upload";
+
+const WAIT_MILLIS = 250;
 
 /** The uploads that were promised room, which the store does not count until they have sent their bytes. */
 const admitted = new Set<Upload>();
 
-/** Throws if the quotas leave too little room. If the room is unknown, the store decides on the way. */
-export async function requireRoom(upload: Upload, mayFreeRoom?: () => Promise<boolean>) {
-  const { batch, size } = upload;
-  if (batch.unlimited) return;
+function admittedBeside(upload: Upload): Upload[] {
+  for (const other of admitted) if (other.status !== "running") admitted.delete(other);
+  return [...admitted].filter((other) => other.batch.bucket === upload.batch.bucket);
+}
+
+async function lookUp(batch: Batch) {
   const query = { prefix: batch.bucket, limit: 1, usage: true };
   const listed = await admin.GET("/v1/own-buckets", { params: { query } }).catch(() => undefined);
-  let room = listed?.data?.items.find(({ name }) => name === batch.bucket)?.roomBytes ?? Number.POSITIVE_INFINITY;
+  const bucket = listed?.data?.items.find(({ name }) => name === batch.bucket);
+  const room = bucket?.roomBytes ?? Number.POSITIVE_INFINITY;
   batch.unlimited = listed && !Number.isFinite(room);
-  for (const other of admitted) {
-    if (other === upload || other.status !== "running") admitted.delete(other);
-    else if (other.batch.bucket === batch.bucket) room -= other.size - other.sent;
+  return { room, keepsReplaced: Boolean(bucket?.status?.versioned || bucket?.status?.windowSeconds) };
+}
+
+/**
+ * Throws if the quotas leave too little room. If the room is unknown, the store decides on the way.
+ * A file that fits only "in place" of the one that it replaces must be sent in one request, because parts need room beside it.
+ */
+export async function requireRoom(
+  upload: Upload,
+  replacedBytes: () => Promise<number>,
+  signal: AbortSignal,
+): Promise<"beside" | "in place"> {
+  admitted.delete(upload);
+  if (upload.batch.unlimited) return "beside";
+  const earlier = admittedBeside(upload);
+  const { room, keepsReplaced } = await lookUp(upload.batch);
+  const unpromised = () => admittedBeside(upload).reduce((rest, other) => rest - (other.size - other.sent), room);
+  const freed = upload.size > unpromised() && !keepsReplaced ? await replacedBytes() : 0;
+  const left = unpromised() + freed;
+  if (upload.size <= left) {
+    admitted.add(upload);
+    return freed > 0 ? "in place" : "beside";
   }
-  if (size > room && !(await mayFreeRoom?.()))
-    throw new Error(`${t.doesNotFit(bytes(size), bytes(Math.max(0, room)))} ${t.makeRoom}`);
-  if (!mayFreeRoom) admitted.add(upload);
+  // A replacement frees room when it ends, which may also have happened during the look-up.
+  const replacing = [...earlier, ...admittedBeside(upload)].filter((other) => other.batch.existing === "replace");
+  if (keepsReplaced || replacing.length === 0)
+    throw new Error(`${t.doesNotFit(bytes(upload.size), bytes(Math.max(0, left)))} ${t.makeRoom}`);
+  while (replacing.every((other) => other.status === "running" && admitted.has(other))) {
+    signal.throwIfAborted();
+    await sleep(WAIT_MILLIS);
+  }
+  return requireRoom(upload, replacedBytes, signal);
 }
 
 export function inPlainWords(error: unknown): unknown {

@@ -15,7 +15,8 @@ import type { Multipart, Upload } from "./upload";
 const MIB = 1024 ** 2;
 const USUAL_PART = 8 * MIB;
 const MAX_PARTS = 10_000;
-const MAX_SIZE = MAX_PARTS * 5120 * MIB;
+const MAX_REQUEST = 5120 * MIB;
+const MAX_SIZE = MAX_PARTS * MAX_REQUEST;
 
 /** Browsers open six connections to a host, and the pages need some of them. */
 export const PARALLEL = 4;
@@ -65,11 +66,19 @@ async function storedEtag(upload: Upload, signal: AbortSignal): Promise<string |
   }
 }
 
-const mayExist = (upload: Upload, signal: AbortSignal) =>
-  request(upload, { method: "HEAD" }, signal).then(
-    () => true,
-    (error) => !isRefusal(error) || error.status !== 404,
-  );
+/** The size of the object that one request with this file would replace. If the person may not read it, the store decides. */
+async function replacedBytes(upload: Upload, signal: AbortSignal): Promise<number> {
+  if (upload.size > MAX_REQUEST) return 0;
+  try {
+    return Number((await request(upload, { method: "HEAD" }, signal)).getResponseHeader("Content-Length"));
+  } catch (error) {
+    if (!isRefusal(error)) throw error;
+    return error.status !== 404 && upload.size <= USUAL_PART ? upload.size : 0;
+  }
+}
+
+const findRoom = (upload: Upload, signal: AbortSignal) =>
+  requireRoom(upload, () => replacedBytes(upload, signal), signal);
 
 /** Stores the file, unless its key is taken and may not be replaced. */
 export async function transfer(upload: Upload, signal: AbortSignal): Promise<"done" | "exists"> {
@@ -86,32 +95,41 @@ export async function transfer(upload: Upload, signal: AbortSignal): Promise<"do
   }
 }
 
+/** Identical content needs no question. It is also the result of an attempt whose answer was lost. */
+const outcome = (etag: string | undefined, digest: Uint8Array) =>
+  etag?.includes(bytesToHex(digest)) ? "done" : "exists";
+
 async function sendWhole(upload: Upload, signal: AbortSignal) {
   const digest = await md5Of(upload.file, signal);
-  // Identical content needs no question. It is also the result of an attempt whose answer was lost.
-  const outcome = (etag: string | undefined) => (etag?.includes(bytesToHex(digest)) ? "done" : "exists");
   const taken = upload.size > MIB && !mayReplace(upload) && (await storedEtag(upload, signal));
-  if (taken) return outcome(taken);
-  // The store refuses a small file as quickly as it tells the room, and it alone knows whether a replacement frees any.
-  if (upload.size > MIB) await requireRoom(upload, () => mayExist(upload, signal));
+  if (taken) return outcome(taken, digest);
+  // The store refuses a small file as quickly as it tells the room.
+  if (upload.size > MIB) await findRoom(upload, signal);
+  return put(upload, digest, signal);
+}
+
+async function put(upload: Upload, digest: Uint8Array, signal: AbortSignal) {
   const headers = { "Content-MD5": contentMd5(digest), "Content-Type": contentType(upload.file), ...condition(upload) };
   try {
     await request(upload, { method: "PUT", headers, body: upload.file }, signal);
     return "done";
   } catch (error) {
     if (!isRefusal(error, "PreconditionFailed")) throw error;
-    return outcome(await storedEtag(upload, signal));
+    return outcome(await storedEtag(upload, signal), digest);
   }
 }
 
 async function sendInParts(upload: Upload, signal: AbortSignal) {
   if (!upload.progress && !mayReplace(upload) && (await storedEtag(upload, signal))) return "exists";
+  if (!upload.progress && !(await earlierUpload(upload)) && (await findRoom(upload, signal)) === "in place")
+    return inSlot(async () => put(upload, await md5Of(upload.file, signal), signal));
   try {
     await sendAndComplete(upload, signal);
   } catch (error) {
     // A lifecycle rule or another client has ended or changed the upload.
     if (!isRefusal(error, "NoSuchUpload", "InvalidPart", "ConditionalRequestConflict")) throw error;
     await discard(upload).catch(() => forget(upload));
+    await requireRoom(upload, async () => 0, signal);
     await sendAndComplete(upload, signal);
   }
   forget(upload);
@@ -119,16 +137,21 @@ async function sendInParts(upload: Upload, signal: AbortSignal) {
   return "done";
 }
 
-async function open(upload: Upload, count: number, signal: AbortSignal): Promise<Multipart> {
+/** The multipart upload that an earlier page began for a file of this size. One for another size is ended, which frees its room. */
+async function earlierUpload(upload: Upload): Promise<Multipart | undefined> {
   const earlier = recall(upload);
-  if (earlier?.size === upload.size) {
+  if (!earlier || earlier.size === upload.size) return earlier;
+  await abort(upload, earlier).catch(() => {});
+  forget(upload);
+}
+
+async function open(upload: Upload, count: number, signal: AbortSignal): Promise<Multipart> {
+  const earlier = await earlierUpload(upload);
+  if (earlier) {
     // Sending one part again proves that the upload is still open.
     delete earlier.parts[count];
     return earlier;
   }
-  if (earlier) await abort(upload, earlier).catch(() => {});
-  // Parts need room beside the file that they will replace.
-  await requireRoom(upload);
   const headers = { "Content-Type": contentType(upload.file) };
   const { responseText } = await request(upload, { method: "POST", query: { uploads: "" }, headers }, signal);
   const multipart = { id: text(parseXml(responseText), "UploadId"), size: upload.size, began: Date.now(), parts: {} };
@@ -148,8 +171,8 @@ async function sendAndComplete(upload: Upload, signal: AbortSignal) {
     const digest = contentMd5(await md5Of(body, signal));
     if (multipart.parts[number]?.md5 !== digest) {
       const headers = { "Content-MD5": digest };
-      const put = { method: "PUT", query: { ...query, partNumber: String(number) }, headers, body } as const;
-      const etag = (await request(upload, put, signal)).getResponseHeader("ETag") ?? "";
+      const call = { method: "PUT", query: { ...query, partNumber: String(number) }, headers, body } as const;
+      const etag = (await request(upload, call, signal)).getResponseHeader("ETag") ?? "";
       multipart.parts[number] = { md5: digest, etag };
       // The record grows with each part, so a long one is written less often.
       if (number < 500 || number % 20 === 0) remember(upload, multipart);

@@ -120,6 +120,56 @@ final class UploadsIT {
         }
     }
 
+    @Test
+    void largeReplacementsNeedOnlyTheRoomThatTheyAdd() throws Exception {
+        Path folder = Files.createDirectory(directory.resolve("disks"));
+        List<String> keys = List.of("disks/a.img", "disks/b.img");
+        for (String key : keys) {
+            store.s3().putObject(put -> put.bucket(bucket).key(key), RequestBody.fromBytes(new byte[14 << 20]));
+            randomFile(key, 9);
+        }
+        limitTo(28);
+        try (Console console = open()) {
+            choose(console, "Folder", folder);
+            console.button("Replace").click();
+            assertThat(console.text("2 files uploaded")).hasText("2 files uploaded");
+            for (String key : keys) {
+                assertStored(key, directory.resolve(key));
+            }
+
+            console.go("/buckets/" + bucket + "?prefix=disks/");
+            choose(console, "Files", randomFile("a.img", 20));
+            console.button("Replace").click();
+            assertThat(console.text("This file needs 20 MiB, but the quota leaves only 19 MiB."))
+                    .isVisible();
+        }
+    }
+
+    @Test
+    void aFileWaitsForTheRoomThatAReplacementFrees() throws Exception {
+        store.s3().putObject(put -> put.bucket(bucket).key("old.img"), RequestBody.fromBytes(new byte[20 << 20]));
+        limitTo(30);
+        try (Console console = open()) {
+            Page page = console.page();
+            List<Route> held = new ArrayList<>();
+            page.route(COMPLETION, route -> {
+                if (held.isEmpty()) {
+                    held.add(route);
+                } else {
+                    route.resume();
+                }
+            });
+            choose(console, "Files", randomFile("old.img", 9));
+            console.button("Replace").click();
+            page.waitForCondition(() -> !held.isEmpty());
+            Path added = randomFile("new.img", 12);
+            page.waitForResponse(Pattern.compile("own-buckets.*limit=1&"), () -> choose(console, "Files", added))
+                    .finished();
+            held.getFirst().resume();
+            assertThat(console.text("2 files uploaded")).hasText("2 files uploaded");
+        }
+    }
+
     private void limitTo(int mebibytes) {
         assertThat(store.admin("PUT", "/v1/buckets/" + bucket + "/quota")
                         .body("{\"bytes\":" + (mebibytes << 20) + "}")
