@@ -17,8 +17,8 @@ import { t } from "./texts";
 
 type Upload = Schema["UnfinishedUpload"];
 
-const HOUR = 3_600_000;
-const mayRun = ({ lastActive }: Upload) => !lastActive || Date.now() - Date.parse(lastActive) < HOUR;
+/** The store decides, because the browser's clock may be wrong and the list may be old. */
+const mayRun = ({ idle }: Upload) => !idle;
 
 const page = (bucket: string, after: string | undefined, signal: AbortSignal) =>
   answer(

@@ -25,7 +25,7 @@ export const de: typeof en = {
   removeAll: "Alle entfernen",
   removeOneText: (name: string) => `Dies löscht die hochgeladenen Teile von ${name}. Fertige Dateien bleiben.`,
   removeAllText:
-    "Dies löscht die Teile aller Uploads, die seit einer Stunde inaktiv sind. Sie lassen sich nicht fortsetzen. Fertige Dateien bleiben.",
+    "Dies löscht die Teile aller Uploads, die seit einem Tag inaktiv sind. Sie lassen sich nicht fortsetzen. Fertige Dateien bleiben.",
   alsoRunning: "Auch die entfernen, die vielleicht noch laufen",
   runningFails: "Ein Programm lädt vielleicht noch hoch. Es würde scheitern und müsste neu beginnen.",
   removedUploads: (number: number) => `${plural(number, "Upload", "Uploads")} entfernt.`,

@@ -24,7 +24,7 @@ export const en = {
   removeAll: "Remove all",
   removeOneText: (name: string) => `This deletes the uploaded parts of ${name}. Finished files stay.`,
   removeAllText:
-    "This deletes the parts of all uploads that have been idle for an hour. They cannot be resumed. Finished files stay.",
+    "This deletes the parts of all uploads that have been idle for a day. They cannot be resumed. Finished files stay.",
   alsoRunning: "Also remove those that may be running",
   runningFails: "A program may still be uploading. It would fail, and have to start again.",
   removedUploads: (number: number) => `Removed ${plural(number, "upload", "uploads")}.`,

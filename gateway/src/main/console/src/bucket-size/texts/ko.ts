@@ -24,8 +24,7 @@ export const ko: typeof en = {
   lastActive: "마지막 활동",
   removeAll: "모두 제거",
   removeOneText: (name: string) => `${name}의 업로드된 조각을 삭제합니다. 완료된 파일은 유지됩니다.`,
-  removeAllText:
-    "한 시간 이상 멈춘 모든 업로드의 조각을 삭제합니다. 이어서 올릴 수 없습니다. 완료된 파일은 유지됩니다.",
+  removeAllText: "하루 이상 멈춘 모든 업로드의 조각을 삭제합니다. 이어서 올릴 수 없습니다. 완료된 파일은 유지됩니다.",
   alsoRunning: "진행 중일 수 있는 업로드도 제거",
   runningFails: "프로그램이 아직 업로드 중일 수 있습니다. 그 경우 실패하며 처음부터 다시 시작해야 합니다.",
   removedUploads: (number: number) => `업로드 ${count(number)}개를 제거했습니다.`,

@@ -193,6 +193,8 @@ class BucketsConsoleIT {
             assertThat(console.go("/buckets").row(bucket)).containsText("Versioned");
             assertThat(console.row(bucket)).containsText("90%");
 
+            // The browser's clock must not decide which uploads are idle.
+            console.page().addInitScript("const now = Date.now; Date.now = () => now() + 2 * 86400000");
             console.go("/buckets/" + bucket + "/size").choose("a b.iso", "Remove");
             assertThat(console.text("A program may still be uploading.")).isVisible();
             console.button("Remove").click();

@@ -29,6 +29,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.object.BucketLister;
 import io.coffer.gateway.store.object.ObjectLookup;
 import io.coffer.gateway.store.object.ObjectService;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -40,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 final class SizeRoutes {
     /** Bounds the versions or parts that one call reads. */
     private static final int MAX_ROWS = 50_000;
+
+    /** A part counts only when it is complete, which can take hours, and some backup programs pause during the working day. */
+    private static final Duration IDLE = Duration.ofDays(1);
 
     private final AdminParts parts;
     private final NamedBuckets named;
@@ -73,7 +77,10 @@ final class SizeRoutes {
             Long bytes,
 
             @Meaning("The time of its latest part, or else its beginning; null if bytes is.") @Nullable
-            String lastActive) {}
+            String lastActive,
+
+            @Meaning("Whether lastActive is more than a day ago.")
+            boolean idle) {}
 
     SizeRoutes(AdminParts parts, AdminScopeCheck reach, ObjectService objects, DeliveryParts delivery) {
         this.parts = parts;
@@ -168,7 +175,8 @@ final class SizeRoutes {
                         upload.id().toString(),
                         Times.text(upload.initiatedMillis()),
                         shown ? sent.stream().mapToLong(ObjectPart::size).sum() : null,
-                        shown ? Times.text(active) : null));
+                        shown ? Times.text(active) : null,
+                        shown && parts.clock().millis() - active > IDLE.toMillis()));
                 read += sent.size();
                 cursor = upload.id() + "/" + upload.key();
             }
