@@ -47,18 +47,21 @@ export function Preview({ place, file }: Props) {
   const player = { ...shown, controls: true, preload: "metadata", "aria-label": t.preview };
   if (file.size === 0) return <Remark>{t.emptyFile}</Remark>;
   if (failed) return <Remark>{t.previewFailed}</Remark>;
-  if (type.startsWith("audio/")) return <audio {...player} />;
-  if (type.startsWith("video/")) return <video {...player} />;
-  if (TEXT_TYPES.test(type)) return <TextPreview place={place} file={file} />;
+  const isReadInPart = /^(audio|video)\//.test(type) || TEXT_TYPES.test(type);
   const isPicture = type.startsWith("image/") || PICTURE.test(place.key);
-  if (!isPicture && !(isPdf && navigator.pdfViewerEnabled)) return <Remark>{t.noPreview}</Remark>;
-  if (file.size > LOADED_UNASKED && !asked) {
+  if (!isReadInPart && !isPicture && !(isPdf && navigator.pdfViewerEnabled)) return <Remark>{t.noPreview}</Remark>;
+  // Another class may be in a remote tier, which charges for reads, or in an archive, which refuses them.
+  const isCold = (file.headers.get("x-amz-storage-class") ?? "STANDARD") !== "STANDARD";
+  if (!asked && (isCold || (!isReadInPart && file.size > LOADED_UNASKED))) {
     return (
       <Button variant="default" leftSection={<Eye />} onClick={() => setAsked(true)}>
         {t.loadPreview(bytes(file.size))}
       </Button>
     );
   }
+  if (type.startsWith("audio/")) return <audio {...player} />;
+  if (type.startsWith("video/")) return <video {...player} />;
+  if (TEXT_TYPES.test(type)) return <TextPreview place={place} file={file} />;
   return isPdf ? (
     <iframe className="explorer-preview" title={t.preview} src={`${objectUrl(place, ["pdf", "true"])}#navpanes=0`} />
   ) : (

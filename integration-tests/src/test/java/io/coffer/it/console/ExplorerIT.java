@@ -365,6 +365,23 @@ class ExplorerIT {
     }
 
     @Test
+    void aFileOfAColderClassIsPreviewedOnlyOnRequest() {
+        store.s3()
+                .putObject(
+                        put -> put.bucket(bucket).key("cold.txt").storageClass("STANDARD_IA"),
+                        RequestBody.fromString("from far away"));
+        try (Console console = CHROMIUM.signedIn(store)) {
+            List<String> urls = new ArrayList<>();
+            console.page().onRequest(request -> urls.add(request.url()));
+            console.go("/buckets/" + bucket).link("cold.txt").click();
+            assertThat(console.text("Load the preview")).isVisible();
+            assertThat(String.join(" ", urls)).doesNotContain("/object?");
+            console.text("Load the preview").click();
+            assertThat(console.text("from far away")).isVisible();
+        }
+    }
+
+    @Test
     void neitherALockedFileNorAReaderIsOfferedARefusedAction() {
         enableVersioning();
         store.s3()
