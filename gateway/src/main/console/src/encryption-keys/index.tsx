@@ -47,6 +47,14 @@ export default function EncryptionKeys() {
           <Snippet label={t.noRootKey} text="(umask 077; set -C; openssl rand -base64 32 > root.key)" />
         </Warning>
       )}
+      {rootKeyConfigured && keys.data?.needsRewrap && (
+        <Warning title={t.earlierRootKey}>
+          <Text size="sm" mb="xs">
+            {t.earlierRootKeyText}
+          </Text>
+          <Snippet label={t.earlierRootKey} text="coffer admin kms rewrap" />
+        </Warning>
+      )}
       {items.map((key) => {
         const stopped = rewrapOf(key, "stopped");
         return stopped && <Warning key={key.keyId}>{t.stopped(nameOf(key), stopped.reason)}</Warning>;

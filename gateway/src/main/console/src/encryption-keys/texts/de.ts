@@ -40,6 +40,9 @@ export const de: typeof en = {
   ownRootKey: "Der Speicher nutzt einen, der bei seinen Daten liegt. Das schützt gestohlene Platten nicht.",
   setRootKey:
     "Erstellen Sie einen mit diesem Befehl, tragen Sie dieselbe Datei auf jedem Gateway als encryption.root-key-file ein und starten Sie die Gateways neu. Bewahren Sie anderswo eine Kopie auf: Ohne ihn sind verschlüsselte Objekte verloren.",
+  earlierRootKey: "Einige Schlüssel hängen noch von einem anderen Root-Schlüssel ab",
+  earlierRootKeyText:
+    "Bewahren Sie ihn vorerst auf. Wenn er bei den Daten des Speichers liegt, sind gestohlene Platten noch nicht geschützt. Führen Sie diesen Befehl aus, sobald jedes Gateway den neuen Root-Schlüssel hat.",
   scopes: {
     "": "Gewählte Konten",
     "every-account": "Jedes Konto",

@@ -37,6 +37,9 @@ export const en = {
   ownRootKey: "The store uses one that it keeps beside its data, which does not protect stolen disks.",
   setRootKey:
     "Create one with this command, set encryption.root-key-file to the same file on every gateway, and restart them. Keep a copy elsewhere: without it, encrypted objects are lost.",
+  earlierRootKey: "Some keys still depend on another root key",
+  earlierRootKeyText:
+    "Keep that root key for now. If the store kept it beside its data, stolen disks are not protected yet. When every gateway has the new root key, run this command.",
   scopes: {
     "": "Chosen accounts",
     "every-account": "Every account",

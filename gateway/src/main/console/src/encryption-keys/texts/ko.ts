@@ -39,6 +39,9 @@ export const ko: typeof en = {
   ownRootKey: "저장소가 데이터 옆에 보관한 키를 사용하므로 도난당한 디스크는 보호되지 않습니다.",
   setRootKey:
     "이 명령으로 키를 만들고 모든 게이트웨이의 encryption.root-key-file에 같은 파일을 지정한 뒤 재시작하세요. 사본을 다른 곳에 보관하세요. 키를 잃으면 암호화된 객체도 잃습니다.",
+  earlierRootKey: "일부 키가 아직 다른 루트 키에 의존합니다",
+  earlierRootKeyText:
+    "그 루트 키를 당분간 보관하세요. 저장소가 데이터 옆에 보관한 키라면 도난당한 디스크는 아직 보호되지 않습니다. 모든 게이트웨이에 새 루트 키를 설정한 뒤 이 명령을 실행하세요.",
   scopes: {
     "": "선택한 계정",
     "every-account": "모든 계정",

@@ -64,6 +64,14 @@ public final class KeyStore {
         return isOffered() && roots.given();
     }
 
+    /** Whether another root key than the current one wraps a version of this key. */
+    public boolean needsRewrap(MasterKey key) {
+        return isOffered()
+                && key.versions().stream()
+                        .anyMatch(version ->
+                                !version.root().equals(roots.keys().getFirst().name()));
+    }
+
     // Use
 
     /** The key that a request names, by its id, its alias, or the ARN of either. KMS.NotFoundException, KMS.DisabledException. */

@@ -201,7 +201,9 @@ class KeyStoreTest {
         assertThat(both.wrapping(name(key), ""))
                 .as("the one before still unwraps")
                 .isNotNull();
+        assertThat(both.keys()).allMatch(both::needsRewrap);
         assertThat(both.rewrap()).isEqualTo(2);
+        assertThat(both.keys()).noneMatch(both::needsRewrap);
         assertThat(both.keys().getFirst().versions())
                 .extracting(MasterKey.Version::root)
                 .containsOnly(second.name());

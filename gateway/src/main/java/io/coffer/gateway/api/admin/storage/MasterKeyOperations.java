@@ -144,7 +144,10 @@ final class MasterKeyOperations {
             boolean hasRootKey,
 
             @Meaning("Whether an operator has set it. A single node otherwise keeps one beside its data.")
-            boolean rootKeyConfigured) {}
+            boolean rootKeyConfigured,
+
+            @Meaning("Whether another root key than the node's current one still wraps a key.")
+            boolean needsRewrap) {}
 
     MasterKeys list(AdminRequest request) throws RefusedException, RequestException {
         List<MasterKey> all = keys.keys();
@@ -153,7 +156,8 @@ final class MasterKeyOperations {
                 all.stream().map(key -> ListedMasterKey.of(key, known)).toList(),
                 null,
                 keys.isOffered(),
-                keys.encryptsByDefault());
+                keys.encryptsByDefault(),
+                all.stream().anyMatch(keys::needsRewrap));
     }
 
     private static Stream<AccountId> accounts(MasterKey key) {
