@@ -85,7 +85,8 @@ public final class BackupShelf implements AutoCloseable {
             }
             StoredBackup result = results.getOrDefault(backup.id(), backup);
             // Backups share files, so the verification of another one may have found damage since.
-            items.add(backup.state() == State.DAMAGED && result.state() == State.VERIFIED ? backup : result);
+            boolean outdated = result.state() == State.VERIFIED || result.state() == State.UNCHECKED;
+            items.add(backup.state() == State.DAMAGED && outdated ? backup : result);
         }
         return new StoredBackups(items, reading, listed.problem());
     }

@@ -81,13 +81,20 @@ final class KeysAndVerificationConsoleIT {
         console.go("/backups").row("Not verified").getByRole(AriaRole.BUTTON).click();
         assertThat(console.page().getByText(Pattern.compile("^Verified$"))).isVisible();
         console.assertAccessible();
-        assertThat(store.admin("POST", "/v1/backups/other/verify").send().text())
-                .contains("NoSuchBackup");
+        Awaitility.await().until(() -> verifyAnother(store).contains("NoSuchBackup"));
 
         for (File piece : target.resolve("pieces").toFile().listFiles()) {
             Files.writeString(piece.toPath(), "rot");
         }
         console.row("Verified").getByRole(AriaRole.BUTTON).click();
         assertThat(console.row("Damaged")).isVisible();
+
+        Files.move(target, target.resolveSibling("unmounted"));
+        console.row("Damaged").getByRole(AriaRole.BUTTON).click();
+        Awaitility.await().until(() -> verifyAnother(store).contains("the backups cannot be listed"));
+    }
+
+    private static String verifyAnother(Store store) {
+        return store.admin("POST", "/v1/backups/other/verify").send().text();
     }
 }

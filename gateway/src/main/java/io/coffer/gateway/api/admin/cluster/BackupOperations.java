@@ -148,14 +148,25 @@ final class BackupOperations {
     StoredBackups.StoredBackup verify(AdminRequest request)
             throws AdminException, RefusedException, RequestException, BackupException {
         String id = request.path("backup");
-        StoredBackups.StoredBackup backup = askWriter(id).items().stream()
+        StoredBackups list = askWriter(id);
+        StoredBackups.StoredBackup backup = list.items().stream()
                 .filter(one -> one.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new AdminException(404, "NoSuchBackup", "the list has no backup '" + id + "'"));
+                .orElseThrow(() -> unlisted(list, id));
         if (backup.state() != StoredBackups.State.VERIFYING) {
             throw new AdminException(409, "VerificationRunning", "another backup is being verified: wait for it");
         }
         return backup;
+    }
+
+    /** Only a list that was read, and is not being read again, proves that a backup does not exist. */
+    private static AdminException unlisted(StoredBackups list, String id) {
+        if (list.reading()) {
+            return new AdminException(503, "ServiceUnavailable", "the list of backups is being read: try again");
+        }
+        return list.problem().isEmpty()
+                ? new AdminException(404, "NoSuchBackup", "the list has no backup '" + id + "'")
+                : new AdminException(503, "ServiceUnavailable", "the backups cannot be listed: " + list.problem());
     }
 
     ListedSchedule getSchedule(AdminRequest request) throws AdminException, BackupException {
