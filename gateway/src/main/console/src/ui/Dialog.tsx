@@ -13,13 +13,18 @@ interface DialogProps {
   children?: ReactNode;
 }
 
+/** A dialog that takes the place of another returns the focus to the opener of the first. */
+let firstOpener: Element | null = null;
+
 /** A modal dialog that is open while it is rendered. Afterwards the focus returns to the element that opened it. */
 export function Dialog({ title, onClose, size = "md", children }: DialogProps) {
-  const [opener] = useState(() => {
+  const [openers] = useState(() => {
     const menu = document.activeElement?.closest("[role=menu]")?.getAttribute("aria-labelledby");
-    return menu ? document.getElementById(menu) : document.activeElement;
+    const opener = menu ? document.getElementById(menu) : document.activeElement;
+    if (!document.querySelector("[role=dialog]")) firstOpener = opener;
+    return [opener, firstOpener] as (HTMLElement | null)[];
   });
-  useEffect(() => () => (opener instanceof HTMLElement ? opener.focus() : undefined), [opener]);
+  useEffect(() => () => openers.find((opener) => opener?.isConnected && opener !== document.body)?.focus(), [openers]);
   return (
     <Modal
       opened

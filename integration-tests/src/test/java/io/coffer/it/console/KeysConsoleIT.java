@@ -49,6 +49,7 @@ final class KeysConsoleIT {
             console.assertAccessible();
             console.button("Create").click();
             console.button("Done").click();
+            assertThat(console.button("Create key")).isFocused();
             console.go("/keys");
             assertThat(console.row("Proxmox Backup Server")).containsText(bucket);
             assertThat(console.row("camera")).containsText("Read and write" + bucket);
