@@ -63,8 +63,7 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
             !!quotaBytes && [t.quota, exactSize(quotaBytes)],
           ]}
         />
-        {locks && <Text>{t.lockText}</Text>}
-        <Lines program={program} lines={ready.lines} />
+        <Lines program={program} lines={ready.lines} warnings={ready.warnings} />
       </ShownOnce>
     );
   }

@@ -90,7 +90,7 @@ export function ClientLines({ pair = PLACEHOLDER, bucket }: { pair?: KeyPair; bu
   );
 }
 
-export function Lines({ program, lines }: { program: string; lines: string[] }) {
+export function Lines({ program, lines, warnings }: { program: string; lines: string[]; warnings?: string[] }) {
   const hint = {
     restic: t.restic,
     veeam: t.veeam,
@@ -102,7 +102,7 @@ export function Lines({ program, lines }: { program: string; lines: string[] }) 
   return (
     <Stack gap="xs">
       {hint && <Text c="dimmed">{hint}</Text>}
-      <NeedsHttps program={program} />
+      {warnings?.map((warning) => <Warning key={warning}>{warning}</Warning>) ?? <NeedsHttps program={program} />}
       <Snippet label={PROGRAMS[program] ?? program} text={lines.join("\n")} />
     </Stack>
   );

@@ -21,6 +21,23 @@ final class KeysConsoleIT {
     static final Chromium CHROMIUM = new Chromium();
 
     @Test
+    void aBackupTargetShowsTheWarningsOfTheServer(Store store) {
+        String bucket = store.newBucket();
+        store.s3()
+                .putBucketVersioning(request ->
+                        request.bucket(bucket).versioningConfiguration(versioning -> versioning.status("Enabled")));
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets?do=backup-target")) {
+            console.field("Bucket name").fill(bucket);
+            console.page()
+                    .getByRole(AriaRole.DIALOG)
+                    .getByRole(AriaRole.CHECKBOX)
+                    .check();
+            console.button("Set up").click();
+            assertThat(console.page().getByRole(AriaRole.DIALOG)).containsText("pruned backups take space");
+        }
+    }
+
+    @Test
     void aBackupTargetAndAKeyForItsBucketAreListedWithTheirReach(Store store) {
         String bucket = store.freshName();
         try (Store account = store.newAccount();

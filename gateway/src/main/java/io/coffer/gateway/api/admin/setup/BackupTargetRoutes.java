@@ -328,7 +328,9 @@ public record BackupTargetRoutes(
                 id,
                 secret,
                 ProgramLines.of(program, address, bucket.region(), bucket.name(), id, secret),
-                fitness.warnings(program, bucket, address));
+                fitness.warnings(program, bucket, address).stream()
+                        .map(request.language()::sentences)
+                        .toList());
     }
 
     private static AdminException halfway(AdminException e, List<String> done) {
