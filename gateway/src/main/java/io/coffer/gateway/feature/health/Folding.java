@@ -374,6 +374,11 @@ final class Folding {
         List<Fault> faults = new ArrayList<>(which(this::stopsMetaserver));
         if (hardware.replaced.stream().anyMatch(node -> node.role() == Node.Role.METASERVER)) {
             faults.add(rebuilding);
+        } else if (faults.isEmpty() && isShortByDrain()) {
+            Fault drained = own(alarm);
+            drained.problem = "A drained metaserver has no successor.";
+            drained.remedy = "Add a host, or end the drain.";
+            faults.add(drained);
         } else if (faults.isEmpty()
                 || map.groups().values().stream()
                         .flatMap(group -> group.behind().stream())
@@ -387,6 +392,15 @@ final class Folding {
             return faults.isEmpty() ? List.of(catchUp) : faults;
         }
         return faults;
+    }
+
+    /** Whether a drain leaves fewer metaservers than a group should have. */
+    private boolean isShortByDrain() {
+        List<Node> metaservers = map.nodes().values().stream()
+                .filter(node -> node.role() == Node.Role.METASERVER)
+                .toList();
+        return metaservers.stream().filter(node -> !node.draining()).count()
+                < Math.min(found.groupSize(), metaservers.size());
     }
 
     private boolean stopsMetaserver(Fault fault) {

@@ -157,6 +157,15 @@ final class CausesTest extends AdminFixture {
     }
 
     @Test
+    void aDrainedMetaserverWithoutASuccessorIsNotSaidToCatchUp() {
+        nodes.replaceAll(node -> node.withDraining(node.id().equals(voters.getLast())));
+        voters.removeLast();
+        JsonNode report = expect("WARNING METADATA_DEGRADED metadata group 0");
+        assertThat(report.get("summary").asString()).startsWith("A drained metaserver has no successor");
+        assertThat(remedy(report)).isEqualTo("Add a host, or end the drain.");
+    }
+
+    @Test
     void aDeadHostIsOneAlarmThatPromisesARebuildOnlyIfThereIsAPlace() throws Exception {
         NamedValue.ofText(metadata, ValueNames.LOST_AFTER).update(_ -> "600");
         stop(3);
