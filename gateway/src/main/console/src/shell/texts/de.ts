@@ -48,6 +48,7 @@ export const de: typeof en = {
   search: "Suchen oder springen",
   navigation: "Navigation",
   skipToContent: "Zum Inhalt springen",
+  waitingForStore: "Warten auf die Antwort des Speichers …",
   noSuchPage: "Diese Seite ist nicht verfügbar",
   noSuchPageText: "Die Adresse ist falsch, oder Ihnen fehlt die Berechtigung für diese Seite.",
   appearance: "Darstellung",

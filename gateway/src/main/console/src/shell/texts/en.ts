@@ -46,6 +46,7 @@ export const en = {
   search: "Search or jump to",
   navigation: "Navigation",
   skipToContent: "Skip to content",
+  waitingForStore: "Waiting for the store to answer…",
   noSuchPage: "This page is not available",
   noSuchPageText: "The address is wrong, or you lack the permission for this page.",
   appearance: "Appearance",

@@ -48,6 +48,7 @@ export const ko: typeof en = {
   search: "검색 또는 이동",
   navigation: "탐색",
   skipToContent: "본문으로 건너뛰기",
+  waitingForStore: "스토어의 응답을 기다리는 중…",
   noSuchPage: "이 페이지를 사용할 수 없습니다",
   noSuchPageText: "주소가 잘못되었거나 이 페이지에 대한 권한이 없습니다.",
   appearance: "화면 모드",

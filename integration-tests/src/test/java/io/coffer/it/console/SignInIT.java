@@ -18,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -66,6 +67,33 @@ final class SignInIT {
     void onlyTheListedAddressesReadTheMetrics() throws Exception {
         assertThat(statusOfMetrics("127.0.0.1")).isEqualTo(403);
         assertThat(statusOfMetrics("127.0.0.2")).isEqualTo(200);
+    }
+
+    @Test
+    void aPageThatIsOpenedDuringAnOutageNamesItAndContinuesByItself() {
+        try (Console console = CHROMIUM.open(store.admin())) {
+            Page page = console.signIn(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)
+                    .page();
+            List<Route> hanging = new ArrayList<>();
+            page.route("**/v1/session", hanging::add);
+            page.navigate(store.admin().toString());
+            assertThat(console.text("Waiting for the store")).isVisible();
+            Route.FulfillOptions outage =
+                    new Route.FulfillOptions().setStatus(503).setBody("""
+                    {"error": {"code": "ServiceUnavailable", "message": "the metadata cannot be reached"}}""");
+            hanging.getFirst().fulfill(outage);
+            assertThat(console.text("The metadata cannot be reached")).isVisible();
+
+            // The first try and both of its retries fail.
+            for (int tries = 2; tries <= 3; tries++) {
+                int expected = tries;
+                page.waitForCondition(() -> hanging.size() >= expected);
+                assertThat(console.text("The metadata cannot be reached")).isVisible();
+                hanging.get(expected - 1).fulfill(outage);
+            }
+            page.unroute("**/v1/session");
+            assertThat(console.link("Hardware")).isVisible();
+        }
     }
 
     private static int statusOfMetrics(String from) throws Exception {
