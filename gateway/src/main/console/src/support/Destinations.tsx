@@ -4,7 +4,9 @@ import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { Omissions } from "../audit/Omissions";
 import { useSession } from "../session/useSession";
-import { textColumn, timeColumn } from "../ui/columns";
+import { isFixed, SettingsDialog, subjectOf } from "../system/SettingsDialog";
+import { sentenceColumn, textColumn, timeColumn } from "../ui/columns";
+import { useDialog } from "../ui/Dialog";
 import { ListSection } from "../ui/ListSection";
 import { act } from "../ui/notices";
 import { t } from "./texts";
@@ -17,16 +19,34 @@ async function sendTest() {
 
 export function Destinations() {
   const query = useAdmin("get", "/v1/alarm-destinations");
+  const sections = useAdmin("get", "/v1/config/sections").data?.items ?? [];
+  const [dialog, open] = useDialog();
   const { may } = useSession();
   const [busy, setBusy] = useState(false);
   const test = () => {
     setBusy(true);
     void act(sendTest, t.testSent).finally(() => setBusy(false));
   };
-  const actions = may("TestAlarmDestinations") && Boolean(query.data?.items.length) && (
-    <Button variant="default" size="xs" loading={busy} onClick={test}>
-      {t.sendTest}
-    </Button>
+  const actions = (
+    <>
+      {sections
+        .filter((section) => may("ChangeConfig") && section.name.startsWith("alarms.") && !isFixed(section))
+        .map((section) => (
+          <Button
+            key={section.name}
+            variant="default"
+            size="xs"
+            onClick={() => open((close) => <SettingsDialog section={section} onClose={close} />)}
+          >
+            {subjectOf(section)}
+          </Button>
+        ))}
+      {may("TestAlarmDestinations") && Boolean(query.data?.items.length) && (
+        <Button variant="default" size="xs" loading={busy} onClick={test}>
+          {t.sendTest}
+        </Button>
+      )}
+    </>
   );
   return (
     <ListSection<Schema["AlarmDestination"]>
@@ -35,15 +55,16 @@ export function Destinations() {
       actions={actions}
       rows={rowsOf(query, (list) => list.items)}
       rowKey={({ node, destination }) => `${node} ${destination}`}
-      empty={`${t.noDestinations}. ${t.noDestinationsText}`}
+      empty={t.noDestinations}
       columns={[
         textColumn(t.destination, ({ destination, address }) => `${destination}: ${address}`),
         textColumn(t.node, (row) => row.node, { wideOnly: true }),
         timeColumn(t.lastSent, (row) => row.lastSent, { width: 150 }),
-        textColumn(t.failure, (row) => row.failure),
+        sentenceColumn(t.failure, (row) => row.failure),
       ]}
     >
       <Omissions omissions={query.data?.omissions ?? []} />
+      {dialog}
     </ListSection>
   );
 }

@@ -1,19 +1,31 @@
-import { Alert, Button, Stack } from "@mantine/core";
+import { Alert, Button, Stack, Text } from "@mantine/core";
 import { type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { useSession } from "../session/useSession";
-import { textColumn } from "../ui/columns";
+import { sentenceColumn, textColumn } from "../ui/columns";
 import { useDialog } from "../ui/Dialog";
 import { ListSection } from "../ui/ListSection";
 import { common } from "../ui/texts";
-import { isPattern, SettingsDialog } from "./SettingsDialog";
+import { State } from "../ui/values";
+import { isFixed, isPattern, SettingsDialog, subjectOf } from "./SettingsDialog";
 import { t } from "./texts";
 
 function stateOf({ fixedOn, closedOn, fields }: Schema["ConfigSection"]): string {
   if (fixedOn.length > 0) return t.fixedOn(fixedOn.join(", "));
   if (closedOn.length > 0) return t.closedOn(closedOn.join(", "));
-  return fields.some(({ stored }) => stored) ? t.sources.CLUSTER : t.sources.DEFAULT;
+  return fields.some(({ stored }) => stored) ? t.configured : t.sources.DEFAULT;
 }
+
+const STATE = sentenceColumn(t.state, stateOf, {
+  cell: (row) =>
+    stateOf(row) === t.configured ? (
+      <State tone="good">{t.configured}</State>
+    ) : (
+      <Text size="sm" c="dimmed" className="wraps" style={{ whiteSpace: "normal" }}>
+        {stateOf(row)}
+      </Text>
+    ),
+});
 
 function sourceOf({ source, fixed, differs }: Schema["SettingInEffect"]): string {
   return [t.sources[source], fixed && t.fixed, differs && t.differs].filter(Boolean).join(", ");
@@ -32,7 +44,7 @@ export function Settings() {
         variant="default"
         size="xs"
         aria-label={`${label}: ${section.name}`}
-        disabled={section.fixedOn.length + section.closedOn.length > 0}
+        disabled={isFixed(section)}
         onClick={() => open((close) => <SettingsDialog section={section} onClose={close} />)}
       >
         {label}
@@ -51,12 +63,13 @@ export function Settings() {
         rowKey={({ name }) => name}
         empty={t.noSettingsText}
         columns={[
-          textColumn(t.section, (row) => row.name),
-          textColumn(t.source, (section) => stateOf(section)),
+          sentenceColumn(t.purpose, subjectOf),
+          textColumn(t.section, (row) => row.name, { wideOnly: true }),
+          STATE,
           {
             title: common.actions,
             header: null,
-            width: 130,
+            width: 120,
             alignRight: true,
             cell: (section) => may("ChangeConfig") && button(section),
           },

@@ -15,10 +15,24 @@ const ANY_ITEM = "NAME";
 /** Whether the section stands for a new item of a list, such as an OpenID provider. */
 export const isPattern = ({ name }: Schema["ConfigSection"]) => name.endsWith(`.${ANY_ITEM}`);
 
+/** The purpose of a section in words. The items of a list share that of the list. */
+export function subjectOf({ name }: Schema["ConfigSection"]): string {
+  const subjects: Record<string, string> = t.subjects;
+  return subjects[name.split(".", 2).join(".")] ?? name;
+}
+
+/** Whether a host's own configuration keeps the cluster from setting the section. */
+export const isFixed = ({ fixedOn, closedOn }: Schema["ConfigSection"]) => fixedOn.length + closedOn.length > 0;
+
 const present = (field: Field) => (field.stored ? field.value : field.defaultValue);
 
-function FieldInput({ field, value, onChange }: { field: Field; value: string; onChange: (value: string) => void }) {
-  const texts = { label: field.name, description: <span lang="en">{field.meaning}</span> };
+function FieldInput(props: { field: Field; first: boolean; value: string; onChange: (value: string) => void }) {
+  const { field, first, value, onChange } = props;
+  const texts = {
+    label: field.name,
+    description: <span lang="en">{field.meaning}</span>,
+    "data-autofocus": first || undefined,
+  };
   switch (field.kind) {
     case "FLAG":
       return (
@@ -71,7 +85,7 @@ export function SettingsDialog({ section, onClose }: { section: Schema["ConfigSe
   };
   return (
     <FormDialog
-      title={section.name}
+      title={subjectOf(section)}
       size="lg"
       submit={removing ? common.remove : t.testAndSave}
       destructive={removing}
@@ -89,10 +103,11 @@ export function SettingsDialog({ section, onClose }: { section: Schema["ConfigSe
         <TextInput label={common.name} description={t.itemNameHint} {...form.text("item")} data-autofocus />
       )}
       {!removing &&
-        section.fields.map((field) => (
+        section.fields.map((field, at) => (
           <FieldInput
             key={field.name}
             field={field}
+            first={at === 0}
             value={entered(field)}
             onChange={(value) => setTyped({ ...typed, [field.name]: value })}
           />

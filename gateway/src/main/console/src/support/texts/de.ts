@@ -2,9 +2,8 @@ import type { en } from "./en";
 
 export const de: typeof en = {
   destinations: "Alarmmeldungen",
-  destinationsText: "Die Ziele, die von Beginn und Ende der Alarme erfahren.",
-  noDestinations: "Keine Ziele",
-  noDestinationsText: "Setzen Sie alarms.email oder alarms.webhook in der Konfiguration der Gateways.",
+  destinationsText: "Diese Ziele erhalten eine Nachricht, wenn ein Alarm beginnt und wenn er endet.",
+  noDestinations: "Es ist kein Ziel eingerichtet, daher erfährt niemand von einem Alarm.",
   sendTest: "Testnachricht senden",
   testSent: "Die Testnachricht wurde gesendet.",
   destination: "Ziel",

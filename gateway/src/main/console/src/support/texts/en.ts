@@ -1,8 +1,7 @@
 export const en = {
   destinations: "Alarm messages",
-  destinationsText: "The destinations that hear of the beginning and the end of alarms.",
-  noDestinations: "No destinations",
-  noDestinationsText: "Set alarms.email or alarms.webhook in the configuration of the gateways.",
+  destinationsText: "These destinations get a message when an alarm begins and when it ends.",
+  noDestinations: "No destination is set up, so nobody is told of an alarm.",
   sendTest: "Send a test message",
   testSent: "The test message was sent.",
   destination: "Destination",

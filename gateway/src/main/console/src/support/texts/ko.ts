@@ -2,9 +2,8 @@ import type { en } from "./en";
 
 export const ko: typeof en = {
   destinations: "알람 메시지",
-  destinationsText: "알람의 시작과 종료를 통지받는 대상입니다.",
-  noDestinations: "대상 없음",
-  noDestinationsText: "게이트웨이 설정에서 alarms.email 또는 alarms.webhook을 지정하세요.",
+  destinationsText: "경보가 시작되고 끝날 때 이 대상으로 메시지를 보냅니다.",
+  noDestinations: "설정된 대상이 없어 아무도 경보를 받지 못합니다.",
   sendTest: "테스트 메시지 보내기",
   testSent: "테스트 메시지를 보냈습니다.",
   destination: "대상",

@@ -36,13 +36,17 @@ final class SettingsConsoleIT {
             console.signIn(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY).go("/system/settings");
             assertThat(console.button("Edit: audit.webhook")).isDisabled();
             console.assertAccessible();
-            console.button("Edit: alarms.webhook").click();
+            console.go("/system/monitoring").button("Alarms by webhook").click();
+            assertThat(console.field("url")).isFocused();
             console.field("url").fill(url + "/wrong");
             console.button("Test and save").click();
             assertThat(console.text("answers with status 404")).isVisible();
             console.assertAccessible();
             console.field("url").fill(url + "/right");
             console.button("Test and save").click();
+            assertThat(console.row("webhook: 127.0.0.1")).isVisible();
+            console.go("/system/settings");
+            assertThat(console.row("Alarms by webhook")).containsText("Set");
             assertThat(console.text(url + "/[hidden]")).isVisible();
 
             console.button("Edit: alarms.webhook").click();
