@@ -18,6 +18,7 @@ import { operationOf, senderOf, targetOf } from "./names";
 import { Omissions } from "./Omissions";
 import { Outcome, RecordDialog } from "./RecordDialog";
 import { t } from "./texts";
+import { useHardwareNames } from "./useHardwareNames";
 
 const PAGE_SIZE = 200;
 const shortTime = new Intl.DateTimeFormat(locale, {
@@ -61,6 +62,7 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
     const id = (index: number) => `${after?.slice(0, 20)} ${index}`;
     return { next: page.next, items: page.items.map((record, index) => ({ ...record, id: id(index) })) };
   });
+  const named = useHardwareNames();
   const wide = useMediaQuery("(min-width: 62em)");
   const filtered = Object.keys(filters).length > 0;
   return (
@@ -108,7 +110,7 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
             width: 220,
             wideOnly: true,
           }),
-          textColumn(t.target, (record) => targetOf(record, filters.target ?? filters.text ?? "")),
+          textColumn(t.target, (record) => named(record, targetOf(record, filters.target ?? filters.text ?? ""))),
           { title: t.outcome, width: 128, sortBy: (row) => row.outcome, cell: (row) => <Outcome record={row} /> },
         ]}
       />

@@ -100,7 +100,7 @@ function columns(kind: Kind, show: (request: Request) => void): Column<Request>[
     {
       title: audit.operation,
       sortBy: operationOf,
-      width: 140,
+      width: 176,
       cell: (request) => (
         <Anchor component="button" maw="100%" truncate onClick={() => show(request)}>
           {operationOf(request)}

@@ -31,7 +31,7 @@ export const de: typeof en = {
   time: "Zeit",
   sender: "Absender",
   anonymous: "Anonym",
-  claims: (name) => `${name} (ungeprüft)`,
+  claims: (name: string) => `Ungeprüft: ${name}`,
   operation: "Vorgang",
   target: "Ziel",
   andMore: (keys) => `+${keys}`,

@@ -28,7 +28,7 @@ export const en = {
   time: "Time",
   sender: "Sender",
   anonymous: "Anonymous",
-  claims: (name: string) => `${name} (unverified)`,
+  claims: (name: string) => `Unverified: ${name}`,
   operation: "Operation",
   target: "Target",
   andMore: (keys: number) => `+${keys}`,

@@ -30,7 +30,7 @@ export const ko: typeof en = {
   time: "시간",
   sender: "요청자",
   anonymous: "익명",
-  claims: (name) => `${name} (미확인)`,
+  claims: (name: string) => `미확인: ${name}`,
   operation: "작업",
   target: "대상",
   andMore: (keys) => `외 ${keys}개`,

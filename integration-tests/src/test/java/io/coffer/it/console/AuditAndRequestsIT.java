@@ -94,7 +94,7 @@ final class AuditAndRequestsIT {
                 Console console = CHROMIUM.signedIn(store)) {
             wrong.request("GET", "/" + bucket + "/report").send();
             assertThat(console.go("/requests/refused?text=" + bucket).row("/report"))
-                    .containsText(store.accessKey() + " (unverified)");
+                    .containsText("Unverified: " + store.accessKey());
             Awaitility.await()
                     .until(() -> store.admin("GET", "/v1/audit?operation=GetObject&target=" + bucket)
                             .send()
