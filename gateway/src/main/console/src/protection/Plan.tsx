@@ -32,6 +32,9 @@ export function Plan({ definition, brief }: { definition: Definition; brief?: bo
           plan.satisfied ? (
             <>
               <Figures plan={plan} />
+              {plan.losses?.some(({ domain, reads }) => domain === "disk" && reads === 0) && (
+                <Warning>{t.survivesNothing}</Warning>
+              )}
               {!brief && <Details plan={plan} />}
             </>
           ) : (
@@ -92,16 +95,18 @@ function Details({ plan }: { plan: Schema["Plan"] }) {
           </Table.Tr>
         </Table.Thead>
         <Table.Tbody>
-          {plan.losses?.map((loss) => (
-            <Table.Tr key={loss.domain}>
-              <Table.Td>{t.present(domainName(loss.domain), loss.present)}</Table.Td>
-              <Table.Td ta="right" title={t.limitedBy(loss.weakest)}>
-                {count(loss.reads)}
-              </Table.Td>
-              <Table.Td ta="right">{count(loss.writesAsCopies)}</Table.Td>
-              <Table.Td ta="right">{count(loss.rebuilds)}</Table.Td>
-            </Table.Tr>
-          ))}
+          {plan.losses
+            ?.filter(({ domain, present }) => present > 1 || domain === "disk")
+            .map((loss) => (
+              <Table.Tr key={loss.domain}>
+                <Table.Td>{t.present(domainName(loss.domain), loss.present)}</Table.Td>
+                <Table.Td ta="right" title={t.limitedBy(loss.weakest)}>
+                  {count(loss.reads)}
+                </Table.Td>
+                <Table.Td ta="right">{count(loss.writesAsCopies)}</Table.Td>
+                <Table.Td ta="right">{count(loss.rebuilds)}</Table.Td>
+              </Table.Tr>
+            ))}
         </Table.Tbody>
       </Table>
       <SiteLosses losses={plan.siteLosses ?? []} />

@@ -1,9 +1,11 @@
 import { NativeSelect, Text, TextInput } from "@mantine/core";
-import { admin } from "../api/admin";
+import { useState } from "react";
+import { admin, answer } from "../api/admin";
 import { shell } from "../ui/Command";
-import { FormDialog } from "../ui/Dialog";
+import { Dialog, FormDialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
 import { useForm } from "../ui/useForm";
+import { Warning } from "../ui/Warning";
 import { DefinitionFields } from "./DefinitionFields";
 import { type Definition, optionsOf } from "./definition";
 import { Plan } from "./Plan";
@@ -12,6 +14,19 @@ import { t } from "./texts";
 export function CreatePolicy({ planned, onClose }: { planned: Definition; onClose: () => void }) {
   const form = useForm({ name: "", definition: planned });
   const { name, definition } = form.values;
+  const [warning, setWarning] = useState("");
+  const create = async () => {
+    const created = await answer(admin.POST("/v1/protection/policies", { body: { name, ...definition } }));
+    if (created.warning) setWarning(created.warning);
+    else onClose();
+  };
+  if (warning) {
+    return (
+      <Dialog title={t.createdWithDrawbacks(name)} size="lg" onClose={onClose}>
+        <Warning>{warning}</Warning>
+      </Dialog>
+    );
+  }
   return (
     <FormDialog
       title={t.createPolicy}
@@ -19,7 +34,8 @@ export function CreatePolicy({ planned, onClose }: { planned: Definition; onClos
       submit={common.create}
       onClose={onClose}
       command={shell("coffer admin protection create", name || "NAME", optionsOf(definition))}
-      onSubmit={() => admin.POST("/v1/protection/policies", { body: { name, ...definition } })}
+      onSubmit={create}
+      onDone={() => {}}
     >
       <TextInput label={common.name} description={t.nameHint} required data-autofocus {...form.text("name")} />
       <DefinitionFields {...form.value("definition")} />

@@ -27,8 +27,9 @@ import { t } from "./texts";
 
 type Policy = Schema["ListedProtection"];
 
-function stateOf({ lacks, volumes, warning }: Policy): [Tone, string] {
+function stateOf({ lacks, volumes, warning, large, small }: Policy): [Tone, string] {
   if (lacks) return ["warning", t.lacksHardware];
+  if (overhead(large) === 1 || overhead(small) === 1) return ["warning", t.noRedundancy];
   return volumes > 0 ? [warning ? "warning" : "good", t.ready] : ["neutral", t.noVolumes];
 }
 

@@ -27,6 +27,8 @@ export const de: typeof en = {
   noPolicies: "Keine Richtlinien",
   state: "Zustand",
   ready: "Bereit",
+  survivesNothing: "Schon der Ausfall einer Platte kann Objekte unlesbar machen.",
+  noRedundancy: "Keine Redundanz",
   noVolumes: "Noch keine Volumes",
   lacksHardware: "Hardware fehlt",
   largeObjects: "Große Objekte",
@@ -35,6 +37,7 @@ export const de: typeof en = {
   showPlan: "Im Planer zeigen",
   makeDefault: "Als Standard verwenden",
   createPolicy: "Richtlinie anlegen",
+  createdWithDrawbacks: (name: string) => `Die Richtlinie ${name} wurde angelegt, hat aber Nachteile`,
   nameHint:
     "Buchstaben, Ziffern, Binde- und Unterstriche. Eine Richtlinie ist später nicht änderbar und belegt auf jeder Platte etwas Platz.",
   deleteTitle: (name) => `Richtlinie ${name} löschen`,

@@ -26,6 +26,8 @@ export const en = {
   noPolicies: "No policies",
   state: "State",
   ready: "Ready",
+  survivesNothing: "The failure of a single disk can make objects unreadable.",
+  noRedundancy: "No redundancy",
   noVolumes: "No volumes yet",
   lacksHardware: "Lacks hardware",
   largeObjects: "Large objects",
@@ -34,6 +36,7 @@ export const en = {
   showPlan: "Show in the planner",
   makeDefault: "Use as a default",
   createPolicy: "Create a policy",
+  createdWithDrawbacks: (name: string) => `The policy ${name} was created, but has drawbacks`,
   nameHint:
     "Letters, digits, hyphens and underscores. A policy cannot be changed later, and takes some space on every disk.",
   deleteTitle: (name: string) => `Delete the policy ${name}`,

@@ -27,6 +27,8 @@ export const ko: typeof en = {
   noPolicies: "정책이 없습니다",
   state: "상태",
   ready: "준비됨",
+  survivesNothing: "디스크 하나만 고장 나도 객체를 읽지 못할 수 있습니다.",
+  noRedundancy: "중복성 없음",
   noVolumes: "아직 볼륨 없음",
   lacksHardware: "하드웨어 부족",
   largeObjects: "큰 객체",
@@ -35,6 +37,7 @@ export const ko: typeof en = {
   showPlan: "플래너에서 보기",
   makeDefault: "기본값으로 사용",
   createPolicy: "정책 만들기",
+  createdWithDrawbacks: (name: string) => `${name} 정책을 만들었지만 단점이 있습니다`,
   nameHint:
     "문자, 숫자, 하이픈, 밑줄을 쓸 수 있습니다. 정책은 나중에 바꿀 수 없으며 모든 디스크에서 공간을 조금 차지합니다.",
   deleteTitle: (name) => `정책 ${name} 삭제`,

@@ -2,7 +2,10 @@ package io.coffer.it.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.CofferCommand;
@@ -22,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @OwnStore
 @Tag(Suite.CONSOLE)
 final class DiskClassesConsoleIT {
+    private static final String WARNING = "Put disks of class flash into more hosts.";
+
     @AutoClose
     static final Chromium CHROMIUM = new Chromium();
 
@@ -53,11 +58,22 @@ final class DiskClassesConsoleIT {
                     .isVisible();
             console.assertAccessible();
 
+            assertThat(console.go("/audit").row("SetDiskClass")).containsText("/nvme");
+
             console.go("/protection");
             console.field("Disk class of small objects").selectOption("flash");
             console.button("Create a policy").click();
             console.field("Name").fill("mixed");
+            console.page()
+                    .route(
+                            "**/v1/protection/policies",
+                            DiskClassesConsoleIT::addWarning,
+                            new Page.RouteOptions().setTimes(1));
             console.button("Create").click();
+            assertThat(console.text("mixed was created, but has drawbacks")).isVisible();
+            assertThat(console.text(WARNING)).isVisible();
+            console.button("Close").click();
+            assertThat(console.row("mixed")).containsText("No redundancy");
             assertThat(console.row("mixed"))
                     .containsText(Pattern.compile("on class default.*on class flash", Pattern.DOTALL));
             console.assertAccessible();
@@ -73,6 +89,14 @@ final class DiskClassesConsoleIT {
             assertThat(console.find(AriaRole.REGION, "Default storage class")).containsText("QUICK");
             console.assertAccessible();
         }
+    }
+
+    /** The server finds drawbacks only with more hardware than this store has. */
+    private static void addWarning(Route route) {
+        APIResponse created = route.fetch();
+        route.fulfill(new Route.FulfillOptions()
+                .setResponse(created)
+                .setBody("{\"warning\": \"" + WARNING + "\", " + created.text().substring(1)));
     }
 
     private static Locator tile(Console console, String disk) {
