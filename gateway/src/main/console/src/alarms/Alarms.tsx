@@ -1,4 +1,4 @@
-import { ActionIcon, Box, Button, Code, Group, Paper, Text } from "@mantine/core";
+import { ActionIcon, Box, Button, Group, Paper, Text } from "@mantine/core";
 import { ArrowRight, BookOpen } from "lucide-react";
 import { useState } from "react";
 import { Link, useLocation } from "react-router";
@@ -9,6 +9,7 @@ import { manualAt } from "../ui/manual";
 import { address } from "../ui/useParameter";
 import { State, Time, type Tone } from "../ui/values";
 import { t } from "./texts";
+import { withCommands } from "./withCommands";
 import "./alarms.css";
 
 type Cause = Schema["ListedCause"];
@@ -110,12 +111,6 @@ function Title({ of: { kind, subject } }: { of: Pick<Cause, "kind" | "subject"> 
     </>
   );
 }
-
-/** The server quotes commands, which are set as code. */
-const withCommands = (text: string) =>
-  text
-    .split(/'((?:coffer|admin|journalctl) [^']+)'/)
-    .map((part, at) => (at % 2 ? <Code key={part}>{part}</Code> : part));
 
 function CauseItem({ cause }: { cause: Cause }) {
   const { label, path } = pageOf(cause);

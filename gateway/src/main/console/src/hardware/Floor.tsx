@@ -23,7 +23,7 @@ export function Floor({ hosts, disks, single }: Inventory) {
       {disks.length === 0 && <Empty icon={HardDrive} title={t.noDisks} text={t.noDisksText} />}
       {[...racks].map(([rack, inRack]) => (
         <div key={rack} className="rack">
-          {!single && <h2>{rack}</h2>}
+          {racks.size > 1 && <h2>{rack}</h2>}
           {inRack.map((host) => (
             <Drawn key={host.location} host={host} />
           ))}

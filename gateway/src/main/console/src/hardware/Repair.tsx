@@ -2,7 +2,7 @@ import { Progress, Text } from "@mantine/core";
 import { type Schema, useAdmin } from "../api/admin";
 import { bytes, count, duration, exactTime } from "../language/format";
 import { Section } from "../ui/Page";
-import { Facts } from "../ui/values";
+import { Facts, State } from "../ui/values";
 import { LIVE, SLOWLY } from "./inventory";
 import { t } from "./texts";
 
@@ -26,8 +26,9 @@ function Work({ repair }: { repair: Schema["RepairJson"] }) {
   const { whole, volumes, leftBytes, secondsLeft } = repair;
   return (
     <Section
-      title={repair.obstacles.length > 0 ? t.repairBlocked : t.repair}
-      actions={t.volumesComplete(whole, volumes)}
+      title={t.repair}
+      description={t.volumesComplete(whole, volumes)}
+      actions={repair.obstacles.length > 0 && <State tone="warning">{t.repairBlocked}</State>}
     >
       <Progress size="sm" value={(100 * whole) / Math.max(volumes, 1)} aria-label={t.repair} />
       <Facts

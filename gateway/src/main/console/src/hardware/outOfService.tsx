@@ -1,12 +1,14 @@
 import { Alert, Checkbox, Text, TextInput } from "@mantine/core";
-import { CircleCheck, TriangleAlert } from "lucide-react";
+import { CircleCheck } from "lucide-react";
 import type { ReactNode } from "react";
+import { withCommands } from "../alarms/withCommands";
 import { isRefusal } from "../api/http";
 import { bytes, count, exactTime, sentence } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { act, showDone } from "../ui/notices";
 import { useForm } from "../ui/useForm";
+import { Warning } from "../ui/Warning";
 import { type Disk, sum } from "./inventory";
 import type { PanelProps } from "./Panel";
 import { Action } from "./parts";
@@ -34,11 +36,7 @@ export function DrainState({ done, obstacle, children }: { done: boolean; obstac
   ) : (
     <>
       <Text size="sm">{children}</Text>
-      {obstacle && (
-        <Alert color="yellow" icon={<TriangleAlert />} title={t.drainBlocked} className="wraps">
-          {sentence(obstacle)}
-        </Alert>
-      )}
+      {obstacle && <Warning title={t.drainBlocked}>{sentence(obstacle)}</Warning>}
     </>
   );
 }
@@ -67,7 +65,7 @@ export function Drain({ name, draining, effect, noun, argument, drain, undrain, 
         command={shell(`${command} drain`, argument, "--force")}
         onSubmit={() => drain(true)}
       >
-        <Text size="sm">{sentence(reason)}</Text>
+        <Warning>{withCommands(sentence(reason))}</Warning>
         <Text size="sm">{t.drainAnywayText}</Text>
       </FormDialog>
     ));
@@ -106,23 +104,30 @@ interface MaintenanceProps extends Pick<PanelProps, "open"> {
   resume: () => Promise<unknown>;
 }
 
+/** One button begins and ends the maintenance, so that it keeps the focus. */
 export function Maintenance(props: MaintenanceProps) {
   const { noun, name, until, resume, open } = props;
+  const ask = {
+    needs: `Maintain${noun}`,
+    onClick: () => open((close) => <MaintenanceDialog {...props} onClose={close} />),
+  } as const;
   return (
     <>
-      {until && (
+      {until ? (
         <Action label={t.resume} needs={`Resume${noun}`} onClick={() => act(resume, t.undrained(name))}>
           {t.maintainedUntil(exactTime(until))}
           <AsCommand command={shell(`coffer admin ${noun.toLowerCase()} resume`, name)} />
         </Action>
+      ) : (
+        <Action label={t.maintain} {...ask}>
+          {t.maintainEffect}
+        </Action>
       )}
-      <Action
-        label={until ? t.extendMaintenance : t.maintain}
-        needs={`Maintain${noun}`}
-        onClick={() => open((close) => <MaintenanceDialog {...props} onClose={close} />)}
-      >
-        {until ? t.extendEffect : t.maintainEffect}
-      </Action>
+      {until && (
+        <Action label={t.extendMaintenance} {...ask}>
+          {t.extendEffect}
+        </Action>
+      )}
     </>
   );
 }

@@ -1,9 +1,11 @@
 import { Anchor, Group, Progress, Stack, Text } from "@mantine/core";
+import type { ReactNode } from "react";
 import { Link } from "react-router";
 import { type Schema, useAdmin } from "../api/admin";
 import { bytes, count, relativeTime } from "../language/format";
 
 import { Section } from "../ui/Page";
+import { State } from "../ui/values";
 import { POLLING } from "./polling";
 import { t } from "./texts";
 
@@ -26,7 +28,7 @@ export function RunningJobs() {
       {repairing && (
         <Work
           name={t.repair}
-          end={repair.repair === "HELD_UP" ? t.blocked : endOf(repair.expectedEnd)}
+          end={repair.repair === "HELD_UP" ? <State tone="warning">{t.blocked}</State> : endOf(repair.expectedEnd)}
           detail={repair.leftBytes > 0 ? t.repairLeft(bytes(repair.leftBytes), bytes(repair.bytesPerSecond)) : ""}
         />
       )}
@@ -48,7 +50,7 @@ function Job({ job: { name, state, done, total, unit, expectedEnd } }: { job: Sc
   );
 }
 
-function Work({ name, end, detail, share }: { name: string; end: string; detail: string; share?: number }) {
+function Work({ name, end, detail, share }: { name: string; end: ReactNode; detail: string; share?: number }) {
   return (
     <Stack gap={4}>
       <Group justify="space-between" gap="xs">

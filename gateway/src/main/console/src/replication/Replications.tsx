@@ -28,7 +28,7 @@ const ageOf = ({ oldestSeconds }: Replication) => (oldestSeconds > 0 ? duration(
 
 const BUCKET: Column<Replication> = textColumn(t.bucket, (row) => row.bucket);
 
-const ESSENTIALS: Column<Replication>[] = [textColumn(t.destination, (row) => row.destination), STATE];
+const DESTINATION: Column<Replication> = textColumn(t.destination, (row) => row.destination);
 
 const BACKLOG: Column<Replication>[] = [
   numberColumn(t.waiting, (row) => row.waiting, { wideOnly: true }),
@@ -61,7 +61,11 @@ export function ReplicationTable({ rows, compact }: { rows: Rows<Replication>; c
         rows={rows}
         rowKey={nameOf}
         empty={<Empty icon={CopyCheck} title={t.noReplications} text={t.noReplicationsText} />}
-        columns={compact ? [...ESSENTIALS, menu] : [BUCKET, ...ESSENTIALS, ...BACKLOG, failureColumn, menu]}
+        columns={
+          compact
+            ? [DESTINATION, STATE, menu]
+            : [BUCKET, { ...DESTINATION, wideOnly: true }, STATE, ...BACKLOG, failureColumn, menu]
+        }
       />
       {dialog}
     </>

@@ -1,5 +1,6 @@
 import { Anchor, Box, Group, Stack, Text } from "@mantine/core";
 import { Link } from "react-router";
+import { withCommands } from "../alarms/withCommands";
 import { type Schema, useAdmin } from "../api/admin";
 import { accountPage } from "../people/entity";
 import { useSession } from "../session/useSession";
@@ -16,7 +17,7 @@ const TITLES: Record<string, string> = t.checks;
 
 /** The pages on which the gaps are closed. The others are closed on this page or on the hosts. */
 const placesFor = (account: string): Record<string, Destination> => ({
-  alarms: { title: t.settings, to: "/system/settings" },
+  alarms: { title: sections.monitoring, to: "/system/monitoring" },
   "audit-log": { title: t.settings, to: "/system/settings" },
   backups: { title: sections.backups, to: "/backups" },
   "recovery-windows": { title: sections.buckets, to: "/buckets?view=all" },
@@ -56,7 +57,7 @@ function Check({ check: { id, title, state, finding, names, affected, remedy } }
         <Text ff="monospace" size="sm">
           {names.slice(0, NAMES_SHOWN).join(", ")} {affected > NAMES_SHOWN && t.andMore(affected - NAMES_SHOWN)}
         </Text>
-        <Text c="dimmed">{remedy}</Text>
+        <Text c="dimmed">{withCommands(remedy)}</Text>
       </Box>
       {state !== "MET" && place && (
         <Anchor component={Link} to={place.to}>

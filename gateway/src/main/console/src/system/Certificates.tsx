@@ -40,7 +40,7 @@ export function Certificates() {
           textColumn(common.name, ({ kind, name, node }) => (kind === "NODE" ? node : name)),
           textColumn(t.purpose, ({ kind }) => t.purposes[kind], { width: 190, wideOnly: true }),
           textColumn(t.node, (row) => row.node, { wideOnly: true }),
-          timeColumn(t.expires, (row) => row.expires, { width: 120, wideOnly: false }),
+          timeColumn(t.expires, (row) => row.expires, { width: 120 }),
           timeColumn(t.nextRenewal, (row) => row.nextRenewal, { width: 150 }),
           stateColumn(t.state, ({ state }) => [TONES[state], t.validity[state]], { width: 150 }),
         ]}

@@ -1,5 +1,6 @@
 import { Button, Checkbox, List, SimpleGrid, Text } from "@mantine/core";
 import { Server } from "lucide-react";
+import { withCommands } from "../alarms/withCommands";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { isSingle } from "../hardware/inventory";
@@ -79,7 +80,7 @@ function Remarks({ remarks }: { remarks: string[] }) {
   return (
     <List size="sm" spacing={4} className="wraps">
       {remarks.map((remark) => (
-        <List.Item key={remark}>{sentence(remark)}</List.Item>
+        <List.Item key={remark}>{withCommands(sentence(remark))}</List.Item>
       ))}
     </List>
   );
@@ -122,16 +123,16 @@ function Restarts() {
         rowKey={(row) => row.host}
         empty={<Empty icon={Server} title={t.noNodes} />}
         columns={[
-          textColumn(t.host, (row) => row.host),
+          textColumn(t.host, (row) => row.host.split("/").at(-1)),
           stateColumn(
             t.restart,
             ({ restart }) =>
               restart === "NOW"
                 ? ["good", t.restartNow]
                 : ["warning", restart === "WAIT" ? t.restartWait : t.restartNever],
-            { width: undefined },
+            { width: 170 },
           ),
-          sentenceColumn(t.restartReasons, (row) => row.reasons.map(sentence).join(" ")),
+          sentenceColumn(t.restartReasons, (row) => row.reasons.map(sentence).join(" "), { wideOnly: true }),
         ]}
       />
       <Snippet label={t.restarts} text="coffer admin upgrade next" />

@@ -4,7 +4,7 @@ import { type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { count, sentence } from "../language/format";
 import { useSession } from "../session/useSession";
-import { bytesColumn, stateColumn, textColumn } from "../ui/columns";
+import { bytesColumn, sentenceColumn, stateColumn, textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
@@ -39,6 +39,8 @@ function troubleOf({ problem, unreadableObjects, failingMoves }: Tier): string {
   return [unreadable, problem, failingMoves && t.movesFail(failingMoves)].filter(Boolean).map(sentence).join(" ");
 }
 
+const HELD = bytesColumn<Tier>(t.held, (tier) => (tier.place ? tier.heldBytes : null), { wideOnly: true, width: 140 });
+
 export default function Tiers() {
   const { may } = useSession();
   const [dialog, open] = useDialog();
@@ -63,7 +65,6 @@ export default function Tiers() {
   );
   return (
     <Page title={t.tiers} description={t.tiersText} actions={filled && add}>
-      {" "}
       {tiers.data?.items.filter(troubleOf).map((tier) => (
         <Warning key={tier.name} title={tier.name}>
           {troubleOf(tier)}
@@ -80,11 +81,11 @@ export default function Tiers() {
         }
         columns={[
           textColumn(common.name, (row) => row.name),
-          textColumn(t.place, ({ place, policy }) => place || policy, { wideOnly: true }),
+          sentenceColumn(t.place, ({ place, policy }) => place || policy, { wideOnly: true }),
           textColumn(t.reading, ({ archive }) => (archive ? t.afterRestore : t.atOnce), { wideOnly: true }),
-          textColumn(t.lockedVersions, locksOf, { wideOnly: true }),
+          sentenceColumn(t.lockedVersions, locksOf, { wideOnly: true }),
           bytesColumn(t.stored, (tier) => (tier.place ? tier.storedBytes : null), { wideOnly: true }),
-          bytesColumn(t.held, (tier) => (tier.place ? tier.heldBytes : null), { wideOnly: true }),
+          ...(tiers.data?.items.some((tier) => tier.heldBytes) ? [HELD] : []),
           stateColumn(t.state, (tier) => [toneOf(tier), STATES[tier.state] ?? tier.state], { width: 200 }),
           { ...menu, cell: (tier) => allowed(tier).length > 0 && menu.cell(tier) },
         ]}

@@ -3,7 +3,7 @@ import type { en } from "./en";
 export const de: typeof en = {
   branding: "Erscheinungsbild",
   purpose:
-    "Die Konsole und die Seiten von Links zeigen diesen Namen, dieses Logo und diese Farbe, sofern ein Mandant keine eigenen hat.",
+    "Die Kopfzeile, die Anmeldeseite und die Seiten von Links zeigen diesen Namen, dieses Logo und diese Farbe, sofern ein Mandant keine eigenen hat. Geben Sie jedem Cluster einen eigenen Namen, etwa „Coffer Frankfurt“.",
   purposeOfTenant:
     "Die Personen des Mandanten sehen diesen Namen, dieses Logo und diese Farbe. Auch die Empfänger seiner Links und die Besucher seiner Hostnamen sehen sie.",
   hosts: "Hostnamen",

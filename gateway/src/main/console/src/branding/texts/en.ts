@@ -1,6 +1,7 @@
 export const en = {
   branding: "Branding",
-  purpose: "The console and the pages of links show this name, logo and colour, unless a tenant has its own.",
+  purpose:
+    "The header, the sign-in page and the pages of links show this name, logo and colour, unless a tenant has its own. Give each cluster its own name, such as “Coffer Frankfurt”.",
   purposeOfTenant:
     "The tenant's people see this name, logo and colour. So do the recipients of its links and the visitors of its host names.",
   hosts: "Host names",

@@ -2,7 +2,8 @@ import type { en } from "./en";
 
 export const ko: typeof en = {
   branding: "브랜딩",
-  purpose: "테넌트에 자체 브랜딩이 없으면 콘솔과 링크 페이지에 이 이름, 로고, 색상이 표시됩니다.",
+  purpose:
+    "테넌트에 자체 설정이 없으면 머리글, 로그인 페이지, 링크 페이지에 이 이름과 로고, 색상이 표시됩니다. “Coffer Frankfurt”처럼 클러스터마다 고유한 이름을 지정하세요.",
   purposeOfTenant:
     "테넌트의 사용자에게 이 이름, 로고, 색상이 표시됩니다. 링크를 받은 사람과 테넌트의 호스트 이름으로 접속한 방문자에게도 표시됩니다.",
   hosts: "호스트 이름",

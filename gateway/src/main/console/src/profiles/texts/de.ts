@@ -5,7 +5,7 @@ export const de: typeof en = {
   profile: "Profil",
   purpose:
     "Ein Profil ist ein benannter Satz von Einstellungen, mit dem sich dieser Speicher wie ein anderer S3-Speicher verhält. Mandanten, Konten und Buckets können eigene haben.",
-  ofCluster: "Einstellungen des Clusters",
+  ofCluster: "Profil des Clusters",
   allProfiles: "Alle Profile",
   profileAndSettings: "Profil und Einstellungen",
   hasProfile: (name) => `Das Profil ist ${name}. Einzelne Einstellungen haben Vorrang.`,

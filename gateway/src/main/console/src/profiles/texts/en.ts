@@ -3,7 +3,7 @@ export const en = {
   profile: "Profile",
   purpose:
     "A profile is a named set of settings that makes this store behave like another S3 store. Tenants, accounts and buckets can have their own.",
-  ofCluster: "Cluster settings",
+  ofCluster: "Profile of the cluster",
   allProfiles: "All profiles",
   profileAndSettings: "Profile and settings",
   hasProfile: (name: string) => `The profile is ${name}. Individual settings override it.`,

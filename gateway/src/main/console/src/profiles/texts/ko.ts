@@ -5,7 +5,7 @@ export const ko: typeof en = {
   profile: "프로필",
   purpose:
     "프로필은 이 스토리지가 다른 S3 스토리지처럼 동작하게 하는 설정 묶음입니다. 테넌트, 계정, 버킷마다 따로 지정할 수 있습니다.",
-  ofCluster: "클러스터 설정",
+  ofCluster: "클러스터 프로필",
   allProfiles: "모든 프로필",
   profileAndSettings: "프로필 및 설정",
   hasProfile: (name) => `프로필은 ${name}입니다. 개별 설정이 우선합니다.`,

@@ -24,7 +24,7 @@ export const de: typeof en = {
   lockedThere: "Auch dort gesperrt",
   lockedStay: "Bleiben im Cluster",
   stored: "Gespeichert",
-  held: "Einbehalten",
+  held: "Verwaiste Daten",
   state: "Zustand",
   unreadable: (objects: string) => `Am Ziel verlorene oder archivierte Objekte: ${objects}`,
   movesFail: (problem: string) => `Verschieben schlägt fehl: ${problem}`,

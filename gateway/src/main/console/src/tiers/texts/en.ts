@@ -22,7 +22,7 @@ export const en = {
   lockedThere: "Locked at the remote",
   lockedStay: "Stay in the cluster",
   stored: "Stored",
-  held: "Held",
+  held: "Held orphans",
   state: "State",
   unreadable: (objects: string) => `Objects that the remote has lost or archived: ${objects}`,
   movesFail: (problem: string) => `Moves fail: ${problem}`,

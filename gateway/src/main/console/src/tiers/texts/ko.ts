@@ -24,7 +24,7 @@ export const ko: typeof en = {
   lockedThere: "원격에서도 잠금",
   lockedStay: "클러스터에 유지",
   stored: "저장됨",
-  held: "보류됨",
+  held: "보류된 고아 객체",
   state: "상태",
   unreadable: (objects: string) => `원격에서 손실 또는 아카이브됨: ${objects}`,
   movesFail: (problem: string) => `이동 실패: ${problem}`,

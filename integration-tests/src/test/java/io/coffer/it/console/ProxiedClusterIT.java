@@ -151,7 +151,7 @@ class ProxiedClusterIT {
         assertThat(console.row("dataserver-2")).containsText("In maintenance");
         console.assertAccessible();
         console.button("End the maintenance").click();
-        assertThat(console.button("Begin maintenance")).isVisible();
+        assertThat(console.button("Begin maintenance")).isFocused();
         assertThat(endsOfMaintenance(store)).isEmpty();
         console.button("Close").click();
     }
@@ -215,7 +215,7 @@ class ProxiedClusterIT {
         console.button("Save as a policy").click();
         console.field("Name").fill("fragile");
         console.button("Create").click();
-        assertThat(console.row("fragile")).containsText("Ready");
+        assertThat(console.row("fragile")).containsText("No redundancy");
 
         console.button("Convert a bucket").click();
         console.field("Bucket").fill(bucket);
