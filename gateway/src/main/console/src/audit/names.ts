@@ -11,7 +11,10 @@ export function senderOf({ account, principal, claimed }: { account: string; pri
 type AuditRecord = Schema["AuditRecord"];
 
 /** Earlier releases wrote "None" for a request that they had not identified. */
-export const operationOf = ({ operation }: AuditRecord) => (operation === "None" ? t.unidentified : operation);
+export function operationOf({ operation, details }: AuditRecord): string {
+  if (operation === "None") return t.unidentified;
+  return details.dryRun === "true" ? t.dryRun(operation) : operation;
+}
 
 const KINDS = new Map(Object.entries(t.kinds));
 

@@ -32,6 +32,7 @@ export const de: typeof en = {
   sender: "Absender",
   anonymous: "Anonym",
   claims: (name: string) => `Ungeprüft: ${name}`,
+  dryRun: (operation: string) => `${operation} (Probelauf)`,
   operation: "Vorgang",
   target: "Ziel",
   andMore: (keys) => `+${keys}`,

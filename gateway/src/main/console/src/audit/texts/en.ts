@@ -29,6 +29,7 @@ export const en = {
   sender: "Sender",
   anonymous: "Anonymous",
   claims: (name: string) => `Unverified: ${name}`,
+  dryRun: (operation: string) => `${operation} (dry run)`,
   operation: "Operation",
   target: "Target",
   andMore: (keys: number) => `+${keys}`,

@@ -31,6 +31,7 @@ export const ko: typeof en = {
   sender: "요청자",
   anonymous: "익명",
   claims: (name: string) => `미확인: ${name}`,
+  dryRun: (operation: string) => `${operation} (모의 실행)`,
   operation: "작업",
   target: "대상",
   andMore: (keys) => `외 ${keys}개`,

@@ -58,7 +58,8 @@ final class DiskClassesConsoleIT {
                     .isVisible();
             console.assertAccessible();
 
-            assertThat(console.go("/audit").row("SetDiskClass")).containsText("/nvme");
+            assertThat(console.go("/audit").row("SetDiskClass (dry run)").first())
+                    .containsText("/hard");
 
             console.go("/protection");
             console.field("Disk class of small objects").selectOption("flash");
