@@ -14,7 +14,7 @@ const HEADINGS: [RegExp, string][] = [
   [/^NoSuch(Key|Version)$/, common.refusals.noFile],
   [/^NoSuch|NotFound/, common.refusals.notFound],
   [/^(AccessDenied|Forbidden)$/, common.refusals.denied],
-  [/^QuotaExceeded$/, common.refusals.quota],
+  [/^(QuotaExceeded|NoRoom)$/, common.refusals.quota],
   [/^InsufficientStorage$/, common.refusals.full],
   [/(Exists|Taken|OwnedByYou)$/, common.refusals.taken],
   [/^BucketNotEmpty$/, common.refusals.notEmpty],

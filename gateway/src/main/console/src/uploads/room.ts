@@ -47,7 +47,7 @@ export async function requireRoom(
   // A replacement frees room when it ends, which may also have happened during the look-up.
   const replacing = [...earlier, ...admittedBeside(upload)].filter((other) => other.batch.existing === "replace");
   if (keepsReplaced || replacing.length === 0)
-    throw new Error(`${t.doesNotFit(bytes(upload.size), bytes(Math.max(0, left)))} ${t.makeRoom}`);
+    throw new Refusal(403, "NoRoom", `${t.doesNotFit(bytes(upload.size), bytes(Math.max(0, left)))} ${t.makeRoom}`, "");
   while (replacing.every((other) => other.status === "running" && admitted.has(other))) {
     signal.throwIfAborted();
     await sleep(WAIT_MILLIS);

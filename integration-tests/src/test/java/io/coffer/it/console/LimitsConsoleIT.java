@@ -45,7 +45,8 @@ final class LimitsConsoleIT {
             owner.page()
                     .locator("input[type=file][multiple]")
                     .setInputFiles(new FilePayload("second", "text/plain", new byte[20 << 20]));
-            assertThat(owner.text("The bucket's quota of bytes is 1536")).isVisible();
+            assertThat(owner.text("This would exceed a quota")).isVisible();
+            assertThat(owner.text("the quota leaves only 512 B")).isVisible();
             assertThat(owner.button("Why?")).hasCount(0);
 
             operator.go("/buckets?view=all&filter=" + bucket).choose(bucket, "Edit the quota");
