@@ -16,11 +16,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/deploy/install.md on a fresh machine that has systemd and no Java. */
+/** Runs the commands of docs/deploy/install.md and docs/deploy/node.md on a fresh machine that has systemd and no Java. */
 @OwnStore
 @Tag(Suite.RELEASE)
 class InstallPageIT {
     private static final ManualPage PAGE = new ManualPage("docs/deploy/install.md");
+    private static final ManualPage BY_HAND = new ManualPage("docs/deploy/node.md");
     private static final String READY = "/opt/coffer/docker/ready 127.0.0.1 9001 && stat -c %U /var/lib/coffer/server";
 
     @TempDir
@@ -37,7 +38,7 @@ class InstallPageIT {
     @Test
     void oneProcessRunsAsAService() throws Exception {
         try (SystemdHost machine = machine("coffer-release.tar.gz")) {
-            run(machine, "The release archive", "As services", "Everything in one process");
+            runByHand(machine, "Everything in one process");
             assertThat(machine.sh(READY)).isEqualTo("coffer\n");
 
             // The units of earlier releases have no type.
@@ -63,7 +64,7 @@ class InstallPageIT {
                     mkdir coffer-metaserver.service.d
                     printf '[Service]\\nEnvironment=COFFER_FOUNDING_PROTECTION=replica-1\\n' > coffer-metaserver.service.d/test.conf
                     """);
-            assertThat(run(machine, "The release archive", "As services", "A cluster"))
+            assertThat(runByHand(machine, "A cluster"))
                     .containsPattern("redundancy +WHOLE")
                     .contains("metaserver-1", "dataserver-1", "gateway-1");
         }
@@ -95,5 +96,12 @@ class InstallPageIT {
             script.add(PAGE.commands(heading));
         }
         return machine.sh(String.join("\n", script));
+    }
+
+    /** Unpacks the release archive, prepares the host for services, and runs the commands below this heading. */
+    private static String runByHand(SystemdHost machine, String heading) throws IOException, InterruptedException {
+        String unpack = PAGE.commands("The release archive");
+        String prepare = BY_HAND.commands("As services");
+        return machine.sh(String.join("\n", unpack, prepare, BY_HAND.commands(heading)));
     }
 }
