@@ -151,7 +151,8 @@ public final class AdminService implements ExchangeHandler {
             ticket.answerWith(answer.body(), exchange.peer().address().getAddress());
         } catch (AdminException | RequestException | RefusedException | IOException | RuntimeException e) {
             AdminException refusal = outage(e, exchange).orElseGet(() -> refusal(e));
-            if (!audit.isEveryday(refusal, route -> senders.isIdlePage(exchange, route))) {
+            boolean ofConsole = exchange.head().headers().contains(BrowserSessions.HEADER);
+            if (!audit.isEveryday(refusal, ofConsole, route -> senders.isIdlePage(exchange, route))) {
                 audit.refused(refusal, e);
             }
             answer = Answer.json(refusal.status(), Failure.of(refusal, requestId));

@@ -86,12 +86,16 @@ final class AuditNotes {
         request.auditedValues().forEach(event::detail);
     }
 
-    /** Whether an error is an everyday answer, which is not recorded. That of a change, a download or a sign-in never is. */
-    boolean isEveryday(AdminException error, Predicate<Route> idlePage) {
+    /**
+     * Whether an error is an everyday answer, which is not recorded. That of a change, a download or a sign-in never is. An open console keeps
+     * polling during an outage, which has its alarm.
+     */
+    boolean isEveryday(AdminException error, boolean ofConsole, Predicate<Route> idlePage) {
         if (route == null || route.isAudited()) {
             return false;
         }
         return NOT_SET_UP.contains(error.code())
+                || (ofConsole && error.code().equals(RequestError.SERVICE_UNAVAILABLE.code()))
                 || (error.code().equals(RequestError.NOT_SIGNED_IN.code()) && idlePage.test(route));
     }
 

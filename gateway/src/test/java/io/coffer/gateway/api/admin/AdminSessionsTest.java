@@ -20,6 +20,7 @@ import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.metaserver.memory.Interceptor;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,6 +94,20 @@ final class AdminSessionsTest extends TenantsFixture {
         assertThat(events)
                 .extracting(AuditEvent::operation)
                 .containsExactly("GetStatus", "GetSession", "ListTenants", "DeleteAccount");
+    }
+
+    @Test
+    void thePollingOfAConsoleDuringAnOutageIsNotAuditedButItsChangesAre() {
+        String cookie = browsers.cookie().name() + '=' + signIn(pair(ROOT_KEY));
+        events.clear();
+        group.intercept(Interceptor.unavailable());
+
+        refused(ofBrowser("GET", "/v1/tenants", "", HEADER, "cookie", "Cookie", cookie), 503, "ServiceUnavailable");
+        refused(
+                ofBrowser("DELETE", "/v1/accounts/lab", "", HEADER, "cookie", "Cookie", cookie),
+                503,
+                "ServiceUnavailable");
+        assertThat(events).extracting(AuditEvent::operation).containsExactly("DeleteAccount");
     }
 
     @Test
