@@ -23,11 +23,13 @@ export const TONES = {
 export function Certificates() {
   const query = useAdmin("get", "/v1/certificates");
   const failed = query.data?.items.filter(({ lastError }) => lastError !== "") ?? [];
+  const down = useAdmin("get", "/v1/hosts").data?.items.filter(({ state }) => state !== "UP") ?? [];
   return (
     <>
       <Text size="sm" c="dimmed" maw={760}>
         {t.certificatesText}
       </Text>
+      {down.length > 0 && <Warning>{t.silentHosts(down.map(({ name }) => name).join(", "))}</Warning>}
       {failed.map((certificate) => (
         <FailedOrder key={certificate.name} certificate={certificate} />
       ))}

@@ -76,6 +76,10 @@ final class DeadHostIT {
                 assertThat(console.find(AriaRole.REGION, "node-1"))
                         .containsText(Pattern.compile("Healthy.*[KM]iB of data"));
 
+                assertThat(console.go("/system/certificates").text("have not answered: node-3"))
+                        .isVisible();
+                console.go("/hardware");
+
                 readInGerman(german.signIn(store.accessKey(), store.secretKey()));
                 replaceAndCancel(console, cluster);
 

@@ -107,7 +107,7 @@ final class RecoveryConsoleIT {
             assertThat(console.find(AriaRole.REGION, "Preview")).hasText("good");
             assertThat(console.text("You are looking at the past")).isVisible();
             assertThat(console.find(AriaRole.COMPLEMENTARY, "Details").getByRole(AriaRole.BUTTON))
-                    .hasText(new String[] {"", "Download", "Restore"});
+                    .hasText(new String[] {"", "Download", "Restore", ""});
             assertThat(console.button("New folder")).isHidden();
             console.assertAccessible();
             assertThat(download(console, "Download")).hasContent("good");
