@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         description = {
             "Compare Coffer with MinIO, and print the result as Markdown.",
             "It needs Linux and root. With the defaults it takes over an hour, and 35 GB in /var/tmp or $TMPDIR.",
-            "docs/operate/measure.md explains the rows, and has a shorter run."
+            "docs/internals/compare.md explains the rows, and has a shorter run."
         },
         sortOptions = false,
         showDefaultValues = true,
