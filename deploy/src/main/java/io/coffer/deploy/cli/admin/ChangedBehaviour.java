@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds the parts of a store that the changelog's "Changed behaviour" affects. This runs in the command and asks only routes that the store has,
+ * Finds the parts of a store that the changelog's changes of behaviour affect. This runs in the command and asks only routes that the store has,
  * because the server of an earlier release cannot know of later changes. The cluster version tells which releases are new to the store.
  */
 final class ChangedBehaviour {
