@@ -264,7 +264,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The other site of the pair does not answer.'
-          description: 'The other site of the pair has not answered for five minutes. `coffer admin pair status` shows the reason. If the site is lost, fail over.'
+          description: 'The paired cluster has not answered for five minutes. `coffer admin pair status` shows the reason. If that cluster is lost, fail over.'
           runbook: docs/operate/alerts.md#cofferpairunreachable
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferpairunreachable'
 
@@ -274,7 +274,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Changes of identities or buckets have not reached the other site of the pair for ten minutes.'
-          description: 'Changes of identities or buckets have been waiting or refused for ten minutes, so a revoked key may still work at the other site. `coffer admin pair status` names the refused ones.'
+          description: 'Changes of identities or buckets have been waiting or refused for ten minutes, so a revoked key may still work in the paired cluster. `coffer admin pair status` names the refused ones.'
           runbook: docs/operate/alerts.md#cofferpairbehind
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferpairbehind'
 
@@ -284,7 +284,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The share {{ $labels.share }} on {{ $labels.instance }} could not store the changes of a file.'
-          description: 'Within the last hour, an SMB or NFS share has dropped changes that it could not store, and a program on Windows may not have noticed. `journalctl -u coffer-share` names the files and the cause. Remove the cause, and have them saved again.'
+          description: 'Within the last hour, an SMB or NFS file share has dropped changes that it could not store, and a program on Windows may not have noticed. `journalctl -u coffer-share` names the files and the cause. Remove the cause, and have them saved again.'
           runbook: docs/operate/alerts.md#coffersharefilesdropped
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#coffersharefilesdropped'
 

@@ -145,7 +145,7 @@ function CauseItem({ cause }: { cause: Cause }) {
       {cause.kind === "PROTECTION_WEAKENED" && <AcknowledgeWeakenings />}
       <ActionIcon
         component="a"
-        href={manualAt(`operate/monitoring#alarms:~:text=${cause.kind}`)}
+        href={manualAt(`reference/alarms#the-alarms:~:text=${cause.kind}`)}
         target="_blank"
         variant="subtle"
         color="gray"

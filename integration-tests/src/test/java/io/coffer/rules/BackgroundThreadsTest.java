@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import io.coffer.common.job.JobKind;
-import java.util.Arrays;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -47,24 +44,6 @@ final class BackgroundThreadsTest {
                         "S3Target",
                         "ServerCommand",
                         "ServiceStatus");
-    }
-
-    @Test
-    void theManualListsEveryJob() {
-        String page = Checkout.read(Checkout.here().root.resolve("docs/operate/jobs.md"));
-        assertThat(page.substring(page.indexOf("## The jobs")).lines().filter(line -> line.startsWith("| `")))
-                .containsExactlyElementsOf(Arrays.stream(JobKind.values())
-                        .filter(JobKind::isReported)
-                        .map(kind -> "| `%s` | %s | %s | %s |"
-                                .formatted(
-                                        kind.label(),
-                                        kind.ownership()
-                                                .name()
-                                                .toLowerCase(Locale.ROOT)
-                                                .replace('_', ' '),
-                                        kind.isPausable() ? "yes" : "no",
-                                        kind.description()))
-                        .toList());
     }
 
     private static boolean isOfThread(JavaAccess<?> use, String names) {

@@ -4,16 +4,21 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** All background jobs. Their names are stored and appear in commands and metrics, so they never change. */
+/**
+ * All background jobs. Their names are stored and appear in commands and metrics, so they never change. The description and the comment of
+ * each are its row in docs/reference/jobs.md.
+ */
 public enum JobKind {
     ACCESS_LOG_DELIVERY(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Sends the lines of access logs to their target buckets."),
     ACCESS_LOG_SWEEP(Ownership.SHARE, Pause.ALLOWED, "", "Completes the log objects that a failed gateway has begun."),
     ACME_ORDERS(Ownership.LEASE, Pause.REFUSED, "", "Orders and renews certificates by ACME."),
     ACME_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Loads the certificates that were ordered by ACME."),
+    /** It is late one minute after a failure of the old store has held up an [adoption](docs/start/moving-in.md). */
     ADOPTION(Ownership.SHARE, Pause.ALLOWED, "", "Copies the buckets that are moving in from other stores."),
     ALARM_DELIVERY(Ownership.LEASE, Pause.REFUSED, "", "Announces alarms by e-mail and webhook."),
     ALARMS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the cluster for alarms, which the metrics then show."),
+    /** It is late two intervals of the [schedule](docs/operate/backup.md#schedule-backups) after the newest backup. */
     BACKUP(Ownership.LEASE, Pause.REFUSED, "bytes", "Writes ordered and scheduled backups of the metadata."),
     BUCKET_PURGE(
             Ownership.LEADER,
@@ -28,7 +33,12 @@ public enum JobKind {
     CLUSTER_SETTINGS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Applies the settings that the cluster stores."),
     CONVERSION(
             Ownership.SHARE, Pause.ALLOWED, "", "Rewrites the objects of buckets whose protection policy was changed."),
+    /**
+     * It reads the index of each disk, and looks up each chunk that is older than 25 hours on the next member of its volume. Its highest rate is
+     * four times the one that the period requires, and at most 10,000 chunks a second. It is late one period after the start of a pass.
+     */
     CROSS_CHECK(Ownership.EVERY_PROCESS, Pause.REFUSED, "chunks", "Finds the chunks that members of volumes lack."),
+    /** It reads at most 64 MiB/s from each disk, or 81 TB in 14 days. It is late one period after the start of a pass. */
     DATA_SCRUB(Ownership.EVERY_PROCESS, Pause.REFUSED, "bytes", "Verifies the checksums of all chunks."),
     DIRECTORY_SYNC(Ownership.SHARE, Pause.REFUSED, "", "Compares users with the LDAP directory."),
     DISK_REMOVAL(Ownership.LEADER, Pause.REFUSED, "", "Removes replaced disks from the cluster map."),
@@ -41,7 +51,12 @@ public enum JobKind {
             Pause.ALLOWED,
             "extents",
             "Rewrites temporarily replicated extents as a code, or for a site that has returned."),
+    /** It is late one minute after a change. A target that has [lost changes](docs/use/events.md#the-backlog) counts as at least two hours late. */
     EVENT_DELIVERY(Ownership.SHARE, Pause.ALLOWED, "", "Sends the events of buckets to their targets."),
+    /**
+     * During the drain of a metaserver, it is late one hour after the last member has left that server. This time is not stored, so a new leader
+     * counts from zero.
+     */
     GROUP_MEMBERSHIP(Ownership.LEADER, Pause.REFUSED, "", "Moves the members and leaders of metadata groups."),
     GROUP_SPLITS(Ownership.LEADER, Pause.REFUSED, "", "Splits large and busy metadata groups."),
     GROUP_VERSIONS(Ownership.LEADER, Pause.REFUSED, "", "Raises metadata groups to the cluster version."),
@@ -49,10 +64,15 @@ public enum JobKind {
     HISTORY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the requests and the capacity of each minute."),
     HOST_KEY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Keeps the admin key of a metaserver's host."),
     IDENTITY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to keys, users and policies."),
+    /** It is late one day after a report was due. An [inventory](docs/use/inventory.md) that fails has its own alert and does not count. */
     INVENTORY(Ownership.SHARE, Pause.ALLOWED, "", "Writes the inventory reports of buckets."),
     JOB_LATENESS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Measures the lateness of the jobs of a process."),
     JOB_REPORTS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the status of the jobs of a process."),
     KEY_USAGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the last use of access keys."),
+    /**
+     * It is late one day after each midnight UTC, and one day after a change of rules. A paused job becomes late even if no bucket has rules. Its
+     * progress counts the scanned entries, not the removed ones.
+     */
     LIFECYCLE(Ownership.LEADER, Pause.ALLOWED, "entries", "Applies the lifecycle rules of buckets."),
     LOCK_SEARCH(Ownership.SHARE, Pause.REFUSED, "", "Searches remote tiers for locked versions that they do not lock."),
     MEMBER_REPLACEMENT(Ownership.LEADER, Pause.REFUSED, "", "Assigns new disks to volumes for repair and drains."),
@@ -72,6 +92,7 @@ public enum JobKind {
     NODE_WATCH(Ownership.LEADER, Pause.REFUSED, "", "Marks nodes as up, down or lost by their heartbeats."),
     ORPHAN_DELETION(
             Ownership.LEADER, Pause.ALLOWED, "disks", "Deletes the orphan chunks that an operator has approved."),
+    /** It is late seven days after the previous scan of any disk that has not failed. */
     ORPHAN_SCAN(
             Ownership.LEADER, Pause.ALLOWED, "disks", "Scans all disks for orphan chunks, and deletes or holds them."),
     PACKING(Ownership.SHARE, Pause.ALLOWED, "", "Packs small objects into erasure-coded extents."),
@@ -80,6 +101,7 @@ public enum JobKind {
             Pause.REFUSED,
             "",
             "Sends identities and the settings of buckets to the other site of a pair."),
+    /** It is late one hour after the grace period of deleted data has ended. */
     PART_RELEASE(Ownership.LEADER, Pause.ALLOWED, "", "Releases the parts of deleted objects and aborted uploads."),
     RATE_LIMITS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows the changes of rate limits."),
     RATE_SHARES(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Divides the rate limits in use among the gateways."),
@@ -93,6 +115,10 @@ public enum JobKind {
             Pause.ALLOWED,
             "bytes",
             "Moves volume members to emptier disks and wider failure domains."),
+    /**
+     * It is late one hour after the release, plus the longest time for which [backups keep deleted data](docs/operate/backup.md). Deletions that
+     * [wait for a disk](docs/operate/recover-space.md#deletions-while-a-disk-is-absent) are not late.
+     */
     RECLAIM(Ownership.LEADER, Pause.ALLOWED, "", "Deletes the chunks of deleted data."),
     REGISTRATION(
             Ownership.EVERY_PROCESS,
@@ -101,6 +127,7 @@ public enum JobKind {
             "Registers a dataserver again after a restore of the metadata."),
     RELAY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Listens at the metaservers for the questions of other nodes."),
     REPAIR_WATCH(Ownership.LEADER, Pause.REFUSED, "", "Computes the rate and expected end of repair."),
+    /** It is late one minute after a change, or after the start of a scan for [unsent versions](docs/use/replication.md#watch-it). */
     REPLICATION(Ownership.SHARE, Pause.ALLOWED, "", "Sends the changes of buckets to their replication destinations."),
     RETURNED_DISK_SCAN(
             Ownership.LEADER,
@@ -110,6 +137,7 @@ public enum JobKind {
     REWRAP(Ownership.LEASE, Pause.ALLOWED, "rows", "Wraps data keys with the newest version of their master key."),
     ROLLBACK(Ownership.SHARE, Pause.ALLOWED, "", "Rolls buckets back to a moment of their recovery windows."),
     ROOT_KEY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the root keys and renews their tokens."),
+    /** It is late one minute after a change in a bucket with a [search index](docs/use/search.md#the-index). */
     SEARCH_INDEX(Ownership.SHARE, Pause.ALLOWED, "", "Builds, updates and removes the search indexes of buckets."),
     SHARED_ADDRESS_SIGNAL(
             Ownership.EVERY_PROCESS,
@@ -143,6 +171,7 @@ public enum JobKind {
             "Records the changed sizes of buckets, and counts all objects for the history."),
     USAGE_TRAFFIC(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the requests and bytes that a gateway has counted."),
+    /** It is late after the time given at its [start](docs/operate/verify.md#verify-a-large-store). */
     VERIFICATION(Ownership.SHARE, Pause.ALLOWED, "bytes", "Runs the verification that an operator has started."),
     VOLUME_CREATION(
             Ownership.LEADER,
