@@ -63,7 +63,7 @@ final class DeclaredActsTest extends AdminFixture {
     @Test
     void theManualListsEveryAct() throws IOException {
         assertThat(Pattern.compile("(?m)^\\| `([A-Z_]+)` \\|")
-                        .matcher(Files.readString(Path.of("../docs/operate/approvals.md")))
+                        .matcher(Files.readString(Path.of("../docs/reference/safeguards.md")))
                         .results()
                         .map(row -> row.group(1)))
                 .containsExactlyElementsOf(ACTS);
