@@ -48,45 +48,45 @@ function framed<Name extends string>(load: Module<Name>, name: Name) {
 const groups: Section[][] = [
   [
     { title: t.overview, icon: Gauge, places: [
-      place("/overview", t.overview, "console/cluster", lazy(() => import("../overview")), "GetStatus"),
+      place("/overview", t.overview, "operate/monitoring", lazy(() => import("../overview")), "GetStatus"),
     ] },
     { title: t.buckets, icon: Database, places: [
-      place("/buckets", t.buckets, "console/buckets-and-keys", Buckets),
+      place("/buckets", t.buckets, "console/files", Buckets),
       place("/domains", t.domains, "deploy/hosts#a-sites-own-domain", lazy(() => import("../domains")), "ListDomains"),
       place("/events", t.events, "use/events", lazy(() => import("../events")), "ListAccountEventTargets"),
       place("/inventories", t.inventories, "use/inventory", lazy(() => import("../inventories")), "ListInventories"),
     ] },
     { title: t.keys, icon: KeyRound, places: [
-      place("/keys", t.myKeys, "console/buckets-and-keys", lazy(() => import("../keys"))),
+      place("/keys", t.myKeys, "console/files#keys", lazy(() => import("../keys"))),
       place("/encryption-keys", t.encryptionKeys, "use/encryption", lazy(() => import("../encryption-keys")), "ListMasterKeys"),
     ] },
     { title: t.usage, icon: ChartLine, places: [
-      place("/usage", t.report, "console/usage", lazy(() => import("../usage")), "GetUsageReport"),
-      place("/usage/statements", t.statements, "console/usage", framed(() => import("../usage/Statements"), "Statements"), "ListStatements"),
-      place("/usage/prices", t.prices, "console/usage", framed(() => import("../usage/Prices"), "Prices"), "ListPrices"),
+      place("/usage", t.report, "use/reports", lazy(() => import("../usage")), "GetUsageReport"),
+      place("/usage/statements", t.statements, "use/reports", framed(() => import("../usage/Statements"), "Statements"), "ListStatements"),
+      place("/usage/prices", t.prices, "use/reports", framed(() => import("../usage/Prices"), "Prices"), "ListPrices"),
       place("/quotas", t.quotas, "use/quotas", named(() => import("../limits"), "Quotas"), "ListQuotas"),
       place("/rate-limits", t.rateLimits, "use/rate-limits", named(() => import("../limits"), "RateLimits"), "ListRateLimits"),
     ] },
   ],
   [
     { title: t.tenants, icon: Building2, places: [
-      place("/tenants", t.tenants, "console/people", lazy(() => import("../tenants")), "ListTenants"),
+      place("/tenants", t.tenants, "console/cluster#people", lazy(() => import("../tenants")), "ListTenants"),
     ] },
     { title: t.people, icon: Users, places: [
-      place("/people", t.people, "console/people", lazy(() => import("../people")), "ListUsers"),
+      place("/people", t.people, "console/cluster#people", lazy(() => import("../people")), "ListUsers"),
     ] },
     { title: t.security, icon: LockKeyhole, places: [
-      place("/security", t.security, "console/security", lazy(() => import("../security"))),
+      place("/security", t.security, "console/README#set-up-a-second-factor", lazy(() => import("../security"))),
     ] },
     { title: t.activity, icon: Activity, places: [
-      place("/audit", t.auditLog, "console/audit-and-requests", lazy(() => import("../audit")), "SearchAuditLog"),
-      place("/requests", t.requests, "console/audit-and-requests", lazy(() => import("../requests")), "ListRequests"),
-      place("/system/jobs", t.jobs, "operate/jobs", framed(() => import("../system/Jobs"), "Jobs"), "ListJobs"),
+      place("/audit", t.auditLog, "operate/audit", lazy(() => import("../audit")), "SearchAuditLog"),
+      place("/requests", t.requests, "operate/logs#recent-requests", lazy(() => import("../requests")), "ListRequests"),
+      place("/system/jobs", t.jobs, "reference/jobs", framed(() => import("../system/Jobs"), "Jobs"), "ListJobs"),
     ] },
   ],
   [
     { title: t.hardware, icon: HardDrive, places: [
-      place("/hardware", t.hardware, "console/cluster", lazy(() => import("../hardware")), "ListDisks"),
+      place("/hardware", t.hardware, "console/cluster#hardware", lazy(() => import("../hardware")), "ListDisks"),
     ] },
     { title: t.dataProtection, icon: ShieldCheck, places: [
       place("/protection", t.protection, "concepts/protection", lazy(() => import("../protection")), "ListProtectionPolicies"),
@@ -100,8 +100,8 @@ const groups: Section[][] = [
       place("/system/settings", t.configuration, "deploy/cluster-settings", framed(() => import("../system/Settings"), "Settings"), "GetUpgrade"),
       place("/profiles", t.profiles, "use/profiles", lazy(() => import("../profiles")), "GetClusterProfile"),
       place("/system/certificates", t.certificates, "deploy/hosts#certificates", framed(() => import("../system/Certificates"), "Certificates"), "ListCertificates"),
-      place("/system/monitoring", t.monitoring, "operate/monitoring", framed(() => import("../support/Monitoring"), "Monitoring"), "GetUpgrade"),
-      place("/system/branding", t.branding, "console/branding", framed(() => import("../branding/BrandingPage"), "default"), "GetUpgrade"),
+      place("/system/monitoring", t.monitoring, "operate/alerts", framed(() => import("../support/Monitoring"), "Monitoring"), "GetUpgrade"),
+      place("/system/branding", t.branding, "console/cluster#branding", framed(() => import("../branding/BrandingPage"), "default"), "GetUpgrade"),
       place("/system/upgrade", t.upgrade, "operate/upgrade", framed(() => import("../system/Upgrade"), "Upgrade"), "GetUpgrade"),
     ] },
   ],

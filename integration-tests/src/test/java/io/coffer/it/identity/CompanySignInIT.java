@@ -81,7 +81,7 @@ final class CompanySignInIT {
                         Slapd.ADMIN_PASSWORD,
                         Slapd.PEOPLE));
         store = StoreProcess.start(List.of(temp.resolve("data")), "--config", config.toString());
-        String locations = Files.readString(Checkout.directory().resolve("docs/console/proxy.md"))
+        String locations = Files.readString(Checkout.directory().resolve("docs/console/README.md"))
                 .replaceFirst("(?s).*?```nginx(.*?)```.*", "$1")
                 .replace("http://127.0.0.1:9001", store.admin().toString());
         Path nginx =
