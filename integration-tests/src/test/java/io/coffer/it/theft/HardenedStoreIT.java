@@ -287,10 +287,12 @@ class HardenedStoreIT {
                 + ofAnn.recoveryCodes.next() + "'}");
     }
 
+    /** The use of a stolen password is recorded even without the second factor, so that time is left out. */
     private List<String> read(List<String> routes) {
         return sites.both.stream()
                 .flatMap(site ->
                         routes.stream().map(route -> site.root.get(route).toString()))
+                .map(answer -> answer.replaceAll(",\"lastSignIn\":\"[^\"]*\"", ""))
                 .toList();
     }
 
