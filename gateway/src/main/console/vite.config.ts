@@ -13,7 +13,7 @@ export default defineConfig({
     chunkSizeWarningLimit: 800,
     reportCompressedSize: false,
     license: { fileName: "licenses.md" },
-    rolldownOptions: { checks: { moduleLevelDirective: false } },
+    rolldownOptions: { checks: { moduleLevelDirective: false, bundlerTimings: false } },
   },
   // "npx vite" serves the sources with hot reload, and passes all calls to a store on this host.
   server: { proxy: { "/v1": "http://127.0.0.1:9001", "/s3": "http://127.0.0.1:9001" } },
