@@ -7,7 +7,7 @@ coffer_hosts: "{{ groups['coffer'] }}"
 # The host on which the role runs 'coffer admin'. It needs the root account's key pair, which the founder has.
 coffer_admin_host: "{{ coffer_hosts[0] }}"
 
-# The answers for 'coffer setup' and 'coffer join'; see docs/deploy/setup.md. They apply only to a host's first run.
+# The answers for 'coffer setup' and 'coffer join'; see docs/reference/setup.md. They apply only to a host's first run.
 coffer_answers: {}
 
 # The root account's key pair for a new cluster. If they are empty, 'coffer setup' generates one.

@@ -52,7 +52,7 @@ const groups: Section[][] = [
     ] },
     { title: t.buckets, icon: Database, places: [
       place("/buckets", t.buckets, "console/files", Buckets),
-      place("/domains", t.domains, "deploy/hosts#a-sites-own-domain", lazy(() => import("../domains")), "ListDomains"),
+      place("/domains", t.domains, "deploy/hosts#custom-domains", lazy(() => import("../domains")), "ListDomains"),
       place("/events", t.events, "use/events", lazy(() => import("../events")), "ListAccountEventTargets"),
       place("/inventories", t.inventories, "use/inventory", lazy(() => import("../inventories")), "ListInventories"),
     ] },
@@ -61,9 +61,9 @@ const groups: Section[][] = [
       place("/encryption-keys", t.encryptionKeys, "use/encryption", lazy(() => import("../encryption-keys")), "ListMasterKeys"),
     ] },
     { title: t.usage, icon: ChartLine, places: [
-      place("/usage", t.report, "use/reports", lazy(() => import("../usage")), "GetUsageReport"),
-      place("/usage/statements", t.statements, "use/reports", framed(() => import("../usage/Statements"), "Statements"), "ListStatements"),
-      place("/usage/prices", t.prices, "use/reports", framed(() => import("../usage/Prices"), "Prices"), "ListPrices"),
+      place("/usage", t.report, "use/usage", lazy(() => import("../usage")), "GetUsageReport"),
+      place("/usage/statements", t.statements, "use/usage", framed(() => import("../usage/Statements"), "Statements"), "ListStatements"),
+      place("/usage/prices", t.prices, "use/usage", framed(() => import("../usage/Prices"), "Prices"), "ListPrices"),
       place("/quotas", t.quotas, "use/quotas", named(() => import("../limits"), "Quotas"), "ListQuotas"),
       place("/rate-limits", t.rateLimits, "use/rate-limits", named(() => import("../limits"), "RateLimits"), "ListRateLimits"),
     ] },

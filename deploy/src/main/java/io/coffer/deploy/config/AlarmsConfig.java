@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * Messages about alarms. Give all gateways the same settings.
  *
- * @param name the name of the store in alarm messages. See docs/operate/alarm-messages.md
+ * @param name the name of the store in alarm messages. See docs/operate/alerts.md
  * @param criticalAfter how long a critical alarm must last before it is announced
  * @param warningAfter how long a warning must last before it is announced
  */
@@ -90,7 +90,7 @@ public record AlarmsConfig(String name, Duration criticalAfter, Duration warning
     /**
      * A web server to which alarms are posted.
      *
-     * @param url the URL to which alarms are posted. See docs/operate/alarm-messages.md#a-webhook
+     * @param url the URL to which alarms are posted. See docs/reference/alarms.md#a-webhook
      * @param token the token for the {@code Authorization} header. Keep it out of the configuration file
      * @param tokenFile a file with the token, instead of {@code token}. It is read for each message
      * @param caFile a PEM file of trusted CAs; empty for those of the Java runtime

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * The destinations of the audit log. Each configured destination gets every record.
  *
  * @param refusalsPerMinute the limit of refusals recorded per minute, counted separately for authenticated and other senders. See
- *     docs/operate/audit.md#when-records-are-dropped
+ *     docs/reference/records.md#when-records-are-dropped
  * @param deletions whether the deletions of objects are recorded. See docs/operate/audit.md#deletions-of-objects
  */
 public record AuditConfig(File file, Syslog syslog, Webhook webhook, int refusalsPerMinute, boolean deletions) {

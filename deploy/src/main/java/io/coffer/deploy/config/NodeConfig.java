@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param location the node's failure domains, which all processes of a host share. Copies are spread over the widest level that has enough domains
  * @param directory the directory for the node's certificate and keys, and for a metaserver's metadata
  * @param metaservers the addresses of some of the cluster's metaservers
- * @param token the one-time token with which the node joins at its first start. See docs/deploy/join.md
+ * @param token the one-time token with which the node joins at its first start. See docs/reference/setup.md#join-tokens
  * @param tokenFile a file with the token, instead of {@code token}
  */
 public record NodeConfig(

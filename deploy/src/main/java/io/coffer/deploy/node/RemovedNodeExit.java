@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 /** Ends this process when its node is removed from the cluster, with an exit code that tells a supervisor not to restart it. Thread-safe. */
 public final class RemovedNodeExit {
     /**
-     * The exit code, which docs/deploy/join.md and the units of systemd name: "permission denied" in sysexits.h. No JVM ends with it by
+     * The exit code, which docs/reference/setup.md#join-tokens and the units of systemd name: "permission denied" in sysexits.h. No JVM ends with it by
      * itself; 3, for one, means that it ran out of memory and has to be started again.
      */
     public static final int EXIT_CODE = 77;

@@ -179,7 +179,7 @@ class ClusterWalksIT {
         aRemovedNodeStaysOut("metaserver-1");
     }
 
-    /** docs/deploy/join.md: it says why, once, and ends. */
+    /** docs/reference/setup.md#join-tokens: it says why, once, and ends. */
     private void aRemovedNodeStaysOut(String name) throws Exception {
         history.say("start " + name + ", which was removed");
         assertThat(cluster.startInVain(name)).isEqualTo(REMOVED);

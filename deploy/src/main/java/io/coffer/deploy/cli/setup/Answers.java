@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The choices of an operator, from a file or from options. An empty one is asked for, or gets its default. docs/deploy/setup.md describes them.
+ * The choices of an operator, from a file or from options. An empty one is asked for, or gets its default. docs/reference/setup.md describes them.
  *
  * @param format the serial numbers of blank disks to format
  * @param wipe the serial numbers of disks to format whatever they contain

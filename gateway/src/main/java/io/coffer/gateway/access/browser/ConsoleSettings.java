@@ -9,7 +9,7 @@ import java.util.List;
  * The web console of a gateway.
  *
  * @param s3Url the URL that the console gives to S3 clients. If it is empty, the first of {@code s3.domains} or else the console's own host is used, with
- *     the S3 port. See docs/console/proxy.md
+ *     the S3 port. See docs/console/README.md#behind-a-proxy
  * @param sessionLife how long a session of the console lasts unless an open page renews it
  * @param sessionLimit the time after a sign-in at which its session can no longer be renewed
  * @param metricsFrom the addresses and ranges that may read {@code /metrics}; empty allows all, but withholds the series that name customers. See

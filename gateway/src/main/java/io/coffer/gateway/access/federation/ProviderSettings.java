@@ -46,7 +46,7 @@ public record ProviderSettings(
     /**
      * The console as a client of the provider.
      *
-     * @param clientId the one of {@code client-ids} with which the console signs people in; empty if it does not. See docs/console/sign-in.md#openid
+     * @param clientId the one of {@code client-ids} with which the console signs people in; empty if it does not. See docs/console/README.md#openid
      * @param clientSecret the client's secret; empty for a public client
      * @param clientSecretFile a file with the secret, instead of {@code client-secret}. It is read on each use
      * @param scopes the scopes that the console requests

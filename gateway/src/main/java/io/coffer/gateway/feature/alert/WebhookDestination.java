@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Posts each message as one JSON object, as {@code docs/operate/alarm-messages.md} describes. */
+/** Posts each message as one JSON object, as {@code docs/operate/alerts.md} describes. */
 public final class WebhookDestination extends Destination {
     private static final int MAX_ANSWER_BYTES = 1 << 20;
 

@@ -14,7 +14,7 @@ public enum AlarmKind {
     VOLUMES_UNAVAILABLE(Severity.CRITICAL),
     /** Volumes are [at risk](docs/concepts/how-it-works.md#health). */
     VOLUMES_AT_RISK(Severity.CRITICAL),
-    /** A remote tier has [lost or archived objects](docs/use/tiering.md#lost-and-archived-objects). */
+    /** A remote tier has [lost or archived objects](docs/reference/tiers-and-replication.md#lost-and-archived-objects). */
     TIER_OBJECTS_UNREADABLE(Severity.CRITICAL),
     /**
      * No volume accepts data in the store or in a disk class, usually because a new cluster has too few dataservers for its
@@ -129,7 +129,7 @@ public enum AlarmKind {
     ORPHANS_HELD(Severity.WARNING),
     /**
      * [Locked versions](docs/use/tiering.md#locked-versions) lie in a remote tier that does not lock them, or a [new
-     * lock](docs/use/tiering.md#a-new-lock-on-bytes-in-a-tier) has waited too long for its bytes.
+     * lock](docs/reference/tiers-and-replication.md#a-new-lock-on-bytes-in-a-tier) has waited too long for its bytes.
      */
     LOCKED_VERSIONS_EXPOSED(Severity.WARNING),
     /** Replication takes objects [out of the sites of their policy](docs/use/compliance.md#data-residency) without an operator's allowance. */
@@ -143,7 +143,7 @@ public enum AlarmKind {
     CERTIFICATE_ORDER_FAILED(Severity.WARNING),
     /** A certificate expires within 14 days, or the cluster's authority within 180. */
     CERTIFICATE_EXPIRING(Severity.WARNING),
-    /** [Events that a target always refuses](docs/use/events.md#events-that-a-target-always-refuses) wait to be resent or discarded. */
+    /** [Events that a target always refuses](docs/reference/events-and-reports.md#events-that-a-target-always-refuses) wait to be resent or discarded. */
     EVENTS_SET_ASIDE(Severity.WARNING),
     /**
      * [Work for a customer](docs/concepts/access.md#background-work) waits because it has lost a right, or a
