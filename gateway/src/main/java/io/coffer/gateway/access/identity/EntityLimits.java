@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The limits on entities and keys, for every protocol. {@code docs/use/identity.md} lists these limits. */
+/** The limits on entities and keys, for every protocol. {@code docs/reference/access.md} lists these limits. */
 public final class EntityLimits {
     /** Bytes of one managed policy, of one key's policy, and of all inline policies of a user, group or role together. */
     public static final int POLICY_BYTES = 20 << 10;

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * A bucket's key with which an application signs links by itself. The recipe is in {@code docs/use/delivery.md}.
+ * A bucket's key with which an application signs links by itself. The recipe is in {@code docs/reference/delivery-and-websites.md}.
  *
  * @param secret as the application was given it
  * @param maker the ARN of who made it
