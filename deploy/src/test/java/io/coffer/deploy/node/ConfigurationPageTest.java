@@ -142,7 +142,7 @@ final class ConfigurationPageTest {
         }
         String text = tag.group(1)
                 .replaceAll("\\{@code ([^}]*)}", "`$1`")
-                .replaceAll("docs/([\\w/-]+/([\\w-]+\\.md)(#[\\w-]+)?)", "[$2](../$1)");
+                .replaceAll("docs/(([\\w/-]+\\.md)(#[\\w-]+)?)", "[$2](../$1)");
         return Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
     }
 
