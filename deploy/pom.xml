@@ -18,6 +18,9 @@
     <!-- The profiles of the Linux platforms turn the packages on. -->
     <packages.phase>none</packages.phase>
     <packages.sources>${project.basedir}/src/main/package</packages.sources>
+    <!-- The JDK from which the runtime is linked, and the oldest C library that it accepts. .ci/release sets them for ARM64. -->
+    <runtime.jdk>${java.home}</runtime.jdk>
+    <runtime.glibc>2.17</runtime.glibc>
   </properties>
 
   <dependencies>
@@ -216,6 +219,7 @@
                   <executable>${project.basedir}/src/main/package/link-runtime</executable>
                   <arguments>
                     <argument>${java.home}</argument>
+                    <argument>${runtime.jdk}</argument>
                     <argument>${project.build.directory}/release/runtime</argument>
                   </arguments>
                 </configuration>
@@ -230,6 +234,7 @@
                   <executable>${project.basedir}/src/main/package/pick-libraries</executable>
                   <arguments>
                     <argument>${java.home}</argument>
+                    <argument>${runtime.jdk}</argument>
                     <argument>${project.build.directory}</argument>
                     <argument>${project.build.directory}/release/libraries</argument>
                   </arguments>
@@ -244,6 +249,8 @@
                 <configuration>
                   <executable>${project.basedir}/src/main/package/make-caches</executable>
                   <arguments>
+                    <argument>${java.home}</argument>
+                    <argument>${runtime.jdk}</argument>
                     <argument>${project.build.directory}</argument>
                     <argument>${project.build.outputTimestamp}</argument>
                   </arguments>
@@ -258,6 +265,7 @@
                 <configuration>
                   <executable>${packages.sources}/make-shared-files</executable>
                   <arguments>
+                    <argument>${java.home}</argument>
                     <argument>${project.build.directory}</argument>
                     <argument>${project.version}</argument>
                     <argument>${project.build.outputTimestamp}</argument>
@@ -352,6 +360,8 @@
                   <requires>
                     <require>/usr/sbin/useradd</require>
                     <require>libstdc++.so.6()(64bit)</require>
+                    <require>libc.so.6(GLIBC_${runtime.glibc})(64bit)</require>
+                    <require>libz.so.1()(64bit)</require>
                   </requires>
                   <recommends>
                     <recommend>keepalived</recommend>
@@ -411,6 +421,10 @@
                           <mode>0755</mode>
                         </rule>
                         <rule>
+                          <when><type>file</type><prefix>/opt/coffer/docker/healthy</prefix></when>
+                          <mode>0755</mode>
+                        </rule>
+                        <rule>
                           <when><type>file</type><prefix>/opt/coffer/docker/invite</prefix></when>
                           <mode>0755</mode>
                         </rule>
@@ -450,6 +464,22 @@
           <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
+              <!-- The chart's symbolic links lead out of its directory, so the archive gets a copy with the files themselves. -->
+              <execution>
+                <id>chart</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete dir="${project.build.directory}/release/helm"/>
+                    <copy todir="${project.build.directory}/release/helm">
+                      <fileset dir="${project.basedir}/helm"/>
+                    </copy>
+                  </target>
+                </configuration>
+              </execution>
               <execution>
                 <id>offline-archive</id>
                 <phase>${packages.phase}</phase>

@@ -79,6 +79,8 @@ services:
       <<: *root
     volumes:
       - tokens:/tokens
+    healthcheck:
+      disable: true
 
   metaserver-2:
     <<: [*node, *join]

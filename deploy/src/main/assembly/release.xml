@@ -39,7 +39,7 @@
       <outputDirectory>prometheus</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/helm</directory>
+      <directory>${project.build.directory}/release/helm</directory>
       <outputDirectory>helm</outputDirectory>
     </fileSet>
     <fileSet>
@@ -50,6 +50,8 @@
       <directory>${project.basedir}/docker</directory>
       <outputDirectory>docker</outputDirectory>
       <excludes>
+        <exclude>Dockerfile</exclude>
+        <exclude>healthy</exclude>
         <exclude>invite</exclude>
         <exclude>ready</exclude>
       </excludes>
@@ -58,6 +60,7 @@
       <directory>${project.basedir}/docker</directory>
       <outputDirectory>docker</outputDirectory>
       <includes>
+        <include>healthy</include>
         <include>invite</include>
         <include>ready</include>
       </includes>
@@ -66,6 +69,10 @@
     <fileSet>
       <directory>${project.basedir}/../docs</directory>
       <outputDirectory>docs</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../gateway/target/console-build/console/manual</directory>
+      <outputDirectory>manual</outputDirectory>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/release/libraries</directory>
@@ -94,6 +101,12 @@
     </fileSet>
   </fileSets>
   <files>
+    <file>
+      <source>${project.basedir}/docker/Dockerfile</source>
+      <outputDirectory>docker</outputDirectory>
+      <!-- For the version in its labels. -->
+      <filtered>true</filtered>
+    </file>
     <file>
       <source>${project.basedir}/../LICENSE</source>
     </file>

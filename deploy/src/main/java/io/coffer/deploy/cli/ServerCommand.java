@@ -12,6 +12,7 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.Journal;
 import io.coffer.deploy.observe.ProcessLog;
 import io.coffer.deploy.observe.ServiceStatus;
+import io.coffer.deploy.observe.StatusFile;
 import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
 import java.io.File;
@@ -52,6 +53,7 @@ public final class ServerCommand implements Callable<Integer> {
             RootCredentials.SECRET_VARIABLE,
             RootCredentials.SECRET_VARIABLE + SecretVariable.FILE,
             MemoryBudget.VARIABLE,
+            StatusFile.VARIABLE,
             "COFFER_ADMIN",
             "COFFER_ACCESS_KEY",
             "COFFER_ACCESS_KEY" + SecretVariable.FILE,

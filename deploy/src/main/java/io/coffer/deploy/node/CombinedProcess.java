@@ -5,6 +5,7 @@ import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.RolesConfig;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.ServiceStatus;
 import io.coffer.deploy.observe.TraceSender;
 import io.coffer.deploy.role.ConfiguredDisks;
 import io.coffer.deploy.role.GatewayEndpoints;
@@ -251,6 +252,7 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
         private void removed() {
             local.removed(role);
             close();
+            ServiceStatus.PROCESS.changed(endpoints());
             endIfAllRemoved();
         }
 

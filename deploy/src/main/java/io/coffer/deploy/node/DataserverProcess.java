@@ -42,6 +42,7 @@ import io.coffer.gateway.feature.inspect.Processes;
 import io.coffer.gateway.store.peer.Peers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,6 +66,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
 
     private final CloseStack resources = new CloseStack();
     private final String reachedAt;
+    private final URI admin;
     private final DataServer data;
     private final Supplier<ClusterMap> map;
 
@@ -145,12 +147,12 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
             context.metrics().observe(server);
             context.metrics().observeMap(map);
             resources.add(environment.local().offer(context.node(), context.metrics()));
-            Endpoints.listenAdmin(
+            this.admin = Endpoints.uri(Endpoints.listenAdmin(
                     context,
                     config.admin().address(),
                     Optional.empty(),
                     MAX_CONNECTIONS,
-                    new HealthService(Optional::empty, context.metrics()::scrape));
+                    new HealthService(Optional::empty, context.metrics()::scrape)));
             started = true;
         } finally {
             if (!started) {
@@ -259,7 +261,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
 
     @Override
     public String endpoints() {
-        return "chunks on " + reachedAt;
+        return "chunks on " + reachedAt + " admin on " + admin;
     }
 
     @Override

@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 
 /**
  * Tells systemd how far a server is, if its unit has {@code Type=notify}. A server that only waits for other hosts counts as started, because
- * those hosts may be set up or booted only after this one. Thread-safe.
+ * those hosts may be set up or booted only after this one. In a container, the reports go to a {@link StatusFile}. Thread-safe.
  */
 public final class ServiceStatus {
     private static final String SOCKET = System.getenv().getOrDefault("NOTIFY_SOCKET", "");
+    private static final String FILE = System.getenv().getOrDefault(StatusFile.VARIABLE, "");
 
     /** The status of this process. */
-    public static final ServiceStatus PROCESS =
-            new ServiceStatus(SOCKET.isEmpty() ? _ -> {} : new NotifySocket(SOCKET)::send, Ticker.SYSTEM);
+    public static final ServiceStatus PROCESS = new ServiceStatus(receivers(), Ticker.SYSTEM);
 
     /** A shorter wait, such as for an election, is part of an ordinary start. */
     static final Duration LONG_WAIT = Duration.ofSeconds(10);
@@ -33,15 +33,21 @@ public final class ServiceStatus {
     private final List<Wait> waits = new ArrayList<>();
 
     private boolean starting = true;
+    private boolean ready;
 
     ServiceStatus(Consumer<String> systemd, Ticker ticker) {
         this.systemd = systemd;
         this.ticker = ticker;
     }
 
+    private static Consumer<String> receivers() {
+        Consumer<String> socket = SOCKET.isEmpty() ? _ -> {} : new NotifySocket(SOCKET)::send;
+        return FILE.isEmpty() ? socket : socket.andThen(new StatusFile(FILE)::send);
+    }
+
     /** Reports on the start until the server is ready or stops. */
     public void starting() {
-        if (SOCKET.isEmpty()) {
+        if (SOCKET.isEmpty() && FILE.isEmpty()) {
             return;
         }
         Thread.ofPlatform().daemon().name("start-status").start(() -> {
@@ -75,12 +81,21 @@ public final class ServiceStatus {
     public synchronized void ready(String endpoints) {
         if (starting) {
             starting = false;
+            ready = true;
             systemd.accept("READY=1\nSTATUS=ready: " + endpoints);
+        }
+    }
+
+    /** Names the endpoints that are left after one role of a ready process has ended. */
+    public synchronized void changed(String endpoints) {
+        if (ready) {
+            systemd.accept("STATUS=ready: " + endpoints);
         }
     }
 
     public synchronized void stopping() {
         starting = false;
+        ready = false;
         systemd.accept("STOPPING=1\nSTATUS=stopping");
     }
 

@@ -38,6 +38,19 @@ final class ServiceStatusTest {
     }
 
     @Test
+    void theEndOfARoleIsReportedOnlyWhileTheServerIsReady() {
+        status.changed("early");
+        status.ready("two roles");
+        status.changed("one role");
+        status.stopping();
+        status.changed("late");
+
+        assertThat(sent)
+                .containsExactly(
+                        "READY=1\nSTATUS=ready: two roles", "STATUS=ready: one role", "STOPPING=1\nSTATUS=stopping");
+    }
+
+    @Test
     void aServerThatStopsIsNeverReportedAsReady() {
         status.stopping();
         status.ready("S3 on :9000");

@@ -133,11 +133,9 @@ final class ComposedCluster implements AutoCloseable {
                 .getId();
     }
 
-    /** Whether the process reports itself ready. */
+    /** Whether the health check of the image passes. */
     boolean isReady(String service) throws IOException, InterruptedException {
-        return exec(service, List.of("ready", "localhost", Integer.toString(adminPort(service))))
-                        .code()
-                == 0;
+        return exec(service, List.of("healthy")).code() == 0;
     }
 
     /** {@code coffer admin … --json}, run in a container that serves the admin interface. */

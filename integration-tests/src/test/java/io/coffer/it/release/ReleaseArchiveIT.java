@@ -134,6 +134,17 @@ class ReleaseArchiveIT {
     }
 
     @Test
+    void itHasTheManualAndNoLinkThatLeadsIntoTheCheckout() throws Exception {
+        Path home = Release.unpack(temp).home();
+        assertThat(home.resolve("docs/deploy/install.md")).isRegularFile();
+        assertThat(home.resolve("manual")).isDirectoryRecursivelyContaining("glob:**/deploy/install*.html");
+        assertThat(home.resolve("helm/coffer/Chart.yaml")).isRegularFile();
+        try (Stream<Path> files = Files.walk(home)) {
+            assertThat(files.filter(Files::isSymbolicLink)).allMatch(link -> link.startsWith(home.resolve("runtime")));
+        }
+    }
+
+    @Test
     void itNamesEveryLibraryAndItsLicence() throws Exception {
         Release release = Release.unpack(temp);
         String notice = Files.readString(release.home().resolve("NOTICE"));
