@@ -490,7 +490,9 @@ public final class AdminCommand implements Callable<Integer> {
     Trust trust() throws AdminFailure {
         Optional<byte[]> pem = trustedCertificates();
         try {
-            return pem.isEmpty() ? Trust.SYSTEM : Trust.ofPem(pem.get());
+            boolean pinned =
+                    ca == null && hostDefaults().filter(HostDefaults::pinned).isPresent();
+            return pem.isEmpty() ? Trust.SYSTEM : pinned ? Trust.ofServer(pem.get()) : Trust.ofPem(pem.get());
         } catch (IOException | GeneralSecurityException e) {
             throw unreadableCertificates(e);
         }

@@ -11,13 +11,14 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * The defaults of {@code coffer admin} that {@code coffer setup} and {@code coffer join} leave on a host. They are not read from the node's
+ * The defaults of {@code coffer admin} that {@code coffer setup} and {@code coffer join} leave on a host, and the Helm chart in a pod. They are not read from the node's
  * configuration, because loading that would take longer than the rest of a command.
  *
  * @param ca the file of certificates to trust; empty for those of the JDK
  * @param keyDirectory the directory of the host's metaserver, which has the keys
+ * @param pinned whether the first certificate of {@code ca} is the server's own, which then need not name the address
  */
-public record HostDefaults(String address, String ca, String keyDirectory) {
+public record HostDefaults(String address, String ca, String keyDirectory, boolean pinned) {
     public static final String DIRECTORY = "/etc/coffer";
     public static final String FILE = "admin.properties";
 
@@ -26,6 +27,10 @@ public record HostDefaults(String address, String ca, String keyDirectory) {
 
     private static final String METASERVER_ADMIN = "http://127.0.0.1:9102";
     private static final int MAX_BYTES = 1 << 16;
+
+    public HostDefaults(String address, String ca, String keyDirectory) {
+        this(address, ca, keyDirectory, false);
+    }
 
     /** Empty if the directory has no such file that the caller may read. */
     public static Optional<HostDefaults> read(File directory) {
@@ -48,13 +53,15 @@ public record HostDefaults(String address, String ca, String keyDirectory) {
         return Optional.of(new HostDefaults(
                 address.isEmpty() && keys.isDirectory() ? METASERVER_ADMIN : address,
                 values.getProperty("ca", "").strip(),
-                keys.getPath()));
+                keys.getPath(),
+                Boolean.parseBoolean(values.getProperty("pinned", "").strip())));
     }
 
     /** The content of the file. */
     public String text() {
         return "# The defaults of 'coffer admin' on this host.\naddress=%s\nca=%s\nkey-directory=%s\n"
-                .formatted(address, ca, keyDirectory);
+                        .formatted(address, ca, keyDirectory)
+                + (pinned ? "pinned=true\n" : "");
     }
 
     boolean hasRootPair() {

@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -103,6 +104,15 @@ public final class Trust {
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalArgumentException("the certificates to trust are not in PEM: " + e.getMessage(), e);
         }
+    }
+
+    /** Only the server that presents the first certificate of this PEM text, under any name. */
+    public static Trust ofServer(byte[] pem) throws GeneralSecurityException {
+        List<Certificate> chain = parse(new ByteArrayInputStream(pem));
+        if (chain.isEmpty()) {
+            throw new GeneralSecurityException("it holds no certificate");
+        }
+        return of(null, new TrustManager[] {new PinnedCertificate((X509Certificate) chain.getFirst())});
     }
 
     /** The authorities in this PEM text and those of the Java runtime. */

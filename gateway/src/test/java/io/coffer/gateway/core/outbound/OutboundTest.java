@@ -191,6 +191,21 @@ class OutboundTest {
         }
     }
 
+    @Test
+    void aPinnedCertificateNeedsNoNameAndAdmitsNoOther(@TempDir Path own, @TempDir Path foreign) throws Exception {
+        TlsIdentity.loadOrMake(RealFileSystem.at(own.toString()), List.of("s3.example.org"), Instant.now());
+        TlsIdentity.loadOrMake(RealFileSystem.at(foreign.toString()), List.of(OPEN_TO_TENANTS), Instant.now());
+        WebClient pinning = client(
+                outbound.configured(), Trust.ofServer(Files.readAllBytes(own.resolve(TlsIdentity.CERTIFICATE_FILE))));
+        try (ScriptedServer known = new ScriptedServer(serverSockets(own), OPEN_TO_TENANTS, Script.sending(OK));
+                ScriptedServer other =
+                        new ScriptedServer(serverSockets(foreign), OPEN_TO_TENANTS, Script.sending(OK))) {
+            assertThat(pinning.get(known.uri("https", "/"), Map.of()).text()).isEqualTo("hello");
+            assertThatThrownBy(() -> pinning.get(other.uri("https", "/"), Map.of()))
+                    .isInstanceOf(SSLHandshakeException.class);
+        }
+    }
+
     static ServerSocketFactory serverSockets(Path directory) throws Exception {
         byte[] key = Base64.getMimeDecoder()
                 .decode(Files.readString(directory.resolve(TlsIdentity.KEY_FILE))
