@@ -1,4 +1,4 @@
-# Alert rules for Coffer. One copy serves all stores, which the labels "job" and "cluster" keep apart. A job's name must begin with "coffer".
+# Alert rules for Coffer. One copy serves all stores, which the labels "job" and "cluster" keep apart. A job's name must contain "coffer".
 # The annotation "description" is generated from the section of the manual that "runbook" names. "runbook_url" opens that section on a running host.
 # Test changes with: promtool test rules coffer-rules-test.yml
 groups:
@@ -53,8 +53,8 @@ groups:
       - alert: CofferProcessDown
         # A target is not missed while every node that the cluster counts as up is scraped: its host has an alarm, or has left the cluster.
         expr: >-
-          up{job=~"coffer.*"} == 0
-          and on (job, cluster) max by (job, cluster) (up{job=~"coffer.*"}) == 1
+          up{job=~".*coffer.*"} == 0
+          and on (job, cluster) max by (job, cluster) (up{job=~".*coffer.*"}) == 1
           unless on (job, cluster) sum by (job, cluster) (coffer_node_scraped) >= sum by (job, cluster) (max by (job, cluster, role) (coffer_nodes{state="up"}))
           or coffer_node_scraped == 0
         for: 5m
@@ -66,7 +66,7 @@ groups:
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferprocessdown'
 
       - alert: CofferAllProcessesDown
-        expr: max by (job, cluster) (up{job=~"coffer.*"}) == 0
+        expr: max by (job, cluster) (up{job=~".*coffer.*"}) == 0
         for: 3m
         labels: {severity: critical}
         annotations:
