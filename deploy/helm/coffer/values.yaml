@@ -1,8 +1,9 @@
-# See docs/deploy/kubernetes.md.
+# The reference of the chart's values. See docs/deploy/kubernetes.md for the tasks, and values-production.yaml for an example.
 
-# 1 runs a single node, and 3 or more a cluster. One cannot be changed into the other.
+# 1 runs a single node, and 3 or more a cluster, in which each pod has all three roles. One cannot be changed into the other.
 replicas: 1
 
+# The only image that the chart needs.
 image:
   repository: coffer
   # Empty means the chart's appVersion.
@@ -14,21 +15,47 @@ image:
 # A secret with the root account's "access-key" and "secret-key". Without one, the first pod generates the pair.
 existingSecret: ""
 
-# A secret of the type kubernetes.io/tls. With it, S3 and the console are served over HTTPS.
+# A secret with "tls.crt" and "tls.key". With it, S3, Swift and the console are served over HTTPS. A renewed certificate needs no restart.
 tlsSecret: ""
 
 # The configuration file; see docs/reference/configuration.md. The chart sets the addresses, names and directories itself.
+# A change restarts the pods. For example, founding.protection chooses the scheme of a new cluster.
 config: {}
 
 # The buckets, users and policies that the servers create at their start, or a secret that has them in "state.yaml".
+# See docs/use/declared-state.md.
 declaredState: {}
 declaredStateSecret: ""
 
-# The volume of each pod. Kubernetes refuses changes of these values after the installation.
+# The volumes of each pod. Kubernetes refuses changes of these values after the installation.
+# To grow a volume, edit its claim and leave its size here. To add volumes, see docs/deploy/kubernetes.md.
 persistence:
+  # The volume "data" has the metadata and the keys. It also has objects, unless "disks" has had the class "default" from the start.
   size: 10Gi
-  # Empty means the default class.
+  # Empty means the default storage class.
   storageClass: ""
+  # Further volumes for the objects of a cluster. Each one counts as a disk that fails alone.
+  disks: []
+  #  - name: hdd            # The claims are hdd-0-POD to hdd-3-POD, and are mounted at /disks/hdd-0 to /disks/hdd-3.
+  #    count: 4             # The default is 1.
+  #    size: 8Ti
+  #    storageClass: local-hdd
+  #    class: default       # The disk class of a new volume, such as "flash". See docs/concepts/disk-classes.md.
+
+# The failure domains of a cluster's pods, which Coffer names SITE/RACK/HOST. A pod reads them at each start.
+location:
+  # With true, the host is the pod's Kubernetes node. With false, each pod counts as a host, even if it shares its node.
+  fromNode: false
+  # The labels of a node that name its site, such as topology.kubernetes.io/zone, and its rack or hypervisor.
+  # Empty means one for all nodes. A pod does not start on a node that lacks a label.
+  siteLabel: ""
+  rackLabel: ""
+  # With a label, the chart makes a ClusterRole that lets the pods' init container get nodes. Set false if you may not make one.
+  # An administrator must then grant that right, unless Kubernetes copies the labels from the node to the pod.
+  createClusterRole: true
+
+# "required" gives each pod a Kubernetes node of its own, which production needs. "preferred" also runs on a laptop.
+spread: preferred
 
 # The heap and the caches follow the memory limit.
 resources:
@@ -38,19 +65,88 @@ resources:
   limits:
     memory: 2Gi
 
+# The service for S3 on port 9000, and for SFTP and Swift. The console and the admin API have the service NAME-admin, on port 9001.
 service:
   type: ClusterIP
   annotations: {}
 
-# "required" gives each pod a Kubernetes node of its own, which production needs. "preferred" also runs on a laptop.
-spread: preferred
+# See docs/use/sftp.md.
+sftp:
+  enabled: false
+  port: 8022
+
+# See docs/reference/swift.md.
+swift:
+  enabled: false
+  port: 8080
+
+# The host names that "ingress" or "httpRoute" publishes. Name the proxy's addresses in config.s3.forwarded.from.
+hosts:
+  # For virtual-hosted buckets, add a wildcard such as "*.s3.example.org", and set config.s3.domains.
+  s3: []
+  swift: []
+  # These names also publish the admin API and /metrics. Limit the latter with config.admin.console.metrics-from.
+  console: []
+
+ingress:
+  enabled: false
+  className: ""
+  # The controller must pass bodies of any size and leave paths as they are. With the value tlsSecret above, it must use HTTPS
+  # to the pods. The services say so in appProtocol, but many controllers need an annotation.
+  annotations: {}
+  # The secret with the certificate that the controller presents.
+  tlsSecret: ""
+
+# Routes of the Gateway API.
+httpRoute:
+  enabled: false
+  # The gateways, such as [{name: public, namespace: gateways}].
+  parentRefs: []
+  annotations: {}
+  # "0s" lets a transfer take any time. Empty leaves the limit to the gateway.
+  requestTimeout: 0s
+  # With tlsSecret, the field "validation" of a BackendTLSPolicy, with which the gateway checks the pods' certificate.
+  backendValidation: {}
+  #  hostname: s3.example.org
+  #  wellKnownCACertificates: System
+
+monitoring:
+  # A ServiceMonitor of the Prometheus Operator. The job is coffer/NAMESPACE/RELEASE, and an instance is POD-ROLE.
+  serviceMonitor:
+    enabled: false
+    # The labels by which your Prometheus selects it.
+    labels: {}
+    # Empty means the interval of Prometheus.
+    interval: ""
+    # With tlsSecret, the field "tlsConfig" of the gateways' endpoint, such as {serverName: s3.example.org}.
+    tlsConfig: {}
+  # A PrometheusRule with the alerts of docs/operate/alerts.md, limited to this release's job.
+  rules:
+    enabled: false
+    labels: {}
+  # A ConfigMap with the dashboard, for Grafana's sidecar. One dashboard shows all releases.
+  dashboard:
+    enabled: false
+    labels:
+      grafana_dashboard: "1"
+    annotations: {}
+
+# Limits incoming connections to the release's own pods and these lists of peers, in the syntax of a NetworkPolicy's "from".
+networkPolicy:
+  enabled: false
+  # S3, SFTP and Swift. Empty means everybody.
+  clients: []
+  # The console and the admin API. Empty leaves only "kubectl exec" and "kubectl port-forward".
+  admins: []
+  # The ports with metrics: 9001, 9102 and 9202. The first two also have the admin API.
+  monitoring: []
 
 # How long a terminating pod waits until the cluster can spare it. Kubernetes then stops it regardless.
 restartWaitSeconds: 1800
 
 clusterDomain: cluster.local
 
-# On OpenShift, set the three ids to null. Coffer runs under any.
+# Coffer runs under any user id. On OpenShift, set runAsUser, runAsGroup and fsGroup to null.
 podSecurityContext:
   runAsUser: 990
   runAsGroup: 990
@@ -60,11 +156,23 @@ podSecurityContext:
   seccompProfile:
     type: RuntimeDefault
 
+# Labels for the pods and all objects of the chart, except the claims.
+commonLabels: {}
+podLabels: {}
 podAnnotations: {}
+
 nodeSelector: {}
 tolerations: []
+priorityClassName: ""
+# The term that "spread" makes is added to it.
+affinity: {}
+# A constraint without a labelSelector applies to the release's pods.
+topologySpreadConstraints: []
 
 # Additions to the server's container, in the syntax of Kubernetes.
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
+
+# Further objects. An item that is a string is rendered as a template.
+extraObjects: []

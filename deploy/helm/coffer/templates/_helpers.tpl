@@ -1,3 +1,8 @@
+{{/*
+"helm upgrade --reuse-values" gives the templates only the values of the former chart. So they read a newer section as (.Values.section).key,
+which is empty if the section is missing, and repeat each default that is not empty.
+*/}}
+
 {{/* The limit leaves room in a node's name for the ordinal, the volume's id and the role. */}}
 {{- define "coffer.name" -}}
 {{- $name := ternary .Release.Name (printf "%s-coffer" .Release.Name) (contains "coffer" .Release.Name) -}}
@@ -17,6 +22,67 @@ labels:
   {{- include "coffer.selector" . | nindent 2 }}
   app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
   app.kubernetes.io/managed-by: {{ .Release.Service }}
+  {{- with .Values.commonLabels }}{{ toYaml . | nindent 2 }}{{ end }}
+{{- end }}
+
+{{/* The arguments are the root context and further labels, which replace common ones. */}}
+{{- define "coffer.labelsWith" -}}
+{{- $metadata := include "coffer.labels" (first .) | fromYaml -}}
+{{- toYaml (mergeOverwrite $metadata (dict "labels" (last . | default dict))) -}}
+{{- end }}
+
+{{/* The ports for clients, by their names. */}}
+{{- define "coffer.clientPorts" -}}
+s3: 9000
+{{- if (.Values.sftp).enabled }}
+sftp: {{ .Values.sftp.port | default 8022 }}
+{{- end }}
+{{- if (.Values.swift).enabled }}
+swift: {{ .Values.swift.port | default 8080 }}
+{{- end }}
+{{- end }}
+
+{{/* The ports with metrics, by their names. */}}
+{{- define "coffer.metricsPorts" -}}
+admin: 9001
+{{- if gt (int .Values.replicas) 1 }}
+metaserver: 9102
+dataserver: 9202
+{{- end }}
+{{- end }}
+
+{{/* One item for each further volume of a pod. */}}
+{{- define "coffer.disks" -}}
+{{- range $group := .Values.persistence.disks }}
+{{- range until (int ($group.count | default 1)) }}
+- {{ dict "name" (printf "%s-%d" $group.name .) "size" $group.size "storageClass" $group.storageClass "class" ($group.class | default "default") | toJson }}
+{{- end }}
+{{- else }}
+[]
+{{- end }}
+{{- end }}
+
+{{/* One item for each service that has host names. */}}
+{{- define "coffer.published" -}}
+{{- $name := include "coffer.name" . -}}
+{{- $all := list -}}
+{{- range $kind, $hosts := .Values.hosts -}}
+{{- if $hosts -}}
+{{- $console := eq $kind "console" -}}
+{{- $port := ternary 9001 (get (include "coffer.clientPorts" $ | fromYaml) $kind) $console -}}
+{{- $all = append $all (dict "kind" $kind "hosts" $hosts "service" (ternary (printf "%s-admin" $name) $name $console) "portName" (ternary "admin" $kind $console) "port" $port) -}}
+{{- end -}}
+{{- end -}}
+{{- toYaml $all -}}
+{{- end }}
+
+{{- define "coffer.affinity" -}}
+{{- $affinity := deepCopy (.Values.affinity | default dict) -}}
+{{- $anti := $affinity.podAntiAffinity | default dict -}}
+{{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (include "coffer.selector" . | fromYaml)) -}}
+{{- $key := printf "%sDuringSchedulingIgnoredDuringExecution" .Values.spread -}}
+{{- $own := ternary $term (dict "weight" 100 "podAffinityTerm" $term) (eq .Values.spread "required") -}}
+{{- toYaml (set $affinity "podAntiAffinity" (set $anti $key (prepend (get $anti $key | default list) $own))) -}}
 {{- end }}
 
 {{- define "coffer.container" -}}

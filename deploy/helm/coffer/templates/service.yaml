@@ -1,4 +1,5 @@
 {{- $name := include "coffer.name" . -}}
+{{- $https := and .Values.tlsSecret (or (.Values.ingress).enabled (.Values.httpRoute).enabled) -}}
 apiVersion: v1
 kind: Service
 metadata:
@@ -11,7 +12,9 @@ spec:
   type: {{ .Values.service.type }}
   selector: {{- include "coffer.selector" . | nindent 4 }}
   ports:
-    - {name: s3, port: 9000, targetPort: s3}
+    {{- range $port, $number := include "coffer.clientPorts" . | fromYaml }}
+    - {name: {{ $port }}, port: {{ $number }}, targetPort: {{ $port }}{{ if and $https (ne $port "sftp") }}, appProtocol: https{{ end }}}
+    {{- end }}
 ---
 # The console and the admin API have their own service, so that publishing S3 does not publish them.
 apiVersion: v1
@@ -22,7 +25,21 @@ metadata:
 spec:
   selector: {{- include "coffer.selector" . | nindent 4 }}
   ports:
-    - {name: admin, port: 9001, targetPort: admin}
+    - {name: admin, port: 9001, targetPort: admin{{ if $https }}, appProtocol: https{{ end }}}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-metrics
+  {{- include "coffer.labelsWith" (list . (dict "app.kubernetes.io/component" "metrics")) | nindent 2 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {{- include "coffer.selector" . | nindent 4 }}
+  ports:
+    {{- range $port, $number := include "coffer.metricsPorts" . | fromYaml }}
+    - {name: {{ $port }}, port: {{ $number }}, targetPort: {{ $port }}}
+    {{- end }}
 ---
 # The pods must find each other before they are ready, and while they terminate.
 apiVersion: v1

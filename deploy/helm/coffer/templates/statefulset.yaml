@@ -1,5 +1,4 @@
-{{- if eq (int .Values.replicas) 2 }}{{ fail "replicas must be 1, or 3 or more: two pods cannot spare either of them" }}{{ end -}}
-{{- if and .Values.declaredState .Values.declaredStateSecret }}{{ fail "give declaredState or declaredStateSecret, not both" }}{{ end -}}
+{{- include "coffer.checkValues" . -}}
 {{- $name := include "coffer.name" . -}}
 {{- $cluster := gt (int .Values.replicas) 1 -}}
 {{- $component := ternary "node" "server" $cluster -}}
@@ -7,6 +6,10 @@
 {{- /* Always the first three, so that adding pods restarts none. */ -}}
 {{- $peers := list (printf "%s-0.%s" $name $domain) (printf "%s-1.%s" $name $domain) (printf "%s-2.%s" $name $domain) -}}
 {{- $scheme := ternary "HTTP" "HTTPS" (empty .Values.tlsSecret) -}}
+{{- $disks := include "coffer.disks" . | fromYamlArray -}}
+{{- $ports := include "coffer.clientPorts" . | fromYaml -}}
+{{- $fromNode := (.Values.location).fromNode -}}
+{{- $levels := dict "site" (.Values.location).siteLabel "rack" (.Values.location).rackLabel -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -27,6 +30,7 @@ spec:
       labels:
         {{- include "coffer.selector" . | nindent 8 }}
         app.kubernetes.io/component: {{ $component }}
+        {{- with mergeOverwrite (dict) (.Values.commonLabels | default dict) (.Values.podLabels | default dict) }}{{ toYaml . | nindent 8 }}{{ end }}
       annotations:
         checksum/config: {{ list .Values.config .Values.declaredState | toJson | sha256sum | quote }}
         {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
@@ -48,21 +52,16 @@ spec:
       {{- with .Values.tolerations }}
       tolerations: {{- toYaml . | nindent 8 }}
       {{- end }}
-      affinity:
-        podAntiAffinity:
-          {{- if eq .Values.spread "required" }}
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels: {{- include "coffer.selector" . | nindent 18 }}
-          {{- else }}
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels: {{- include "coffer.selector" . | nindent 20 }}
-          {{- end }}
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ . | quote }}
+      {{- end }}
+      affinity: {{- include "coffer.affinity" . | nindent 8 }}
+      {{- with .Values.topologySpreadConstraints }}
+      topologySpreadConstraints:
+        {{- range . }}
+        - {{ set (deepCopy .) "labelSelector" (.labelSelector | default (dict "matchLabels" (include "coffer.selector" $ | fromYaml))) | toJson }}
+        {{- end }}
+      {{- end }}
       initContainers:
         - name: prepare
           {{- include "coffer.container" . | nindent 10 }}
@@ -74,12 +73,37 @@ spec:
             {{- if $cluster }}
             - --peers={{ join "," $peers }}
             {{- end }}
+            {{- if $fromNode }}
+            - --node=$(NODE_NAME)
+            {{- end }}
+            {{- range $level, $label := $levels }}
+            {{- if $label }}
+            - --{{ $level }}-label={{ $label }}
+            - --{{ $level }}=$(POD_{{ upper $level }})
+            {{- end }}
+            {{- end }}
+            {{- range $disks }}
+            - --disk=/disks/{{ .name }}={{ .class }}
+            {{- end }}
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            {{- if $fromNode }}
+            - name: NODE_NAME
+              valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+            {{- end }}
+            {{- range $level, $label := $levels }}
+            {{- if $label }}
+            - name: POD_{{ upper $level }}
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ $label }}']"}}
+            {{- end }}
+            {{- end }}
             {{- with .Values.existingSecret }}{{ include "coffer.rootKey" . | nindent 12 }}{{ end }}
           volumeMounts:
             - {name: data, mountPath: /data}
+            {{- range $disks }}
+            - {name: {{ .name }}, mountPath: /disks/{{ .name }}}
+            {{- end }}
             - {name: run, mountPath: /run/coffer}
             - {name: tmp, mountPath: /tmp}
             # Only this container reaches the Kubernetes API.
@@ -103,9 +127,13 @@ spec:
             {{- if $cluster }}
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            {{- if not $fromNode }}
             - {name: COFFER_NODE_LOCATION, value: "site/rack/$(POD_NAME)"}
+            {{- end }}
             - {name: COFFER_NODE_DIRECTORY, value: /data/node}
+            {{- if not $disks }}
             - {name: COFFER_DISKS, value: /data/disk}
+            {{- end }}
             - {name: COFFER_NODE_METASERVERS, value: "{{ join ":9100," $peers }}:9100"}
             - {name: COFFER_READY_AFTER_CATCH_UP, value: "true"}
             - {name: COFFER_RPC_ADDRESS, value: "0.0.0.0:9100"}
@@ -117,6 +145,9 @@ spec:
             - {name: {{ . }}, value: "$(POD_NAME).{{ $domain }}"}
             {{- end }}
             {{- end }}
+            {{- range $port, $number := omit $ports "s3" }}
+            - {name: COFFER_{{ upper $port }}_ADDRESS, value: "0.0.0.0:{{ $number }}"}
+            {{- end }}
             {{- if .Values.tlsSecret }}
             - {name: COFFER_TLS_ENABLED, value: "true"}
             - {name: COFFER_TLS_CERTIFICATE, value: /tls/tls.crt}
@@ -127,7 +158,9 @@ spec:
             {{- end }}
             {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
           ports:
-            - {name: s3, containerPort: 9000}
+            {{- range $port, $number := $ports }}
+            - {name: {{ $port }}, containerPort: {{ $number }}}
+            {{- end }}
             - {name: admin, containerPort: 9001}
             {{- if $cluster }}
             - {name: metaserver, containerPort: 9102}
@@ -149,11 +182,15 @@ spec:
             timeoutSeconds: 5
           volumeMounts:
             - {name: data, mountPath: /data}
+            {{- range $disks }}
+            - {name: {{ .name }}, mountPath: /disks/{{ .name }}}
+            {{- end }}
             - {name: run, mountPath: /run/coffer, readOnly: true}
             - {name: tmp, mountPath: /tmp}
             - {name: config, mountPath: /config, readOnly: true}
             {{- if .Values.tlsSecret }}
             - {name: tls, mountPath: /tls, readOnly: true}
+            - {name: config, mountPath: /etc/coffer/admin.properties, subPath: admin.properties, readOnly: true}
             {{- end }}
             {{- if .Values.declaredStateSecret }}
             - {name: declared, mountPath: /declared, readOnly: true}
@@ -177,13 +214,15 @@ spec:
         {{- end }}
         {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:
+    {{- range prepend $disks (merge (dict "name" "data") .Values.persistence) }}
     - metadata:
-        name: data
+        name: {{ .name }}
       spec:
         accessModes: [ReadWriteOnce]
-        {{- with .Values.persistence.storageClass }}
+        {{- with .storageClass }}
         storageClassName: {{ . | quote }}
         {{- end }}
         resources:
           requests:
-            storage: {{ .Values.persistence.size | quote }}
+            storage: {{ .size | quote }}
+    {{- end }}

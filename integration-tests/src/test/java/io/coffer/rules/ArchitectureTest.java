@@ -253,7 +253,7 @@ final class ArchitectureTest {
                         "JsonValue",
                         "AdminClient", // It and the next three read the answers of servers.
                         "StoreClient",
-                        "SharedSecret",
+                        "ApiServer",
                         "VaultClient",
                         "ClusterLayout", // It and the next ones read their own stored data.
                         "Allowance",

@@ -16,21 +16,25 @@ import io.coffer.it.StoreProcess;
 import io.coffer.it.WriteOnceLoad;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The Helm chart, installed by Helm into a real API server, with its pods started as they are specified. */
 @OwnCluster
@@ -78,10 +82,11 @@ final class HelmChartIT {
             kubernetes.helm("install", "coffer", CHART, "--set=replicas=3");
             awaitLog(kubernetes.start(0), "the volume belongs to a single node");
             kubernetes.helm("uninstall", "coffer");
-            kubernetes.helm("install", "coffer", CHART, "--set=existingSecret=own");
+            kubernetes.createTlsSecret("tls");
+            kubernetes.helm("install", "coffer", CHART, "--set=existingSecret=own,tlsSecret=tls");
             Pod again = kubernetes.start(0);
             awaitReady(again);
-            assertThat(admin(again, "status").path("clusterId").asString()).isEqualTo(store);
+            assertThat(inPod(again, "status").path("clusterId").asString()).isEqualTo(store);
         }
     }
 
@@ -91,13 +96,8 @@ final class HelmChartIT {
             kubernetes.helm("install", "coffer", CHART, "--set=replicas=3,config.founding.bucket-groups=1");
             assertThat(kubernetes.statefulSet().path("podManagementPolicy").asString())
                     .isEqualTo("Parallel");
-            for (int ordinal = 2; ordinal >= 0; ordinal--) {
-                kubernetes.start(ordinal);
-            }
-            kubernetes.pods().forEach(this::serve);
+            found(kubernetes);
             JsonNode secret = kubernetes.secret("coffer");
-            key = AwsBasicCredentials.create(
-                    Pod.decode(secret.path("access-key")), Pod.decode(secret.path("secret-key")));
             String cluster = clusterOf(kubernetes.pods().getFirst());
 
             try (WriteOnceLoad load =
@@ -110,7 +110,7 @@ final class HelmChartIT {
                 loseOnePod(kubernetes);
                 loseFirstVolume(kubernetes);
                 assertThat(clusterOf(kubernetes.pods().getFirst())).isEqualTo(cluster);
-                removeFormerNodes(kubernetes.pods().getFirst());
+                removeFormerNodes(kubernetes.pods().getFirst(), "coffer-1");
                 load.readBack();
                 assertThat(load.failures()).isEmpty();
             }
@@ -122,17 +122,168 @@ final class HelmChartIT {
         }
     }
 
+    /** Only the charts differ: the image is this checkout throughout. */
+    @Test
+    void aClusterOfTheFormerChartIsUpgradedAndThenGetsItsRealHostsAndMoreVolumes() throws Exception {
+        try (Kubernetes kubernetes = new Kubernetes(temp)) {
+            kubernetes.helm(
+                    "install", "coffer", kubernetes.formerChart(), "--set=replicas=3,config.founding.bucket-groups=1");
+            found(kubernetes);
+            try (WriteOnceLoad load =
+                    new WriteOnceLoad(URI.create("http://coffer:9000"), "load", new Random(1), this::resolve, key)) {
+                kubernetes.helm("upgrade", "coffer", CHART, "--reuse-values");
+                replace(kubernetes, 2, "node-2");
+                assertThat(locations(kubernetes))
+                        .containsExactly("site/rack/coffer-0", "site/rack/coffer-1", "site/rack/coffer-2");
+
+                // The steps of docs/deploy/kubernetes.md. No garbage collector runs here, so the pods are orphans
+                // without that option.
+                kubernetes.api().send("DELETE", Kubernetes.STATEFUL_SET, "");
+                kubernetes.helm(
+                        "upgrade",
+                        "coffer",
+                        CHART,
+                        "--reuse-values",
+                        "--set=location.fromNode=true,persistence.disks[0].name=hdd,persistence.disks[0].size=1Ti");
+                replace(kubernetes, 2, "shared");
+                replace(kubernetes, 1, "shared");
+                replace(kubernetes, 0, "node-0");
+                load.stop();
+                assertThat(load.acknowledged()).isPositive();
+                assertThat(locations(kubernetes)).containsExactly("site/rack/node-0", "site/rack/shared");
+                assertThat(disks(kubernetes.pods().getFirst()))
+                        .isEqualTo(Map.of("/data/disk default HEALTHY", 3L, "/disks/hdd-0/disk default HEALTHY", 3L));
+
+                movePodOffTheSharedNode(kubernetes);
+                load.readBack();
+                assertThat(load.failures()).isEmpty();
+            }
+        }
+    }
+
+    /** The cluster can never spare a node with two of its three pods, but each of them waits while the other is away. */
+    private void movePodOffTheSharedNode(Kubernetes kubernetes) throws Exception {
+        List<Pod> pods = kubernetes.pods();
+        pods.get(2).close();
+        eventually(() -> admin(pods.getFirst(), "status").path("nodesDown").asInt() == 3);
+        Process hook = pods.get(1).preStop();
+        eventually(() -> !hook.isAlive() || pods.get(1).log().contains("  WAIT  "));
+        assertThat(hook.isAlive()).isTrue();
+
+        serve(kubernetes.start(2, "node-2"));
+        assertThat(hook.waitFor()).isZero();
+        assertThat(pods.get(1).log()).contains(" NOW ");
+        assertThat(locations(kubernetes)).containsExactly("site/rack/node-0", "site/rack/node-2", "site/rack/shared");
+    }
+
+    @Test
+    void theExampleForProductionRunsInThreeZonesWithTlsAndSurvivesTheLossOfVolumes() throws Exception {
+        try (Kubernetes kubernetes = new Kubernetes(temp)) {
+            kubernetes.defineKinds();
+            kubernetes.createTlsSecret("coffer-tls");
+            for (int ordinal = 0; ordinal < 3; ordinal++) {
+                kubernetes.addNode("node-" + ordinal, Map.of(Kubernetes.ZONE, "zone-" + ordinal));
+            }
+            kubernetes.helm(
+                    "install",
+                    "coffer",
+                    CHART,
+                    Kubernetes.PRODUCTION,
+                    "--set=replicas=3,resources.requests.memory=1Gi,resources.limits.memory=2Gi,config.founding.bucket-groups=1",
+                    "--set=sftp.enabled=true,swift.enabled=true");
+            found(kubernetes);
+            Pod pod = kubernetes.pods().getFirst();
+            Map<String, Long> disks = Map.of(
+                    "/disks/hdd-0/disk default HEALTHY",
+                    3L,
+                    "/disks/hdd-1/disk default HEALTHY",
+                    3L,
+                    "/disks/flash-0/disk flash HEALTHY",
+                    3L);
+
+            assertThat(locations(kubernetes))
+                    .containsExactly("zone-0/rack/node-0", "zone-1/rack/node-1", "zone-2/rack/node-2");
+            eventually(() -> disks(pod).equals(disks));
+            assertThat(pod.exec("coffer", "admin", "protection", "list")).contains("mixed", "flash");
+            assertThat(pod.get("https", "admin", "/metrics").body()).contains("coffer_alarms");
+            assertThat(pod.get("http", "metaserver", "/metrics").body()).contains("coffer_metadata_stopped");
+            assertThat(pod.get("http", "dataserver", "/metrics").body()).contains("coffer_disk_");
+            assertThat(pod.get("https", "swift", "/info").body()).contains("\"swift\"");
+            try (Socket sftp = new Socket(pod.address(), pod.port("sftp"))) {
+                assertThat(sftp.getInputStream().readNBytes(7)).asString().isEqualTo("SSH-2.0");
+            }
+
+            // The steps of docs/deploy/kubernetes.md.
+            kubernetes.pods().get(2).close();
+            Files.move(temp.resolve("flash-0-coffer-2"), temp.resolve("lost"));
+            serve(kubernetes.start(2));
+            eventually(() -> inPod(pod, "disk", "replace", "node-2:/disks/flash-0") != null);
+            eventually(() -> disks(pod).equals(disks));
+            eventually(() -> inPod(pod, "status").path("redundancy").asString().equals("WHOLE"));
+
+            List<String> ids = inPod(pod, "disk", "list").findValuesAsString("diskId");
+            kubernetes.pods().get(1).close();
+            Files.move(kubernetes.claim(1), temp.resolve("lost-metadata"));
+            serve(kubernetes.start(1));
+            removeFormerNodes(pod, "node-2");
+            assertThat(inPod(pod, "disk", "list").findValuesAsString("diskId"))
+                    .hasSize(9)
+                    .containsExactlyInAnyOrderElementsOf(ids);
+            assertThat(disks(pod)).isEqualTo(disks);
+        }
+    }
+
+    private void found(Kubernetes kubernetes) throws Exception {
+        for (int ordinal = 2; ordinal >= 0; ordinal--) {
+            kubernetes.start(ordinal);
+        }
+        kubernetes.pods().forEach(this::serve);
+        JsonNode secret = kubernetes.secret("coffer");
+        key = AwsBasicCredentials.create(Pod.decode(secret.path("access-key")), Pod.decode(secret.path("secret-key")));
+    }
+
+    /** One step of a rolling update. */
+    private void replace(Kubernetes kubernetes, int ordinal, String node) throws Exception {
+        Pod old = kubernetes.pods().get(ordinal);
+        old.refreshSecrets();
+        assertThat(old.preStop().waitFor()).isZero();
+        assertThat(old.log()).contains(" NOW ");
+        old.stop();
+        serve(kubernetes.start(ordinal, node));
+    }
+
+    private static List<String> locations(Kubernetes kubernetes) throws Exception {
+        return inPod(kubernetes.pods().getFirst(), "node", "list")
+                .valueStream()
+                .map(node -> node.path("location").asString())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Counts the disks by their path, class and state. */
+    private static Map<String, Long> disks(Pod pod) throws Exception {
+        return inPod(pod, "disk", "list")
+                .valueStream()
+                .map(disk ->
+                        disk.path("path").asString() + " " + disk.path("diskClass").asString() + " "
+                                + disk.path("state").asString())
+                .collect(Collectors.groupingBy(text -> text, Collectors.counting()));
+    }
+
+    /** Runs {@code coffer admin} in a pod, with nothing but the pod's own defaults. */
+    private static JsonNode inPod(Pod pod, String... words) throws IOException, InterruptedException {
+        return JsonMapper.shared()
+                .readTree(pod.exec(Stream.concat(Stream.of("coffer", "admin", "--json"), Stream.of(words))
+                        .toArray(String[]::new)));
+    }
+
     private void upgrade(Kubernetes kubernetes) throws Exception {
         JsonNode before = kubernetes.statefulSet().path("template");
         kubernetes.helm("upgrade", "coffer", CHART, "--set=replicas=3,config.s3.max-requests=500");
         assertThat(kubernetes.statefulSet().path("template")).isNotEqualTo(before);
         for (int ordinal = 2; ordinal >= 0; ordinal--) {
-            Pod old = kubernetes.pods().get(ordinal);
-            assertThat(old.preStop().waitFor()).isZero();
-            assertThat(old.log()).contains(" NOW ");
-            old.stop();
-            Pod fresh = kubernetes.start(ordinal);
-            serve(fresh);
+            replace(kubernetes, ordinal, "node-" + ordinal);
         }
     }
 
@@ -165,21 +316,21 @@ final class HelmChartIT {
     }
 
     /** The steps of docs/deploy/kubernetes.md. */
-    private void removeFormerNodes(Pod pod) throws Exception {
-        eventually(() -> admin(pod, "status").path("nodesDown").asInt() == 3);
-        String former = admin(pod, "node", "list")
+    private void removeFormerNodes(Pod pod, String otherHost) throws Exception {
+        eventually(() -> inPod(pod, "status").path("nodesDown").asInt() == 3);
+        String former = inPod(pod, "node", "list")
                 .valueStream()
                 .filter(node -> !node.path("state").asString().equals("UP"))
                 .map(node -> node.path("name").asString().replaceFirst("[a-z]+$", ""))
                 .findFirst()
                 .orElseThrow();
-        admin(pod, "node", "lost", former + "dataserver");
-        admin(pod, "metaserver", "remove", former + "metaserver");
+        inPod(pod, "node", "lost", former + "dataserver");
+        inPod(pod, "metaserver", "remove", former + "metaserver");
         for (String role : List.of("gateway", "dataserver", "metaserver")) {
-            eventually(() -> admin(pod, "node", "remove", former + role) != null);
+            eventually(() -> inPod(pod, "node", "remove", former + role) != null);
         }
-        eventually(() -> admin(pod, "status").path("redundancy").asString().equals("WHOLE"));
-        assertThat(admin(pod, "upgrade", "next", "coffer-1", "--wait=5min").toString())
+        eventually(() -> inPod(pod, "status").path("redundancy").asString().equals("WHOLE"));
+        assertThat(inPod(pod, "upgrade", "next", otherHost, "--wait=5min").toString())
                 .contains("NOW");
     }
 

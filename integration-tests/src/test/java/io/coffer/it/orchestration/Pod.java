@@ -45,12 +45,13 @@ final class Pod implements AutoCloseable {
      *
      * @param enter the prefix of a command that runs in its network namespace
      * @param hosts the file that stands in for the cluster's DNS
-     * @param claim its persistent volume
+     * @param claims the directory that has a directory for each persistent volume
      * @param directory an empty directory for everything that ends with the pod
      */
-    record Place(String address, List<String> enter, Path hosts, Path claim, Path directory) {}
+    record Place(String address, List<String> enter, Path hosts, Path claims, Path directory) {}
 
     private final KubernetesApi api;
+    private final JsonNode labels;
     private final JsonNode spec;
     private final String name;
     private final String namespace;
@@ -64,6 +65,7 @@ final class Pod implements AutoCloseable {
     /** @param pod the object as the API server has admitted it */
     Pod(KubernetesApi api, JsonNode pod, Place place, HttpClient http) throws Exception {
         this.api = api;
+        this.labels = pod.at("/metadata/labels");
         this.spec = pod.path("spec");
         this.name = pod.at("/metadata/name").asString();
         this.namespace = pod.at("/metadata/namespace").asString();
@@ -78,7 +80,8 @@ final class Pod implements AutoCloseable {
 
     private Path makeVolume(JsonNode volume) throws Exception {
         Path directory = volume.has("persistentVolumeClaim")
-                ? place.claim()
+                ? place.claims()
+                        .resolve(volume.at("/persistentVolumeClaim/claimName").asString())
                 : place.directory().resolve(volume.path("name").asString());
         Files.createDirectories(directory);
         // As fsGroup does, this leaves root as the owner.
@@ -102,6 +105,15 @@ final class Pod implements AutoCloseable {
                     directory.resolve(sources.at("/2/downwardAPI/items/0/path").asString()), namespace);
         }
         return directory;
+    }
+
+    /** A kubelet gives a running pod the new content of its secrets. */
+    void refreshSecrets() throws Exception {
+        for (JsonNode volume : spec.path("volumes")) {
+            if (volume.has("secret")) {
+                makeVolume(volume);
+            }
+        }
     }
 
     private JsonNode secret(String secret) throws IOException, InterruptedException {
@@ -131,7 +143,24 @@ final class Pod implements AutoCloseable {
         return spec.at("/containers/0");
     }
 
-    private synchronized Process start(JsonNode container, JsonNode command) throws IOException, InterruptedException {
+    private Process start(JsonNode container, JsonNode command) throws IOException, InterruptedException {
+        return start(
+                container,
+                command.valueStream().map(JsonNode::asString).toList(),
+                place.directory().resolve("log"));
+    }
+
+    /** Runs a command as {@code kubectl exec} does, and returns its output. */
+    String exec(String... command) throws IOException, InterruptedException {
+        Path output = Files.createTempFile(place.directory(), "exec", "");
+        if (start(server(), List.of(command), output).waitFor() != 0) {
+            throw new IOException(Files.readString(output));
+        }
+        return Files.readString(output);
+    }
+
+    private synchronized Process start(JsonNode container, List<String> command, Path output)
+            throws IOException, InterruptedException {
         Path root = makeRoot();
         List<String> words = new ArrayList<>(place.enter());
         words.addAll(List.of("setsid", "unshare", "--mount", "sh", "-ec", ENTER, "sh", root.toString()));
@@ -143,16 +172,24 @@ final class Pod implements AutoCloseable {
         words.addAll(List.of(place.hosts().toString(), "/etc/hosts"));
         for (JsonNode mount : container.path("volumeMounts")) {
             String path = mount.path("mountPath").asString();
-            Files.createDirectories(Path.of(root + path));
-            words.addAll(List.of(String.valueOf(volumes.get(mount.path("name").asString())), path));
+            Path source = Path.of(
+                    String.valueOf(volumes.get(mount.path("name").asString())),
+                    mount.path("subPath").asString(""));
+            Path target = Path.of(root + path);
+            if (Files.isRegularFile(source)) {
+                Files.createDirectories(target.getParent());
+                Files.createFile(target);
+            } else {
+                Files.createDirectories(target);
+            }
+            words.addAll(List.of(source.toString(), path));
         }
         words.add("--");
         Map<String, String> variables = variables(container);
-        command.forEach(word -> words.add(expand(word.asString(), variables)));
+        command.forEach(word -> words.add(expand(word, variables)));
         ProcessBuilder builder = new ProcessBuilder(words)
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        place.directory().resolve("log").toFile()));
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
         builder.environment().clear();
         builder.environment().putAll(variables);
         Process process = builder.start();
@@ -203,15 +240,24 @@ final class Pod implements AutoCloseable {
                 value = decode(secret(key.path("name").asString())
                         .required(key.path("key").asString()));
             } else if (variable.has("valueFrom")) {
-                assertThat(variable.at("/valueFrom/fieldRef/fieldPath").asString())
-                        .isEqualTo("metadata.name");
-                value = name;
+                value = field(variable.at("/valueFrom/fieldRef/fieldPath").asString());
             } else {
                 value = expand(variable.path("value").asString(), variables);
             }
             variables.put(variable.path("name").asString(), value);
         }
         return variables;
+    }
+
+    private String field(String path) {
+        return switch (path) {
+            case "metadata.name" -> name;
+            case "spec.nodeName" -> spec.path("nodeName").asString();
+            default -> {
+                assertThat(path).startsWith("metadata.labels['");
+                yield labels.path(path.split("'", -1)[1]).asString("");
+            }
+        };
     }
 
     private static String expand(String text, Map<String, String> variables) {
@@ -239,26 +285,33 @@ final class Pod implements AutoCloseable {
     /** @param probe such as {@code readinessProbe} */
     boolean passes(String probe) throws InterruptedException {
         JsonNode get = server().path(probe).path("httpGet");
-        int port = server().path("ports")
+        try {
+            return get(
+                                    get.path("scheme").asString(),
+                                    get.path("port").asString(),
+                                    get.path("path").asString())
+                            .statusCode()
+                    == 200;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    HttpResponse<String> get(String scheme, String port, String path) throws IOException, InterruptedException {
+        URI uri = URI.create("%s://%s:%d%s".formatted(scheme, address(), port(port), path));
+        return http.send(
+                HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(30)).build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    int port(String named) {
+        return server().path("ports")
                 .valueStream()
-                .filter(one -> one.path("name").equals(get.path("port")))
+                .filter(one -> one.path("name").asString().equals(named))
                 .findFirst()
                 .orElseThrow()
                 .path("containerPort")
                 .asInt();
-        URI uri = URI.create("%s://%s:%d%s"
-                .formatted(
-                        get.path("scheme").asString(),
-                        address(),
-                        port,
-                        get.path("path").asString()));
-        try {
-            HttpRequest request =
-                    HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(30)).build();
-            return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     /** Starts the hook with which a termination begins. */

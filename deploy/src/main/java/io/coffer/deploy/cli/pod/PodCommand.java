@@ -16,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -32,6 +33,7 @@ import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -80,6 +82,12 @@ public final class PodCommand implements Callable<Integer> {
             description = "The host names of the first pods of a cluster. Default: none, for a single node")
     private List<String> peers = List.of();
 
+    @Mixin
+    private PodLocation location = new PodLocation();
+
+    @Mixin
+    private PodDisks disks = new PodDisks();
+
     @Override
     public Integer call() throws IOException, StartException, InterruptedException, URISyntaxException {
         FileSystem data = RealFileSystem.at(DATA);
@@ -87,10 +95,11 @@ public final class PodCommand implements Callable<Integer> {
             throw new StartException("the volume belongs to " + (peers.isEmpty() ? "a cluster" : "a single node")
                     + ": restore the former value of 'replicas', or install another release and copy the objects");
         }
-        try (SharedSecret secret = new SharedSecret(secretName, System.getenv())) {
+        try (ApiServer api = new ApiServer(System.getenv())) {
+            SharedSecret secret = new SharedSecret(api, secretName);
             RootCredentials root = rootKey(secret);
             if (!peers.isEmpty()) {
-                prepareNode(data, secret, root);
+                prepareNode(data, secret, root, hardware(api));
             }
         }
         return 0;
@@ -108,7 +117,18 @@ public final class PodCommand implements Callable<Integer> {
                 Objects.requireNonNull(stored.get(ACCESS_KEY)), Objects.requireNonNull(stored.get(SECRET_KEY)), false);
     }
 
-    private void prepareNode(FileSystem data, SharedSecret secret, RootCredentials root)
+    /** The variables for the location and the disks, unless the chart sets them itself. */
+    private String hardware(ApiServer api) throws IOException, StartException {
+        Optional<String> found = location.find(node -> ApiServer.parse(
+                api.send("nodes/" + node, HttpRequest.newBuilder().GET()),
+                "this pod takes its location from the labels of that node. Allow its service account to get nodes,"
+                        + " or leave the values location.siteLabel and location.rackLabel empty"));
+        List<String> directories = disks.prepare(RealFileSystem.at("/"), DATA);
+        return found.map(text -> "COFFER_NODE_LOCATION=" + text + "\n").orElse("")
+                + (directories.isEmpty() ? "" : "COFFER_DISKS=" + String.join(",", directories) + "\n");
+    }
+
+    private void prepareNode(FileSystem data, SharedSecret secret, RootCredentials root, String hardware)
             throws IOException, InterruptedException {
         String id = volumeId(data);
         boolean joined = data.exists(NODE + "/metaserver/" + RootCredentials.KEYS + "/" + NodeIdentity.FILE);
@@ -125,7 +145,7 @@ public final class PodCommand implements Callable<Integer> {
             }
         }
         FileSystem output = RealFileSystem.at(OUTPUT);
-        String variables = "COFFER_NODE_NAME=%s-%s\nCOFFER_INITIALIZE=%s\n".formatted(name, id, founds);
+        String variables = hardware + "COFFER_NODE_NAME=%s-%s\nCOFFER_INITIALIZE=%s\n".formatted(name, id, founds);
         if (!joined && !founds) {
             List<URI> admins = peers.stream()
                     .map(peer -> URI.create(

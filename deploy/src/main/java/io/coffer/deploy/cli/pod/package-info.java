@@ -1,5 +1,5 @@
 /**
- * Prepares a pod of the Helm chart: its root key pair, and the decision to found a cluster or to join one.
+ * Prepares a pod of the Helm chart: its root key pair, its location, its disks, and the decision to found a cluster or to join one.
  *
  * <p>May use: picocli, Jackson.
  */

@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** The bytes of docs/internals/formats/pod-volume.md. */
 final class PodVolumeFormatTest {
@@ -22,6 +24,33 @@ final class PodVolumeFormatTest {
 
         Files.write(file, new byte[] {0x0a, 0x1b, 0x2c, (byte) 0xfd});
         assertThat(id()).isEqualTo("0a1b2cfd");
+    }
+
+    @Test
+    void onlyANewVolumeGetsTheClassOfTheValues() throws IOException {
+        Path used = Files.createDirectories(volume.resolve("disks/used/disk"));
+        Files.createFile(used.resolve("lock"));
+
+        assertThat(disks("--disk=/disks/used=flash", "--disk=/disks/new=flash", "--disk=/disks/hdd=default"))
+                .containsExactly("/disks/used/disk", "/disks/new/disk", "/disks/hdd/disk");
+        assertThat(used.resolve("class")).doesNotExist();
+        assertThat(Files.readString(volume.resolve("disks/new/disk/class"))).isEqualTo("flash\n");
+        assertThat(Files.readString(volume.resolve("disks/hdd/disk/class"))).isEqualTo("default\n");
+    }
+
+    @Test
+    void theVolumeOfTheMetadataIsADiskIfNoOtherHasTheDefaultClassOrIfItWasOne() throws IOException {
+        assertThat(disks()).isEmpty();
+        assertThat(disks("--disk=/disks/ssd=flash")).containsExactly("/data/disk", "/disks/ssd/disk");
+        assertThat(disks("--disk=/disks/hdd=default")).containsExactly("/disks/hdd/disk");
+
+        Files.createDirectories(volume.resolve("data/disk"));
+        assertThat(disks("--disk=/disks/hdd=default")).containsExactly("/data/disk", "/disks/hdd/disk");
+    }
+
+    private List<String> disks(String... options) throws IOException {
+        return CommandLine.populateCommand(new PodDisks(), options)
+                .prepare(RealFileSystem.at(volume.toString()), "/data");
     }
 
     private String id() throws IOException {

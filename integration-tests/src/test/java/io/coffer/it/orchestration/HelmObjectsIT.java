@@ -1,0 +1,204 @@
+package io.coffer.it.orchestration;
+
+import static io.coffer.it.orchestration.Kubernetes.CHART;
+import static io.coffer.it.orchestration.Kubernetes.CORE;
+import static io.coffer.it.orchestration.Kubernetes.PATIENCE;
+import static io.coffer.it.orchestration.Kubernetes.PRODUCTION;
+import static io.coffer.it.orchestration.Kubernetes.ZONE;
+import static io.coffer.it.orchestration.Kubernetes.awaitLog;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.common.suite.Suite;
+import io.coffer.it.OwnCluster;
+import io.coffer.it.identity.KubernetesApi;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** The objects of the Helm chart in a real API server, with no cluster of Coffer. */
+@OwnCluster
+@Tag(Suite.COUNTERPARTS)
+final class HelmObjectsIT {
+    @TempDir
+    private Path temp;
+
+    @Test
+    void theFormerValuesGiveTheFormerPodsAndClaims() throws Exception {
+        try (Kubernetes kubernetes = new Kubernetes(temp)) {
+            String former = kubernetes.formerChart();
+            for (String replicas : List.of("replicas=1", "replicas=3,spread=required")) {
+                String values = "--set=image.tag=fixed,persistence.storageClass=local,config.sftp.address=0.0.0.0:22,"
+                        + replicas;
+                kubernetes.helm("install", "coffer", former, values);
+                JsonNode before = kubernetes.statefulSet();
+
+                kubernetes.helm("upgrade", "coffer", CHART, "--reuse-values");
+                assertThat(kubernetes.statefulSet()).isEqualTo(before);
+                kubernetes.helm("upgrade", "coffer", CHART, values);
+                assertThat(kubernetes.statefulSet()).isEqualTo(before);
+                kubernetes.helm("rollback", "coffer", "1");
+                kubernetes.helm("uninstall", "coffer");
+            }
+        }
+    }
+
+    @Test
+    void theRealSchedulerSpreadsTheExampleForProductionOverZonesWithLocalVolumes() throws Exception {
+        KubernetesApi.assumeInstalled("kube-scheduler", "kube-controller-manager");
+        try (Kubernetes kubernetes = new Kubernetes(temp)) {
+            KubernetesApi api = kubernetes.api();
+            kubernetes.defineKinds();
+            for (String storage : List.of("local-ssd", "local-hdd")) {
+                api.create("/apis/storage.k8s.io/v1/storageclasses", """
+                        {"metadata": {"name": "%s"}, "provisioner": "kubernetes.io/no-provisioner", "volumeBindingMode": "WaitForFirstConsumer"}""".formatted(storage));
+            }
+            for (String node : List.of("a1", "a2", "a3", "a4", "a5", "a6", "b1", "b2", "c1", "c2")) {
+                kubernetes.addNode(node, Map.of(ZONE, node.substring(0, 1)));
+                for (int volume = 0; volume < 4; volume++) {
+                    addLocalVolume(api, node, volume, volume < 2 ? "local-ssd" : "local-hdd");
+                }
+            }
+            kubernetes.helm("install", "coffer", CHART, PRODUCTION);
+            kubernetes.startControllers();
+
+            List<String> nodes = await().atMost(PATIENCE)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> api.get(CORE + "pods").findValuesAsString("nodeName"), found -> found.size() == 6);
+            assertThat(nodes).doesNotHaveDuplicates();
+            assertThat(nodes.stream().collect(Collectors.groupingBy(node -> node.charAt(0), Collectors.counting())))
+                    .isEqualTo(Map.of('a', 2L, 'b', 2L, 'c', 2L));
+            assertThat(api.get(CORE + "persistentvolumeclaims").findValuesAsString("phase"))
+                    .hasSize(24)
+                    .containsOnly("Bound");
+        }
+    }
+
+    private static void addLocalVolume(KubernetesApi api, String node, int number, String storage)
+            throws IOException, InterruptedException {
+        api.send("POST", "/api/v1/persistentvolumes", """
+                {"metadata": {"name": "%1$s-%2$d"}, "spec": {"storageClassName": "%3$s", "capacity": {"storage": "8Ti"},
+                 "accessModes": ["ReadWriteOnce"], "local": {"path": "/disks/%2$d"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [
+                  {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["%1$s"]}]}]}}}}""".formatted(node, number, storage));
+    }
+
+    @Test
+    void allOtherValuesReachTheirObjects() throws Exception {
+        try (Kubernetes kubernetes = new Kubernetes(temp)) {
+            KubernetesApi api = kubernetes.api();
+            kubernetes.defineKinds();
+            Path values = Files.writeString(temp.resolve("values.yaml"), """
+                    sftp: {enabled: true}
+                    swift: {enabled: true, port: 8443}
+                    hosts: {swift: [swift.example.org], console: [console.example.org]}
+                    httpRoute:
+                      enabled: true
+                      parentRefs: [{name: public}]
+                      backendValidation: {hostname: s3.example.org, wellKnownCACertificates: System}
+                    monitoring: {serviceMonitor: {interval: 15s, labels: {release: prometheus}}}
+                    networkPolicy: {admins: [{ipBlock: {cidr: 192.0.2.0/24}}]}
+                    commonLabels: {team: storage}
+                    podLabels: {tier: cold}
+                    priorityClassName: high
+                    affinity:
+                      podAntiAffinity:
+                        requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: rack, labelSelector: {matchLabels: {app: database}}}]
+                    extraObjects:
+                      - {apiVersion: v1, kind: ConfigMap, metadata: {name: plain}, data: {text: "{{ kept }}"}}
+                      - "{apiVersion: v1, kind: ConfigMap, metadata: {name: of-{{ .Release.Name }} }}"
+                    """);
+            kubernetes.helm("install", "coffer", CHART, PRODUCTION, "--values=" + values);
+
+            JsonNode pod = kubernetes.statefulSet().path("template");
+            assertThat(pod.at("/metadata/labels").propertyNames()).contains("team", "tier");
+            assertThat(pod.at("/spec/priorityClassName").asString()).isEqualTo("high");
+            assertThat(pod.at("/spec/affinity").findValuesAsString("topologyKey"))
+                    .containsExactly("kubernetes.io/hostname", "rack");
+            assertThat(api.get(CORE + "configmaps/plain").at("/data/text").asString())
+                    .isEqualTo("{{ kept }}");
+            api.get(CORE + "configmaps/of-coffer");
+            assertThat(api.get(CORE + "configmaps/coffer-dashboard")
+                            .at("/data/coffer.json")
+                            .asString())
+                    .isEqualTo(Files.readString(Path.of(CHART, "../../src/main/resources/grafana/coffer.json")));
+
+            assertThat(spec(api, "gateway.networking.k8s.io", "httproutes/coffer-swift")
+                            .findValuesAsString("port"))
+                    .containsExactly("8443");
+            assertThat(spec(api, "gateway.networking.k8s.io", "backendtlspolicies/coffer-console")
+                            .at("/targetRefs/0/name")
+                            .asString())
+                    .isEqualTo("coffer-admin");
+            assertThat(spec(api, "networking.k8s.io", "ingresses/coffer").findValues("service").stream()
+                            .map(service -> service.path("name").asString() + ":"
+                                    + service.at("/port/name").asString()))
+                    .containsExactly("coffer-admin:admin", "coffer:s3", "coffer:s3", "coffer:swift");
+            assertThat(spec(api, "networking.k8s.io", "networkpolicies/coffer")
+                            .path("ingress")
+                            .valueStream()
+                            .map(rule -> rule.findValuesAsString("port") + " "
+                                    + rule.at("/from/0").propertyNames()))
+                    .containsExactly(
+                            "[] [podSelector]",
+                            "[9000, 8022, 8443] []",
+                            "[9001] [ipBlock]",
+                            "[9001, 9202, 9102] [namespaceSelector]");
+
+            JsonNode monitor = spec(api, "monitoring.coreos.com", "servicemonitors/coffer");
+            assertThat(monitor.findValuesAsString("regex")).containsExactly("endpoint", "endpoint", "endpoint");
+            String selector = monitor.at("/selector/matchLabels")
+                    .propertyStream()
+                    .map(label -> label.getKey() + "=" + label.getValue().asString())
+                    .collect(Collectors.joining(","));
+            assertThat(api.get(CORE + "services?labelSelector=" + selector).findValuesAsString("targetPort"))
+                    .hasSize(3)
+                    .isEqualTo(monitor.findValuesAsString("port"));
+        }
+    }
+
+    private static JsonNode spec(KubernetesApi api, String group, String object)
+            throws IOException, InterruptedException {
+        return api.get("/apis/" + group + "/v1/namespaces/store/" + object).path("spec");
+    }
+
+    @Test
+    void anAdministratorOfOneNamespaceGetsHostsAndIsToldWhatZonesNeed() throws Exception {
+        try (Kubernetes kubernetes = new Kubernetes(temp)) {
+            kubernetes.addNode("node-0", Map.of());
+            kubernetes.api().create("/apis/rbac.authorization.k8s.io/v1/namespaces/store/rolebindings", """
+                    {"metadata": {"name": "owner"}, "subjects": [{"kind": "User", "name": "owner"}],
+                     "roleRef": {"kind": "ClusterRole", "name": "cluster-admin"}}""");
+            String owner = "--kube-as-user=owner";
+            String zones = "--set=location.siteLabel=" + ZONE;
+            await().atMost(PATIENCE).ignoreExceptions().until(() -> kubernetes.helm("list", owner) != null);
+            kubernetes.helm("install", "coffer", CHART, owner, "--set=replicas=3,location.fromNode=true");
+            try (Pod pod = kubernetes.start(0)) {
+                awaitLog(pod, "founds the cluster");
+            }
+
+            assertThatThrownBy(() -> kubernetes.helm("upgrade", "coffer", CHART, owner, "--reuse-values", zones))
+                    .hasMessageContainingAll("clusterroles", "forbidden");
+            kubernetes.helm(
+                    "upgrade",
+                    "coffer",
+                    CHART,
+                    owner,
+                    "--reuse-values",
+                    zones,
+                    "--set=location.createClusterRole=false");
+            awaitLog(kubernetes.start(0), "Allow its service account to get nodes");
+
+            kubernetes.helm("upgrade", "coffer", CHART, "--reuse-values", "--set=location.createClusterRole=true");
+            awaitLog(kubernetes.start(0), "the node node-0 has no label " + ZONE);
+        }
+    }
+}
