@@ -265,9 +265,9 @@ final class HelmChartIT {
     private static Map<String, Long> disks(Pod pod) throws Exception {
         return inPod(pod, "disk", "list")
                 .valueStream()
-                .map(disk ->
-                        disk.path("path").asString() + " " + disk.path("diskClass").asString() + " "
-                                + disk.path("state").asString())
+                .map(disk -> disk.path("path").asString() + " "
+                        + disk.path("diskClass").asString() + " "
+                        + disk.path("state").asString())
                 .collect(Collectors.groupingBy(text -> text, Collectors.counting()));
     }
 
