@@ -45,12 +45,22 @@ final class ScreenshotsIT {
                 Console console =
                         CHROMIUM.open(store.adminEndpoint(), options -> options.setColorScheme(ColorScheme.LIGHT))) {
             List.of("node-1", "node-2", "node-3").forEach(cluster::awaitMember);
-            cluster.admin(0, "backup", "schedule", temp.resolve("backups").toString(), "--every", "1h", "--last", "24");
+            cluster.admin(
+                    0,
+                    "backup",
+                    "schedule",
+                    temp.resolve("backups").toString(),
+                    "--unencrypted",
+                    "--every",
+                    "1h",
+                    "--last",
+                    "24");
             fill(store);
             load(store);
 
             console.signIn(store.accessKey(), store.secretKey())
                     .go("/buckets/photos?prefix=2026/trips/&key=2026/trips/dolomites.png");
+            assertThat(console.page().locator("tbody canvas")).hasCount(6);
             assertThat(console.page().locator("main img").last()).hasJSProperty("naturalWidth", 1200);
             console.assertAccessible();
             console.page().screenshot(new Page.ScreenshotOptions().setPath(pictures.resolve("explorer.png")));
@@ -58,6 +68,7 @@ final class ScreenshotsIT {
             console.page().emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
             assertThat(console.go("/overview").find(AriaRole.REGION, "State of the store"))
                     .containsText("may fail");
+            assertThat(console.page().locator("main canvas").first()).isVisible();
             console.assertAccessible();
             console.page().screenshot(new Page.ScreenshotOptions().setPath(pictures.resolve("overview.png")));
         }
