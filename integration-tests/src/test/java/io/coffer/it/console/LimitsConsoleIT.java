@@ -130,7 +130,7 @@ final class LimitsConsoleIT {
 
             tom.go("/rate-limits");
             assertThat(tom.row(tenant)).containsText("50 MiB/s");
-
+            assertThat(tom.button("Actions for " + tenant)).hasCount(0);
             tom.assertAccessible();
             tom.link(account + "/tom").click();
             tom.button("Remove the rate limit").click();
