@@ -32,7 +32,12 @@ class PublishingIT {
     void makeFilesAndKey() throws Exception {
         sh("""
                 mkdir -m 700 files signer reader bin
-                echo '# Coffer 1.2.3' > files/NOTES.md
+                git init -q
+                git config user.name throw-away
+                git config user.email throw-away@coffer.invalid
+                git commit -q --allow-empty -m first
+                git tag v1.2.3
+                printf '# Coffer 1.2.3\\nBuilt from commit %s.\\n' $(git rev-parse HEAD) > files/NOTES.md
                 echo archive > files/coffer-release.tar.gz
                 echo package > files/coffer_1.2.3_arm64.deb
                 printf '#!/bin/sh\\necho gh "$@"\\n' > bin/gh
@@ -88,8 +93,41 @@ class PublishingIT {
                 .doesNotContain("gh release", "signed by");
     }
 
+    @Test
+    void nothingIsUploadedFromOtherSourcesOrOnAStandIn() throws Exception {
+        sh("cp files/NOTES.md notes");
+        sh("sed '2s/.$/, with uncommitted changes./' notes > files/NOTES.md");
+        assertThat(refusal()).contains("not built from the commit of v1.2.3");
+        sh("echo 'The base is a stand-in.' | cat notes - > files/NOTES.md");
+        assertThat(refusal()).contains("built on a stand-in");
+        sh("cp notes files/NOTES.md; git commit -q --allow-empty -m second; git tag -f v1.2.3");
+        assertThat(refusal()).contains("not built from the commit of v1.2.3");
+    }
+
+    @Test
+    void nothingIsUploadedWithAnUnlistedFileOrAnOldSignature() throws Exception {
+        sh("$CI_SCRIPTS/sign files throw-away; echo stray > files/stray");
+        assertThat(refusal()).contains("stray is not in SHA256SUMS");
+        sh("cd files; sha256sum stray >> SHA256SUMS");
+        assertThat(refusal()).contains("BAD signature");
+    }
+
+    @Test
+    void changedOrUnfinishedFilesAreNotSigned() throws Exception {
+        sh("$CI_SCRIPTS/sign files; echo changed > files/coffer-release.tar.gz");
+        assertThat(sh("! $CI_SCRIPTS/sign files throw-away")).contains("differ from SHA256SUMS");
+        sh("rm files/NOTES.md files/SHA256SUMS");
+        assertThat(sh("! $CI_SCRIPTS/sign files throw-away")).contains("has not finished");
+        assertThat(temp.resolve("files/SHA256SUMS.asc")).doesNotExist();
+    }
+
+    private String refusal() throws IOException, InterruptedException {
+        return sh("! $CI_SCRIPTS/publish v1.2.3 $PWD/files");
+    }
+
+    /** A reader's shell goes on after a failed command. */
     private String verify() throws IOException, InterruptedException {
-        return sh("GNUPGHOME=$PWD/reader; cd files\n"
+        return sh("set +e; GNUPGHOME=$PWD/reader; cd files\n"
                 + new ManualPage("docs/deploy/install.md").commands("Check the files"));
     }
 
@@ -99,6 +137,10 @@ class PublishingIT {
                 Checkout.directory().resolve(".ci").toString(),
                 "GNUPGHOME",
                 temp.resolve("signer").toString(),
+                "GIT_DIR",
+                temp.resolve(".git").toString(),
+                "GIT_CONFIG_GLOBAL",
+                "/dev/null",
                 "PATH",
                 temp.resolve("bin") + ":" + System.getenv("PATH"),
                 "SIGNING_KEY",
