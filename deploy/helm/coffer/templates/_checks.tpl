@@ -2,6 +2,9 @@
 {{- define "coffer.checkValues" -}}
 {{- if eq (int .Values.replicas) 2 }}{{ fail "replicas must be 1, or 3 or more: two pods cannot spare either of them" }}{{ end -}}
 {{- if and .Values.declaredState .Values.declaredStateSecret }}{{ fail "give declaredState or declaredStateSecret, not both" }}{{ end -}}
+{{- if and (has (((.Values.config).tls).enabled | toString | lower) (list "true" "yes" "on")) (not .Values.tlsSecret) -}}
+  {{- fail "config.tls.enabled needs tlsSecret, without which the probes use HTTP and no pod becomes ready" -}}
+{{- end -}}
 {{- include "coffer.checkStorage" . }}{{ include "coffer.checkLabels" . }}{{ include "coffer.checkPorts" . -}}
 {{- include "coffer.checkHosts" . }}{{ include "coffer.checkMonitoring" . -}}
 {{- end }}
@@ -14,6 +17,11 @@
 {{- end -}}
 {{- if and (or $location.siteLabel $location.rackLabel) (not $location.fromNode) -}}
   {{- fail "location.siteLabel and location.rackLabel name labels of the pod's node, so they need location.fromNode" -}}
+{{- end -}}
+{{- range .Values.extraEnv -}}
+  {{- if and $.Values.persistence.disks (eq .name "COFFER_DISKS") -}}
+    {{- fail "persistence.disks would replace COFFER_DISKS of extraEnv, and the pods would start without those disks: use only one of the two" -}}
+  {{- end -}}
 {{- end -}}
 {{- $names := list -}}
 {{- $classes := list "default" -}}

@@ -36,6 +36,8 @@ final class HelmTemplateIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             replicas=2 | two pods cannot spare
+            config.tls.enabled=true,tlsSecret= | config.tls.enabled needs tlsSecret
+            extraEnv[0].name=COFFER_DISKS,extraEnv[0].value=/own | would replace COFFER_DISKS
             replicas=1 | persistence.disks needs replicas
             replicas=1,persistence.disks=null | location.fromNode needs replicas
             location.fromNode=false | need location.fromNode
@@ -61,6 +63,18 @@ final class HelmTemplateIT {
     void contradictionsAreRefusedWithTheirCause(String values, String cause) {
         assertThatThrownBy(() -> helm("template", "coffer", CHART, PRODUCTION, "--set=" + values))
                 .hasMessageContaining(cause);
+    }
+
+    @Test
+    void theNotesAskForTheAddressOfAPublishedSwift() throws Exception {
+        String swift = "swift.enabled=true,hosts.swift={swift.example.org}";
+        String url = "config.swift.url=https://swift.example.org";
+        assertThat(notes(swift)).contains("Set config.swift.url");
+        assertThat(notes(swift + "," + url)).doesNotContain("Set config.swift.url");
+    }
+
+    private String notes(String values) throws IOException, InterruptedException {
+        return helm("install", "coffer", CHART, "--dry-run=client", PRODUCTION, "--set=" + values);
     }
 
     @Test
