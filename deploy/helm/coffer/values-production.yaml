@@ -14,6 +14,8 @@ config:
     small-class: flash
   s3:
     domains: [s3.example.org]
+    # Until you name the ingress controller's addresses, aws:SourceIp and the audit log see it in place of the client.
+    # forwarded: {from: [192.0.2.0/24]}
   admin:
     console:
       s3-url: https://s3.example.org

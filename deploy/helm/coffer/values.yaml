@@ -39,7 +39,7 @@ persistence:
   #  - name: hdd            # The claims are hdd-0-POD to hdd-3-POD, and are mounted at /disks/hdd-0 to /disks/hdd-3.
   #    count: 4             # The default is 1.
   #    size: 8Ti
-  #    storageClass: local-hdd
+  #    storageClass: hdd    # Empty means the default storage class of Kubernetes, not the one of the volume "data".
   #    class: default       # The disk class of a new volume, such as "flash". See docs/concepts/disk-classes.md.
 
 # The failure domains of a cluster's pods, which Coffer names SITE/RACK/HOST. A pod reads them at each start.
@@ -66,6 +66,7 @@ resources:
     memory: 2Gi
 
 # The service for S3 on port 9000, and for SFTP and Swift. The console and the admin API have the service NAME-admin, on port 9001.
+# With NodePort or LoadBalancer, Kubernetes may replace a client's address by a node's, which aws:SourceIp and networkPolicy then see.
 service:
   type: ClusterIP
   annotations: {}
@@ -80,12 +81,15 @@ swift:
   enabled: false
   port: 8080
 
-# The host names that "ingress" or "httpRoute" publishes. Name the proxy's addresses in config.s3.forwarded.from.
+# The host names that "ingress" or "httpRoute" publishes. Name the proxy's addresses in config.s3.forwarded.from, or else policies
+# and the audit log see the proxy in place of the client. If that range has other pods too, keep them out with networkPolicy.
 hosts:
   # For virtual-hosted buckets, add a wildcard such as "*.s3.example.org", and set config.s3.domains.
   s3: []
+  # Also set config.swift.url, because a sign-in otherwise sends the client to swift.port.
   swift: []
   # These names also publish the admin API and /metrics. Limit the latter with config.admin.console.metrics-from.
+  # The console shows config.admin.console.s3-url as the address of S3.
   console: []
 
 ingress:
@@ -132,11 +136,13 @@ monitoring:
     annotations: {}
 
 # Limits incoming connections to the release's own pods and these lists of peers, in the syntax of a NetworkPolicy's "from".
+# Listeners that only "config" opens, such as s3.listen, are blocked. Allow them by a second policy in extraObjects.
 networkPolicy:
   enabled: false
-  # S3, SFTP and Swift. Empty means everybody.
+  # S3, SFTP and Swift. Empty means everybody. A list must include the proxy of "ingress" or "httpRoute".
   clients: []
   # The console and the admin API. Empty leaves only "kubectl exec" and "kubectl port-forward".
+  # Keystone's clients need this port too, and so does another cluster's "pair start".
   admins: []
   # The ports with metrics: 9001, 9102 and 9202. The first two also have the admin API.
   monitoring: []
@@ -144,6 +150,7 @@ networkPolicy:
 # How long a terminating pod waits until the cluster can spare it. Kubernetes then stops it regardless.
 restartWaitSeconds: 1800
 
+# It is part of the metaservers' addresses, which cannot change after the installation.
 clusterDomain: cluster.local
 
 # Coffer runs under any user id. On OpenShift, set runAsUser, runAsGroup and fsGroup to null.
