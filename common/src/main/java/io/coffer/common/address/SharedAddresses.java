@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -105,9 +106,18 @@ public record SharedAddresses(String name, List<SharedAddress> addresses) {
         return new SharedAddresses(name, addresses.stream().map(change).toList());
     }
 
-    /** The candidates of an address, the preferred one first. Each address begins at another one. */
+    /**
+     * The candidates of an address, the preferred one first. Each address begins at another place of one common order, because the gateways arrive at
+     * each address in a different order.
+     */
     public List<SharedAddress.Candidate> preference(SharedAddress address) {
+        List<NodeId> common = addresses.stream()
+                .flatMap(one -> one.candidates().stream())
+                .map(SharedAddress.Candidate::node)
+                .distinct()
+                .toList();
         List<SharedAddress.Candidate> order = new ArrayList<>(address.candidates());
+        order.sort(Comparator.comparingInt(candidate -> common.indexOf(candidate.node())));
         Collections.rotate(order, -addresses.indexOf(address));
         return order;
     }

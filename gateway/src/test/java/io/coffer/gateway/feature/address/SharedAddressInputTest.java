@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.address.SharedAddress;
 import io.coffer.common.address.SharedAddresses;
+import io.coffer.common.id.NodeId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class SharedAddressInputTest {
@@ -44,6 +46,26 @@ class SharedAddressInputTest {
         }
         assertThatThrownBy(() -> SharedAddresses.NONE.named("example.test").requireOutsideName("Store-1.example.test"))
                 .hasMessageContaining("s3.example.test");
+    }
+
+    @Test
+    void eachAddressPrefersAnotherHostInWhateverOrderTheHostsHaveOfferedThemselves() {
+        SharedAddress.Candidate a = candidate("192.0.2.1");
+        SharedAddress.Candidate b = candidate("192.0.2.2");
+        SharedAddress.Candidate c = candidate("192.0.2.3");
+        SharedAddresses shared = new SharedAddresses(
+                "",
+                List.of(
+                        new SharedAddress("192.0.2.100", 1, 0, List.of(a, b, c)),
+                        new SharedAddress("192.0.2.101", 2, 0, List.of(c, a, b)),
+                        new SharedAddress("192.0.2.102", 3, 0, List.of(b, c, a))));
+        assertThat(shared.addresses())
+                .map(shared::preference)
+                .containsExactly(List.of(a, b, c), List.of(b, c, a), List.of(c, a, b));
+    }
+
+    private static SharedAddress.Candidate candidate(String source) {
+        return new SharedAddress.Candidate(new NodeId(UUID.randomUUID()), source, false);
     }
 
     @Test
