@@ -96,6 +96,10 @@ public final class LoopFileSystem implements AutoCloseable {
     }
 
     public void mount() throws IOException {
+        // A mount namespace of another test may have copied the last mount, and would keep a cut file system alive. Removing the directory ends that copy.
+        if (root.toFile().delete()) {
+            Files.createDirectories(root);
+        }
         String options = kind.options.isEmpty() ? "loop" : "loop," + kind.options;
         run(List.of("mount", "-o", options, image.toString(), root.toString()));
     }
