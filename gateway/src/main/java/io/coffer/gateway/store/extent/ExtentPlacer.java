@@ -218,7 +218,7 @@ public final class ExtentPlacer {
         }
         // Taking a turn would make the writes that follow their checks skip every second volume.
         Optional<Volume> volume = chooseAny(destination, kinds(destination), Set.of(), turns.get());
-        if (volume.isEmpty() || lowersProtection(destination, volume.get())) {
+        if (volume.isEmpty() || hasFullMember(volume.get()) || lowersProtection(destination, volume.get())) {
             throw noVolume(destination, kinds(destination), Set.of());
         }
     }

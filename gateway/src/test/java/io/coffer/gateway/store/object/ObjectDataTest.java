@@ -150,6 +150,20 @@ class ObjectDataTest extends ObjectDataFixture {
         }
     }
 
+    /** A disk that also holds the metadata is too full for its own report, so the map does not show it. */
+    @Test
+    void theCheckOfAnUploadRefusesAfterTheOnlyDiskHasRefusedAWrite() throws Exception {
+        store.faults.put(volume(1, 1).members().getFirst().disk(), Set.of(MemoryChunkStore.Fault.CREATE));
+        assertThatThrownBy(() -> write(bytes(100_000), new ByteArrayOutputStream()))
+                .isInstanceOf(RequestException.class);
+        assertThatThrownBy(() -> writer.room(bucket(), 100_000))
+                .isInstanceOfSatisfying(
+                        RequestException.class,
+                        e -> assertThat(e.error()).isEqualTo(RequestError.INSUFFICIENT_STORAGE));
+        volume(1, 1);
+        assertThat(writer.room(bucket(), 100_000)).isEqualTo(Long.MAX_VALUE);
+    }
+
     @Test
     void aMemberThatFailsOnTheWayIsLeftOutWhileTheQuorumHolds() throws Exception {
         for (MemoryChunkStore.Fault fault : List.of(MemoryChunkStore.Fault.WRITE, MemoryChunkStore.Fault.COMMIT)) {
