@@ -96,12 +96,16 @@ public final class LoopFileSystem implements AutoCloseable {
     }
 
     public void mount() throws IOException {
-        // A mount namespace of another test may have copied the last mount, and would keep a cut file system alive. Removing the directory ends that copy.
-        if (root.toFile().delete()) {
-            Files.createDirectories(root);
-        }
+        dropCopies(root);
         String options = kind.options.isEmpty() ? "loop" : "loop," + kind.options;
         run(List.of("mount", "-o", options, image.toString(), root.toString()));
+    }
+
+    /** Ends the copies of an earlier mount, which the mount namespaces of other tests would keep alive. A directory that is in use stays as it is. */
+    public static void dropCopies(Path mountPoint) throws IOException {
+        if (mountPoint.toFile().delete()) {
+            Files.createDirectories(mountPoint);
+        }
     }
 
     /** Simulates a power cut: from now on nothing reaches the disk, not even the file system's journal. */

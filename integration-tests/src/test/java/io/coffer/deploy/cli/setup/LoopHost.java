@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.it.CofferCommand;
+import io.coffer.it.LoopFileSystem;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
@@ -193,7 +194,12 @@ final class LoopHost {
     }
 
     /** Whether the service has a file of a disk open. */
-    boolean holds(String serial) throws InterruptedException {
+    boolean holds(String serial) throws IOException, InterruptedException {
+        try (Stream<Path> mountPoints = Files.list(path("disks"))) {
+            for (Path mountPoint : mountPoints.toList()) {
+                LoopFileSystem.dropCopies(mountPoint);
+            }
+        }
         // It opens the device exclusively, which fails while a detached file system lingers.
         return REAL.attempt(List.of("wipefs", "--all", "--no-act", "--types", "swap", devices.getOrDefault(serial, "")))
                         .exitCode()
