@@ -145,7 +145,8 @@ class FirstYearPageIT {
         followEvent("A disk fails");
         awaitHealth(3);
         assertThat(mainProcess("store-2")).as("the host has kept running").isEqualTo(process);
-        // For the seconds between its removal and its declaration as lost, the disk is missing. That is too short for an alert.
+        // For the seconds between its removal and its declaration as lost, the disk is missing. That is too short for
+        // an alert.
         assertThat(causesSince(began)).isSubsetOf("disk_failed store-2:/disks/1", "disk_missing store-2:/disks/1");
     }
 
