@@ -15,6 +15,11 @@ import io.coffer.it.store.Store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +31,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 @Tag(Suite.CLUSTER)
 class ClusterInventoryIT {
     private static final String PAGES = "coffer_metadata_snapshot_pages_total";
+    private static final String COMMANDS = "coffer_metadata_commands_total";
 
     @Test
     void aFollowerDoesTheListing(@TempDir Path directory) throws Exception {
@@ -34,18 +40,17 @@ class ClusterInventoryIT {
             cluster.names("metaserver").forEach(cluster::awaitMember);
             String bucket = store.newBucket();
             String reports = store.newBucket();
-            for (int i = 0; i < 100; i++) {
-                store.request("PUT", "/" + bucket + "/a").body("a").send();
-            }
-            String leader = most(cluster, "coffer_metadata_commands_total");
+            List<String> running = new ArrayList<>(cluster.names("metaserver"));
+            String leader = leader(cluster, running, store, bucket);
             configure(store, bucket, daily(reports));
             awaitState(store, bucket, "idle");
-            String reader = most(cluster, PAGES);
+            String reader = theReader(cluster, running, leader, leader(cluster, running, store, bucket));
             assertThat(cluster.values(reader, PAGES)).containsOnlyOnce(1.0);
-            assertThat(reader).isNotEqualTo(leader);
 
             cluster.kill(reader);
+            running.remove(reader);
             store.repeating().s3().putObject(put -> put.bucket(bucket).key("b"), RequestBody.empty());
+            leader = leader(cluster, running, store, bucket);
             order(store, bucket);
             String gateway = cluster.names("gateway").getFirst();
             cluster.kill(gateway);
@@ -61,16 +66,38 @@ class ClusterInventoryIT {
                                     .path("manifest")
                                     .asString()))
                     .hasSize(2);
-            assertThat(cluster.values(leader, PAGES)).containsOnly(0.0);
+            theReader(cluster, running, leader, leader(cluster, running, store, bucket));
         }
     }
 
-    /** The metaserver with the highest value of a metric in any of its series. */
-    private static String most(ClusterProcesses cluster, String metric) throws IOException {
-        TreeMap<Double, String> found = new TreeMap<>();
-        for (String name : cluster.names("metaserver")) {
-            cluster.values(name, metric).forEach(value -> found.put(value, name));
+    /** A new cluster is still spreading its leaders, so the reader may have led before the listing or after it, but not at both times. */
+    private static String theReader(ClusterProcesses cluster, List<String> running, String before, String after)
+            throws IOException {
+        Map<String, Double> pages = totals(cluster, running, PAGES);
+        pages.values().removeIf(count -> count == 0);
+        assertThat(pages).hasSize(1);
+        String reader = pages.keySet().iterator().next();
+        assertThat(List.of(before, after)).anyMatch(leader -> !leader.equals(reader));
+        return reader;
+    }
+
+    /** The metaserver that takes the writes of a bucket now. */
+    private static String leader(ClusterProcesses cluster, List<String> running, Store store, String bucket)
+            throws IOException {
+        Map<String, Double> before = totals(cluster, running, COMMANDS);
+        for (int i = 0; i < 100; i++) {
+            store.repeating().s3().putObject(put -> put.bucket(bucket).key("a"), RequestBody.fromString("a"));
         }
-        return found.lastEntry().getValue();
+        Map<String, Double> after = totals(cluster, running, COMMANDS);
+        return Collections.max(running, Comparator.comparing(name -> after.get(name) - before.get(name)));
+    }
+
+    private static Map<String, Double> totals(ClusterProcesses cluster, List<String> names, String metric)
+            throws IOException {
+        Map<String, Double> totals = new TreeMap<>();
+        for (String name : names) {
+            totals.put(name, cluster.values(name, metric).stream().reduce(0.0, Double::sum));
+        }
+        return totals;
     }
 }
