@@ -217,8 +217,8 @@ public final class ExtentPlacer {
             return;
         }
         // Taking a turn would make the writes that follow their checks skip every second volume.
-        Optional<Volume> volume = chooseAny(destination, kinds(destination), Set.of(), turns.get());
-        if (volume.isEmpty() || hasFullMember(volume.get()) || lowersProtection(destination, volume.get())) {
+        Optional<Volume> volume = chooseAny(destination, kinds(destination), this::hasFullMember, turns.get());
+        if (volume.isEmpty() || lowersProtection(destination, volume.get())) {
             throw noVolume(destination, kinds(destination), Set.of());
         }
     }
@@ -283,13 +283,14 @@ public final class ExtentPlacer {
      */
     private Optional<Volume> chooseAny(Destination destination, List<VolumeKind> kinds, Set<VolumeId> refused)
             throws RequestException {
-        return chooseAny(destination, kinds, refused, turns.getAndIncrement());
+        return chooseAny(destination, kinds, among(refused), turns.getAndIncrement());
     }
 
     private Optional<Volume> chooseAny(
-            Destination destination, List<VolumeKind> kinds, Set<VolumeId> refused, long turn) throws RequestException {
+            Destination destination, List<VolumeKind> kinds, Predicate<Volume> refused, long turn)
+            throws RequestException {
         ClusterMap map = places.maps().get();
-        Predicate<Volume> excluded = among(refused).or(candidate -> takesLastRoom(map, destination, candidate));
+        Predicate<Volume> excluded = refused.or(candidate -> takesLastRoom(map, destination, candidate));
         Predicate<Volume> unfit = excluded.or(this::hasFullMember);
         Optional<Volume> volume = Optional.empty();
         if (destination.standIn() != null && !destination.hasWeakerStandIn()) {

@@ -3,6 +3,7 @@ package io.coffer.gateway.store.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.Refusal;
@@ -160,8 +161,13 @@ class ObjectDataTest extends ObjectDataFixture {
                 .isInstanceOfSatisfying(
                         RequestException.class,
                         e -> assertThat(e.error()).isEqualTo(RequestError.INSUFFICIENT_STORAGE));
-        volume(1, 1);
-        assertThat(writer.room(bucket(), 100_000)).isEqualTo(Long.MAX_VALUE);
+
+        // A write would try a busy disk next, whichever volume has the turn.
+        health.failed(volume(1, 1).members().getFirst().location(), ChunkError.OVERLOADED);
+        for (int turn = 0; turn < 4; turn++) {
+            assertThat(writer.room(bucket(), 100_000)).isEqualTo(Long.MAX_VALUE);
+            write(bytes(100_000), new ByteArrayOutputStream());
+        }
     }
 
     @Test
