@@ -132,7 +132,7 @@ public final class PairRoutes {
                                 Field.text("addressCa", "The certificates to trust for that address."),
                                 Field.flag(
                                         "merge",
-                                        "Whether tenants with the same name, and buckets with the same name and owner, are joined."))
+                                        "Whether tenants with the same name, and buckets with the same name, owner and region, are joined."))
                         .does(operations::start),
                 route(
                                 "VerifyPair",

@@ -111,7 +111,7 @@ public final class Pairs implements Measured {
      * @param admin the same at its admin address
      * @param address the S3 address at which the other site reaches this one
      * @param ca the certificates that the other site trusts for this address; empty for the public authorities
-     * @param merges whether buckets with the same name and owner, and tenants with the same name, are joined
+     * @param merges whether buckets with the same name, owner and region, and tenants with the same name, are joined
      * @param code a one-time code of the owner of the other site's key; empty for none
      */
     public record Terms(Remote peer, Remote admin, String address, String ca, boolean merges, String code) {}
