@@ -73,7 +73,8 @@ final class PairCommand extends Noun {
                     String addressCa,
             @Option(
                             names = "--merge",
-                            description = "Join tenants with the same name, and buckets with the same name, owner and region.")
+                            description =
+                                    "Join tenants with the same name, and buckets with the same name, owner and region.")
                     boolean merge)
             throws AdminFailure {
         Map<String, Object> members = given(
