@@ -125,7 +125,7 @@ final class Disaster {
     /** A version may be lost only if it was deleted after the backup, the store had a reason to release its bytes, and the restore says so. */
     private static void checkLoss(
             Scene scene, Key key, Version version, Seen seen, boolean isInTier, boolean wasReported) {
-        boolean wasDeleted = key.versions.stream().noneMatch(one -> one.serial() == version.serial());
+        boolean wasDeleted = version.in(key.versions).isEmpty() || key.resent.contains(version.serial());
         String reason = wasDeleted ? scene.model.reasonToRelease(isInTier) : "";
         if (!seen.isReadable() && (reason.isEmpty() || !wasReported)) {
             String text = reason.isEmpty()

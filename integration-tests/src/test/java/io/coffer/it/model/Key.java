@@ -28,6 +28,9 @@ final class Key {
     /** The serials of the versions that were written here, and are thus no replicas. */
     final Set<Long> written = new HashSet<>();
 
+    /** The serials of the versions that were deleted after the backup and that the other site's rollback has replicated again, with new chunks. */
+    final Set<Long> resent = new HashSet<>();
+
     Key(Bucket bucket, String name, int client) {
         this.bucket = bucket;
         this.name = name;

@@ -164,6 +164,7 @@ final class Model {
             backup = new Backup(id, now, Objects.requireNonNull(recording));
             reasonToRelease = "";
             wasShortOfSpace = false;
+            keys().forEach(key -> key.resent.clear());
         } else {
             allowRelease("a later backup may be complete");
         }

@@ -111,6 +111,10 @@ final class Rollbacks {
 
     private void bringBack(Key key, Version version) {
         if (key.bucket.is(Bucket.Trait.VERSIONED) && version.in(key.versions).isEmpty()) {
+            key.twin()
+                    .filter(twin -> key.written.contains(version.serial())
+                            && version.in(twin.versions).isEmpty())
+                    .ifPresent(twin -> twin.resent.add(version.serial()));
             enter(new Change().bringBack(key, version));
             scene.journal.count("return of a deleted version", true);
         }
