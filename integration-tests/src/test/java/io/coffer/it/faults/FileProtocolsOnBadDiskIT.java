@@ -122,6 +122,18 @@ class FileProtocolsOnBadDiskIT {
         hang();
     }
 
+    /** curl ignores a failed close, at which a file of a few megabytes is first written to the disk. */
+    @Test
+    void curlLearnsThatAFileDoesNotFitOnAnAlmostFullDisk() throws Exception {
+        // The reserves take about 150 MiB of these.
+        disk.leave(200 << 20);
+        int stored = 0;
+        while (isWholeOrAsBefore(launch(upload("curl", "large", "file-" + stored)), "large", "file-" + stored)) {
+            stored++;
+        }
+        assertThat(stored).isPositive();
+    }
+
     private void damage() throws Exception {
         byte[] bytes = new byte[5_000_000];
         new Random(1).nextBytes(bytes);

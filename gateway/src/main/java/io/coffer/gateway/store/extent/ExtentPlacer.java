@@ -210,17 +210,20 @@ public final class ExtentPlacer {
         throw noVolume(destination, kinds, refused);
     }
 
-    /** Throws the failure that a new extent would get now for lack of a volume. It asks no dataserver. */
-    public void requireVolume(String policy, long length) throws ChunkException, RequestException {
+    /** Throws the failure that a new extent would get now for lack of a volume with room, and otherwise returns the {@link DiskRoom} of one. */
+    public long requireVolume(String policy, long length) throws ChunkException, RequestException {
         Destination destination = Destination.of(policy(policy), length);
         if (destination.first() != null && !placement().overflows(destination.policy())) {
-            return;
+            return Long.MAX_VALUE;
         }
+        DiskRoom room = new DiskRoom(places, places.maps().get());
+        Predicate<Volume> lacksRoom = candidate -> hasFullMember(candidate) || room.of(candidate) < length;
         // Taking a turn would make the writes that follow their checks skip every second volume.
-        Optional<Volume> volume = chooseAny(destination, kinds(destination), this::hasFullMember, turns.get());
+        Optional<Volume> volume = chooseAny(destination, kinds(destination), lacksRoom, turns.get());
         if (volume.isEmpty() || lowersProtection(destination, volume.get())) {
             throw noVolume(destination, kinds(destination), Set.of());
         }
+        return room.of(volume.get());
     }
 
     /** The kinds that may take an extent now, the better one first. */

@@ -247,9 +247,8 @@ public final class ObjectWriter {
      */
     long room(Bucket bucket, long length) throws RequestException {
         try {
-            placer.requireVolume(
-                    policyOf(bucket), Math.min(Math.max(length, settings.inlineLimit() + 1L), settings.extentLimit()));
-            return Long.MAX_VALUE;
+            long extent = Math.min(Math.max(length, settings.inlineLimit() + 1L), settings.extentLimit());
+            return Math.max(length, placer.requireVolume(policyOf(bucket), extent));
         } catch (ChunkException e) {
             long room = e.error() != ChunkError.DISK_FULL && mayInline(bucket) ? settings.inlineLimit() : 0;
             if (length > room) {

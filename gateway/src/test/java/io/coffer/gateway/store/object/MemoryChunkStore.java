@@ -11,6 +11,7 @@ import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.ReadHint;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
@@ -58,6 +59,10 @@ final class MemoryChunkStore implements ChunkStore {
     private record Place(DiskId disk, ExtentId extent, int index) {}
 
     final Map<DiskId, Set<Fault>> faults = new ConcurrentHashMap<>();
+
+    /** The disks that report their free bytes. */
+    final Map<DiskId, Long> freeBytes = new ConcurrentHashMap<>();
+
     private final Map<Place, byte[]> chunks = new ConcurrentHashMap<>();
 
     /** Where a chunk was begun last. */
@@ -241,7 +246,10 @@ final class MemoryChunkStore implements ChunkStore {
 
     @Override
     public List<DiskStatus> disks() {
-        throw new AssertionError("not used here");
+        return freeBytes.entrySet().stream()
+                .map(disk ->
+                        new DiskStatus(disk.getKey(), "", Disk.State.HEALTHY, 1 << 30, disk.getValue(), 0, 0, "", 0))
+                .toList();
     }
 
     private void awaitThaw() {

@@ -171,6 +171,21 @@ class ObjectDataTest extends ObjectDataFixture {
     }
 
     @Test
+    void theCheckOfAnUploadAdmitsOnlyBytesThatFitOnEveryMemberOfAVolume() throws Exception {
+        Volume volume = volume(2, 2);
+        store.freeBytes.put(volume.members().getFirst().disk(), 900_000L);
+        store.freeBytes.put(volume.members().getLast().disk(), 300_000L);
+        assertThat(writer.room(bucket(), 100_000)).isEqualTo(128 << 10);
+        assertThatThrownBy(() -> writer.room(bucket(), 140_000))
+                .isInstanceOfSatisfying(
+                        RequestException.class,
+                        e -> assertThat(e.error()).isEqualTo(RequestError.INSUFFICIENT_STORAGE));
+
+        volume(2, 2);
+        assertThat(writer.room(bucket(), 140_000)).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
     void aMemberThatFailsOnTheWayIsLeftOutWhileTheQuorumHolds() throws Exception {
         for (MemoryChunkStore.Fault fault : List.of(MemoryChunkStore.Fault.WRITE, MemoryChunkStore.Fault.COMMIT)) {
             Volume volume = volume(3, 3);
