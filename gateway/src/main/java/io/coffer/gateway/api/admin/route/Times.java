@@ -9,7 +9,6 @@ import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
-import java.util.Locale;
 import java.util.OptionalLong;
 
 /** Times as the admin interface reads and writes them. */
@@ -65,7 +64,7 @@ public final class Times {
     }
 
     private static long parse(String name, String text, long nowMillis, int direction) throws AdminException {
-        String trimmed = text.strip().toUpperCase(Locale.ROOT);
+        String trimmed = text.strip();
         try {
             if (!trimmed.contains("-")) {
                 return nowMillis + direction * Durations.parse(trimmed).toMillis();
