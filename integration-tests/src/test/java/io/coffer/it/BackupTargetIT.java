@@ -146,6 +146,12 @@ final class BackupTargetIT {
                 restic restore latest --target restored
                 diff -r home restored/home
 
+                # At a full quota, a new key's lines still show the snapshots.
+                coffer admin quota set --bucket laptop --bytes 1MiB
+                coffer admin backup-target laptop --for restic --existing > restic.sh 2> warnings
+                grep 'little or no room left' warnings
+                (. ./restic.sh) | grep '1 snapshots'
+
                 coffer admin backup-target my.copies --for rclone > rclone.sh
                 . ./rclone.sh
                 rclone sync --s3-upload-cutoff 5M home coffer-my_copies:my.copies

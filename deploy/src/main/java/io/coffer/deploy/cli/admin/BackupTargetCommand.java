@@ -62,7 +62,9 @@ final class BackupTargetCommand extends Noun {
                             bucket,
                             WindowCommand.span(target.path("windowSeconds")),
                             target.path("objectLock").asBoolean(false) ? "on" : "off",
-                            quota == null ? "" : " Quota: " + quota + "."));
+                            quota == null
+                                    ? ""
+                                    : " Quota: " + DataSize.parse(quota).shortest() + "."));
             admin.print("# Keep these lines, because the secret is never shown again.");
             target.path("lines").forEach(line -> admin.print(line.asString("")));
         }

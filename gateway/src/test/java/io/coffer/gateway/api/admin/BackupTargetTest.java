@@ -69,6 +69,7 @@ final class BackupTargetTest extends TenantsFixture {
         changesNothing(RESTIC + ",'window':'0s'}", 400, "'window' must be");
         changesNothing(RESTIC + ",'quotaBytes':0}", 400, "allows no backup");
         changesNothing("POST backup-targets {'bucket':'A_b','program':'restic'}", 400, "InvalidBucketName");
+        changesNothing("POST backup-targets {'bucket':'pc','program':'restic'}", 400, "has 3 to 63 small letters");
         changesNothing("POST backup-targets {'bucket':'vault','program':'write'}", 400, "one of restic");
         call("PATCH accounts/shop/profile {'switches':{'naming.bucket':'b2style'}}");
         call("POST backup-targets {'bucket':'Capitals','program':'rclone','account':'shop'}");
@@ -124,6 +125,16 @@ final class BackupTargetTest extends TenantsFixture {
                         .get("warnings"))
                 .map(JsonNode::asString)
                 .containsExactly("The key cannot download the backups, because of the setting s3.access-mode.");
+    }
+
+    @Test
+    void aMistypedNameOfAnExistingBucketIsPointedOut() {
+        assertThat(call(RESTIC + ",'existing':true}").get("warnings"))
+                .map(JsonNode::asString)
+                .singleElement()
+                .asString()
+                .startsWith("The bucket did not exist");
+        assertThat(call(RESTIC + ",'existing':true}").get("warnings")).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.Tenant;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.identity.Caller;
@@ -27,6 +28,9 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Regions;
 import io.coffer.gateway.core.policy.Verdict;
 import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.store.object.ObjectLookup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -130,7 +134,13 @@ public record BackupTargetRoutes(
                         .collect(Collectors.toMap(
                                 KeyPurpose::text,
                                 program -> ProgramLines.of(
-                                        program, address, region, bucket, "YOUR_ACCESS_KEY", "YOUR_SECRET_KEY"))));
+                                        program,
+                                        address,
+                                        region,
+                                        bucket,
+                                        "YOUR_ACCESS_KEY",
+                                        "YOUR_SECRET_KEY",
+                                        false))));
     }
 
     private Duration usual(Duration given) {
@@ -163,11 +173,17 @@ public record BackupTargetRoutes(
         }
         Duration window = window(request, owner, name, bucket, locks);
         List<String> done = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         try {
             if (bucket == null) {
-                TargetFitness.requireReadable(program, parts.switches().ofAccountNow(owner.accountId()));
-                steps.createBucket(request, owner, name, locks);
+                Switches switches = parts.switches().ofAccountNow(owner.accountId());
+                TargetFitness.requireReadable(program, switches);
+                steps.createBucket(request, owner, name, locks, switches.get(Switch.BUCKET_NAMING));
                 done.add("the bucket was created");
+                if (request.flag("existing")) {
+                    warnings.add(
+                            "The bucket did not exist, so it is new and empty. If you expected backups in it, check its name.");
+                }
                 bucket = find(owner.account(), name)
                         .orElseThrow(() -> new RequestException(RequestError.NO_SUCH_BUCKET));
             }
@@ -185,7 +201,7 @@ public record BackupTargetRoutes(
                 steps.call(request, SET_QUOTA, bucket, Map.of("bytes", quota));
                 done.add("the quota is set");
             }
-            return withKey(request, owner, program, bucket, seconds);
+            return withKey(request, owner, program, bucket, seconds, warnings);
         } catch (AdminException e) {
             throw halfway(e, done);
         } catch (RefusedException e) {
@@ -289,19 +305,29 @@ public record BackupTargetRoutes(
         JsonNode present =
                 steps.call(request, "GetBucketQuota", bucket, Map.of()).path("bytes");
         if (present.isNumber() && present.asLong() != quota) {
-            throw TargetFitness.unfit("the bucket has another quota; leave the quota out to keep that one");
+            throw TargetFitness.unfit(
+                    "the bucket has another quota; leave the quota out to keep that one, or change it with 'coffer admin quota set'");
         }
         return !present.isNumber();
     }
 
     private ReadyTarget withKey(
-            AdminRequest request, Identity.Signed owner, KeyPurpose program, Bucket bucket, long window)
+            AdminRequest request,
+            Identity.Signed owner,
+            KeyPurpose program,
+            Bucket bucket,
+            long window,
+            List<String> warnings)
             throws AdminException, BackupException, RefusedException, RequestException {
         // An earlier attempt may have stored a setting that has not reached every partition.
-        parts.buckets()
-                .settle(parts.buckets()
-                        .find(bucket.id())
-                        .orElseThrow(() -> new RequestException(RequestError.NO_SUCH_BUCKET)));
+        Bucket stored =
+                parts.buckets().find(bucket.id()).orElseThrow(() -> new RequestException(RequestError.NO_SUCH_BUCKET));
+        parts.buckets().settle(stored);
+        String address = addresses.s3(request.signed().headers());
+        warnings.addAll(fitness.warnings(program, stored, address));
+        boolean hasRepository = program == KeyPurpose.RESTIC
+                && new ObjectLookup(parts.metadata()).find(bucket, ProgramLines.RESTIC_CONFIG, VersionSelector.LATEST)
+                        != null;
         JsonNode key = steps.call(
                 request,
                 "CreateAccessKey",
@@ -319,7 +345,6 @@ public record BackupTargetRoutes(
                         List.of(bucket.name())));
         String id = key.path("accessKey").asString();
         String secret = key.path("secretKey").asString();
-        String address = addresses.s3(request.signed().headers());
         return new ReadyTarget(
                 bucket.name(),
                 bucket.region(),
@@ -327,10 +352,8 @@ public record BackupTargetRoutes(
                 window,
                 id,
                 secret,
-                ProgramLines.of(program, address, bucket.region(), bucket.name(), id, secret),
-                fitness.warnings(program, bucket, address).stream()
-                        .map(request.language()::sentences)
-                        .toList());
+                ProgramLines.of(program, address, bucket.region(), bucket.name(), id, secret, hasRepository),
+                warnings.stream().map(request.language()::sentences).toList());
     }
 
     private static AdminException halfway(AdminException e, List<String> done) {

@@ -11,10 +11,20 @@ final class ProgramLines {
     /** Proxmox Backup Server accepts no longer names. */
     private static final int MAX_NAME = 32;
 
+    /** The object that every repository of restic has. */
+    static final String RESTIC_CONFIG = "restic/config";
+
     private ProgramLines() {}
 
+    /** @param hasRepository whether the bucket has {@link #RESTIC_CONFIG} */
     static List<String> of(
-            KeyPurpose program, String address, String region, String bucket, String accessKey, String secretKey) {
+            KeyPurpose program,
+            String address,
+            String region,
+            String bucket,
+            String accessKey,
+            String secretKey,
+            boolean hasRepository) {
         String endpoint = address.isEmpty() ? "https://YOUR_S3_HOST" : address;
         // Each bucket has its own key, so it must not replace the program's entry for another bucket.
         String name = "coffer-" + bucket.replaceAll("[.:]", "_");
@@ -25,7 +35,8 @@ final class ProgramLines {
                         "export AWS_SECRET_ACCESS_KEY=" + secretKey,
                         "export AWS_DEFAULT_REGION=" + quoted(region),
                         "export RESTIC_REPOSITORY=" + quoted("s3:" + endpoint + "/" + bucket + "/restic"),
-                        "restic init");
+                        // A repository that was attacked may have a stale lock, or no room for a new one.
+                        hasRepository ? "restic snapshots --no-lock" : "restic init");
             // Without no_check_bucket, rclone tries to create the bucket.
             case RCLONE ->
                 List.of(

@@ -12,20 +12,30 @@ import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.BucketNames;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.policy.Evaluator;
 import io.coffer.gateway.core.policy.Resource;
 import io.coffer.gateway.core.policy.Verdict;
 import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.core.switches.Choices.BucketNaming;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the steps of a setup as the ordinary calls of S3 and the admin API, each with its own checks and audit record. Thread-safe. */
 public record SetupSteps(List<Route> routes, S3Bridge bridge, AuditLog audit) {
-    void createBucket(AdminRequest request, Identity creator, String name, boolean locked) throws AdminException {
+    void createBucket(AdminRequest request, Identity creator, String name, boolean locked, BucketNaming naming)
+            throws AdminException {
+        // S3's own refusal has Amazon's message, which names no rule.
+        Optional<String> broken = BucketNames.brokenRule(name, naming);
+        if (broken.isPresent()) {
+            throw new AdminException(400, RequestError.INVALID_BUCKET_NAME.code(), broken.get());
+        }
         Identity caller = request.caller().identity();
         try {
             bridge.createBucket(

@@ -21,6 +21,8 @@ import java.util.List;
 
 /** Finds the settings with which a bucket would expose or lose a program's backups, or refuse the program. Thread-safe. */
 public record TargetFitness(AdminParts parts, DeliveryAccess delivery) {
+    private static final int ALMOST_FULL_PERCENT = 99;
+
     /** All programs but rclone read their own index during a backup. */
     static void requireReadable(KeyPurpose program, Switches switches) throws AdminException {
         if (program != KeyPurpose.RCLONE && !isReadable(switches)) {
@@ -75,6 +77,11 @@ public record TargetFitness(AdminParts parts, DeliveryAccess delivery) {
         }
         if (!isReadable(parts.resources().switches(bucket))) {
             warnings.add("The key cannot download the backups, because of the setting s3.access-mode.");
+        }
+        if (parts.metadata().allowances().uses(bucket).stream()
+                .flatMap(use -> use.reached(ALMOST_FULL_PERCENT).stream())
+                .anyMatch(limit -> !limit.equals("buckets"))) {
+            warnings.add("A quota has little or no room left, so new backups will fail unless it is raised.");
         }
         return warnings;
     }
