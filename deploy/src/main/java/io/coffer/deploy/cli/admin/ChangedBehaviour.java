@@ -50,6 +50,12 @@ final class ChangedBehaviour {
             changes.ofResidency();
             changes.ofEvents();
         }
+        if (clusterVersion < KnownVersions.RELEASE_0_4) {
+            changes.add(
+                    "0.4.0",
+                    "temporary keys and logins without a one-time code pass a policy that tests aws:MultiFactorAuthPresent with Null."
+                            + " This check reads no policies: deny with BoolIfExists false, and allow with Bool true");
+        }
         if (clusterVersion < KnownVersions.RELEASE_0_4 && changes.isCluster()) {
             changes.add(
                     "0.4.0",

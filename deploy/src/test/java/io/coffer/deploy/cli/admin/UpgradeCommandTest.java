@@ -46,7 +46,8 @@ final class UpgradeCommandTest extends AdminCommandFixture {
 
         assertThat(run("upgrade", "check")).isZero();
 
-        assertThat(out.toString()).contains("changed in 0.4.0: ", "keep-whole NAME --off");
+        assertThat(out.toString())
+                .contains("changed in 0.4.0: ", "keep-whole NAME --off", "aws:MultiFactorAuthPresent with Null");
     }
 
     @Test
