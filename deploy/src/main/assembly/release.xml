@@ -119,5 +119,11 @@
     <file>
       <source>${project.basedir}/../CHANGELOG.md</source>
     </file>
+    <file>
+      <source>${project.basedir}/../SECURITY.md</source>
+    </file>
+    <file>
+      <source>${project.basedir}/../CONTRIBUTING.md</source>
+    </file>
   </files>
 </assembly>

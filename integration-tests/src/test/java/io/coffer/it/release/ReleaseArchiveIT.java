@@ -137,6 +137,12 @@ class ReleaseArchiveIT {
     void itHasTheManualAndNoLinkThatLeadsIntoTheCheckout() throws Exception {
         Path home = Release.unpack(temp).home();
         assertThat(home.resolve("docs/deploy/install.md")).isRegularFile();
+        assertThat(Pattern.compile("]\\(([^)#:]+)[)#]")
+                        .matcher(Files.readString(home.resolve("README.md")))
+                        .results())
+                .map(link -> home.resolve(link.group(1)))
+                .isNotEmpty()
+                .allMatch(Files::exists);
         assertThat(home.resolve("manual")).isDirectoryRecursivelyContaining("glob:**/deploy/install*.html");
         assertThat(home.resolve("helm/coffer/Chart.yaml")).isRegularFile();
         try (Stream<Path> files = Files.walk(home)) {

@@ -251,7 +251,8 @@ public final class AdminClient implements AutoCloseable {
     }
 
     private AdminFailure strange(String what) {
-        return new AdminFailure(server + " is no admin interface of Coffer: it gave " + what);
+        return new AdminFailure(server + " is no admin interface of Coffer: it gave " + what
+                + ". Check that this is the admin port (by default 9001), and not that of S3");
     }
 
     @Override
