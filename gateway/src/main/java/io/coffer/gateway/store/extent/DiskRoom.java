@@ -29,11 +29,14 @@ final class DiskRoom {
         this.map = map;
     }
 
-    /** {@link Long#MAX_VALUE} if no limit is near. Members that take no writes anyway are left to the placement. */
+    /** {@link Long#MAX_VALUE} if no limit is near. Members that are away are left to the placement. */
     long of(Volume volume) {
         long room = Long.MAX_VALUE;
         for (Member member : volume.members()) {
             Disk disk = map.disks().get(member.disk());
+            if ((disk != null && disk.isFull()) || places.health().isFull(member.location())) {
+                return 0;
+            }
             if (disk != null && disk.spareBytes() < PLENTY_BYTES && takesWrites(member.location())) {
                 for (DiskStatus status : disksAt(member.location())) {
                     if (status.disk().equals(disk.id()) && status.state() != Disk.State.FAILED) {

@@ -45,6 +45,9 @@ public final class ExtentPlacer {
     /** The free part that each disk of a temporarily replicated extent must have while another disk is full. */
     private static final double MIN_FREE_FOR_STAND_INS = 0.1;
 
+    /** Encryption lengthens an extent by less than its length divided by this number. */
+    private static final int SEALING_FRACTION = 64;
+
     /** Cells of parity that is being computed. Slow uploads may hold them all; further extents are kept as copies meanwhile. */
     private static final int PARITY_CELLS = (int) MemoryBudget.PROCESS.buffers(256);
 
@@ -210,17 +213,42 @@ public final class ExtentPlacer {
         throw noVolume(destination, kinds, refused);
     }
 
-    /** Throws the failure that a new extent would get now for lack of a volume with room, and otherwise returns the {@link DiskRoom} of one. */
-    public long requireVolume(String policy, long length) throws ChunkException, RequestException {
-        Destination destination = Destination.of(policy(policy), length);
-        if (destination.first() != null && !placement().overflows(destination.policy())) {
+    /**
+     * Throws the failure that a new extent would get now for lack of a volume with room. Otherwise returns a length up to which longer extents find one
+     * too, although they may need another kind of volume.
+     */
+    public long requireVolume(String name, long length) throws ChunkException, RequestException {
+        ProtectionPolicy policy = policy(name);
+        DiskRoom room = new DiskRoom(places, places.maps().get());
+        long surelySmall = policy.smallBelow() - policy.smallBelow() / SEALING_FRACTION;
+        if (length >= surelySmall) {
+            return requireRoom(policy, Math.max(length, policy.smallBelow()), room);
+        }
+        long ofSmall = requireRoom(policy, length, room);
+        try {
+            return ofSmall < surelySmall ? ofSmall : requireRoom(policy, policy.smallBelow(), room);
+        } catch (ChunkException _) {
+            return surelySmall - 1;
+        }
+    }
+
+    private long requireRoom(ProtectionPolicy policy, long length, DiskRoom room)
+            throws ChunkException, RequestException {
+        Destination destination = Destination.of(policy, length);
+        if (destination.first() != null && !placement().overflows(policy)) {
             return Long.MAX_VALUE;
         }
-        DiskRoom room = new DiskRoom(places, places.maps().get());
-        Predicate<Volume> lacksRoom = candidate -> hasFullMember(candidate) || room.of(candidate) < length;
+        ClusterMap map = places.maps().get();
+        Predicate<Volume> lacksRoom = volume -> room.of(volume) < length;
+        List<Volume> own = map.openVolumes(destination.kind().toString());
+        // The write would find these disks full, and then be denied the temporary replicas that it may take until then.
+        boolean isFull = !own.isEmpty() && own.stream().allMatch(lacksRoom);
+        Predicate<Volume> isDenied = volume -> isFull
+                && destination.isStandIn(volume)
+                && (destination.hasWeakerStandIn() || map.leastFreeFraction(volume) < MIN_FREE_FOR_STAND_INS);
         // Taking a turn would make the writes that follow their checks skip every second volume.
-        Optional<Volume> volume = chooseAny(destination, kinds(destination), lacksRoom, turns.get());
-        if (volume.isEmpty() || lowersProtection(destination, volume.get())) {
+        Optional<Volume> volume = chooseAny(destination, kinds(destination), isDenied.or(lacksRoom), turns.get());
+        if (volume.isEmpty()) {
             throw noVolume(destination, kinds(destination), Set.of());
         }
         return room.of(volume.get());

@@ -167,6 +167,24 @@ class DiskClassesTest extends SplitFixture {
         assertThat(putSmall()).isEqualTo(ON_FLASH);
     }
 
+    @Test
+    void theRoomForASmallUploadCoversNoLargeOneThatWouldBeRefused() throws Exception {
+        members.forEach(member -> store.freeBytes.put(member.disk(), 0L));
+        assertThat(writer.room(mixed, SMALL)).isBetween((long) SMALL, LARGE - 1L);
+        assertThatThrownBy(() -> writer.room(mixed, LARGE)).hasMessageContaining("no room");
+    }
+
+    @Test
+    void theCheckOfAnUploadDoesNotCountOnTemporaryReplicasThatAFullDiskWouldForbid() throws Exception {
+        store.freeBytes.put(members.getFirst().disk(), 0L);
+        assertThat(writer.room(mixed, LARGE)).isEqualTo(Long.MAX_VALUE);
+
+        Disk ofCopies = group.map().disks().get(members.getLast().disk());
+        group.given().disk(ofCopies.withReport(Disk.State.HEALTHY, SIZE, SIZE / 20));
+        maps.refresh();
+        assertThatThrownBy(() -> writer.room(mixed, LARGE)).hasMessageContaining("no room");
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"CREATE", "FULL_AT_COMMIT", "WRITE"})
     void aRefusalThatTheMapDoesNotKnowFailsNoWrite(MemoryChunkStore.Fault fault) throws Exception {
