@@ -37,13 +37,12 @@ JAVA_HOME="$("$(dirname "$0")/.mvn/find-jdk")" || exit 1
 export JAVA_HOME
 
 # The second one: tell the poms when all modules are verified with their tests (the profile whole-build), which they cannot find out themselves.
-whole= results=
+whole=
 for word in "$@"; do
   case $word in
   -DskipTests* | -Dmaven.test.skip* | -Dtest=* | -Dit.test=* | -P*unchecked*) whole=no ;;
   verify) whole=${whole:-yes} ;;
-  clean | -[BeoqUV] | -ntp) ;;
-  -[DP]?*) results=none ;;
+  clean | -[BeoqUV] | -ntp | -[DP]?*) ;;
   *) whole=no ;;
   esac
 done
@@ -51,9 +50,7 @@ if [ "$whole" = yes ] && [ -d .mvn ]; then
   # The reports of an earlier run must not count for this one.
   find . -maxdepth 3 -path '*/target/*-reports' -prune -exec rm -rf {} +
   rm -f target/times
-  # The slow tier need not repeat the classes of a run whose tests no property has changed.
-  [ -n "$results" ] || results=$(.ci/results 2>/dev/null) || results=none
-  set -- -T 2 "-Dcoffer.whole=$results" "$@"
+  set -- -T 2 -Dcoffer.whole "$@"
 fi
 
 # OS specific support.

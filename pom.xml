@@ -803,9 +803,11 @@
             <configuration>
               <skip>${coffer.skipTestCompile}</skip>
               <target unless="maven.test.skip">
+                <delete dir="${project.build.directory}/test-edits"/>
                 <property name="test.path" refid="maven.test.classpath"/>
-                <echo file="${project.build.directory}/unit.options">${coffer.unit.flags} -cp "${test.path}"</echo>
-                <echo file="${project.build.directory}/integration.options">${coffer.integration.flags} -cp "${test.path}"</echo>
+                <property name="edited.path" value="${project.build.directory}/test-edits/classes.jar:${test.path}"/>
+                <echo file="${project.build.directory}/unit.options">${coffer.unit.flags} -cp "${edited.path}"</echo>
+                <echo file="${project.build.directory}/integration.options">${coffer.integration.flags} -cp "${edited.path}"</echo>
                 <touch file="${project.build.directory}/unit.options" datetime="${maven.build.timestamp}" pattern="${maven.build.timestamp.format}"/>
               </target>
             </configuration>

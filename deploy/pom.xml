@@ -163,6 +163,7 @@
             <configuration>
               <skip>false</skip>
               <target>
+                <delete dir="${project.build.directory}/edits"/>
                 <touch file="${project.build.directory}/built" datetime="${maven.build.timestamp}" pattern="${maven.build.timestamp.format}"/>
               </target>
             </configuration>

@@ -166,10 +166,6 @@
       </resource>
     </resources>
     <plugins>
-      <!-- It notes the end of the class caches in the phase of Failsafe, and must run first. -->
-      <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-      </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
@@ -201,20 +197,6 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <id>trained</id>
-                <phase>integration-test</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <exec executable="date" output="${coffer.times}" append="true">
-                      <arg value="+%s ${project.artifactId} class caches"/>
-                    </exec>
-                  </target>
-                </configuration>
-              </execution>
-              <execution>
                 <id>integrated</id>
                 <phase>post-integration-test</phase>
                 <goals>
@@ -235,22 +217,6 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>caches</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${project.basedir}/../deploy/target/train</executable>
-                  <environmentVariables>
-                    <JAVA_HOME>${java.home}</JAVA_HOME>
-                    <!-- They are made for somebody with keys of his own, too. -->
-                    <AWS_ACCESS_KEY_ID>other</AWS_ACCESS_KEY_ID>
-                    <AWS_SECRET_ACCESS_KEY>other</AWS_SECRET_ACCESS_KEY>
-                  </environmentVariables>
-                </configuration>
-              </execution>
-              <execution>
                 <id>report</id>
                 <phase>verify</phase>
                 <goals>
@@ -258,17 +224,6 @@
                 </goals>
                 <configuration>
                   <executable>${project.basedir}/../.ci/report</executable>
-                </configuration>
-              </execution>
-              <execution>
-                <id>results</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${project.basedir}/../.ci/results</executable>
-                  <commandlineArgs>${coffer.whole}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -1,6 +1,7 @@
 package io.coffer.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LauncherBuildTest {
     private static final String SOURCE = "gateway/src/main/java/Source.java";
     private static final String BUILD = "sleep 0.2; echo new > deploy/target/coffer.jar; touch deploy/target/built";
+    private static final String TRAINING = "-Dcoffer.training=";
+    private static final Map<String, String> MEMORY = Map.of("COFFER_MEMORY", "8GiB");
 
     @TempDir
     private Path home;
@@ -40,9 +43,10 @@ final class LauncherBuildTest {
         write(".mvn/find-jdk", "#!/bin/sh\necho '" + home.resolve("jdk") + "'\n");
         write("jdk/bin/java", "#!/bin/sh\ncat deploy/target/coffer.jar\n");
         write("deploy/target/coffer.jar", "old\n");
-        write("deploy/target/train", "");
+        write("deploy/target/train", "echo trained >&2; touch deploy/target/trained-at");
         write("deploy/target/built", "");
         write("builds", "");
+        write(".mvn/recompile", "#!/bin/sh\nexit 3\n");
         maven(BUILD);
         FileTime earlier = FileTime.from(Instant.now().minusSeconds(60));
         try (Stream<Path> files = Files.walk(home)) {
@@ -130,6 +134,54 @@ final class LauncherBuildTest {
         assertThat(output(start(Map.of()))).isEqualTo("new\n");
     }
 
+    @Test
+    void anEditComesFirstOnTheClassPathWithoutMaven() throws Exception {
+        write("jdk/bin/java", "#!/bin/sh\necho \"$@\"\n");
+        write(".mvn/recompile", "#!/bin/sh\necho >> edits; sleep 0.1; mkdir $2; touch $2/classes.jar\n");
+        write(SOURCE, "changed");
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(output(start(MEMORY, "server")))
+                    .containsPattern("-cp \\S+/edits/classes.jar:\\S+/coffer.jar ")
+                    .doesNotContain(TRAINING);
+        }
+        assertThat(Files.readAllLines(home.resolve("edits"))).hasSize(1);
+        assertThat(builds()).isZero();
+    }
+
+    @Test
+    void onlyABenchmarkWaitsForTheClassCache() throws Exception {
+        write("jdk/bin/java", "#!/bin/sh\necho \"$@\"\n");
+        write("pom.xml", "changed");
+
+        assertThat(output(start(MEMORY, "server"))).contains(TRAINING);
+        assertThat(output(start(Map.of("COFFER_MEMORY", "2GiB"), "server"))).doesNotContain(TRAINING);
+        assertThat(output(start(MEMORY, "admin"))).doesNotContain(TRAINING);
+        assertThat(home.resolve("deploy/target/trained-at")).doesNotExist();
+
+        output(start(MEMORY, "bench"));
+        assertThat(home.resolve("deploy/target/trained-at")).exists();
+        write("pom.xml", "changed again");
+        assertThat(output(start(MEMORY, "server"))).doesNotContain(TRAINING);
+    }
+
+    @Test
+    void theTrainingBesideAServerEndsWithItsInput() throws Exception {
+        write("deploy/target/train", Files.readString(Path.of("src/main/launcher/train")));
+        write("jdk/bin/java", "#!/bin/sh\ntouch '" + home.resolve("began") + "'\nexec sleep 600\n");
+        Process training =
+                new ProcessBuilder(home.resolve("deploy/target/train").toString(), "--beside").start();
+        await().until(() -> Files.exists(home.resolve("began")));
+        List<ProcessHandle> children = training.descendants().toList();
+
+        training.getOutputStream().close();
+
+        assertThat(training.waitFor()).isEqualTo(1);
+        await().until(() ->
+                children.stream().allMatch(child -> child.info().command().isEmpty()));
+        assertThat(home.resolve("deploy/target")).isDirectoryNotContaining("glob:**/train.*");
+    }
+
     private void maven(String commands) throws IOException {
         write("mvnw", "#!/bin/sh\necho >> builds\n" + commands + "\n");
     }
@@ -138,8 +190,10 @@ final class LauncherBuildTest {
         return Files.readAllLines(home.resolve("builds")).size();
     }
 
-    private Process start(Map<String, String> variables) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(home.resolve("coffer").toString())
+    private Process start(Map<String, String> variables, String... arguments) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                        Stream.concat(Stream.of(home.resolve("coffer").toString()), Stream.of(arguments))
+                                .toList())
                 .directory(home.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().keySet().removeIf(name -> !name.equals("PATH"));

@@ -135,6 +135,7 @@ public final class ServerCommand implements Callable<Integer> {
         LOG.info("console: {}/", server.admin());
         System.out.println("ready: " + server.describeEndpoints());
         ServiceStatus.PROCESS.ready(server.describeEndpoints());
+        CacheTraining.startIfAsked();
         Optional<AddedDisks> added = Optional.ofNullable(file)
                 .map(name -> new AddedDisks(
                         name, config.directories(), () -> config(environment).directories()));

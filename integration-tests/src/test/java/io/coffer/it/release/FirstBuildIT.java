@@ -1,6 +1,7 @@
 package io.coffer.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.coffer.common.suite.Suite;
@@ -11,6 +12,7 @@ import io.coffer.rules.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +34,8 @@ class FirstBuildIT {
         Path checkout = home.resolve("coffer");
         Path program = withoutRoot(checkout.resolve("coffer"), home);
 
-        try (StoreProcess process = StoreProcess.start(program, List.of(checkout.resolve("data")), Map.of());
+        try (StoreProcess process = StoreProcess.start(
+                        program, List.of(checkout.resolve("data")), Map.of("COFFER_MEMORY", "4GiB"));
                 Store store =
                         new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)) {
             store.s3().createBucket(create -> create.bucket("first"));
@@ -46,6 +49,11 @@ class FirstBuildIT {
             assertThat(checkout.resolve("gateway/target/classes"))
                     .as("classes that a later build would take for checked")
                     .doesNotExist();
+            assertThat(checkout.resolve("deploy/target/server.aot"))
+                    .as("a class cache for which the server has waited")
+                    .doesNotExist();
+            await().atMost(Duration.ofMinutes(20))
+                    .until(() -> Files.exists(checkout.resolve("deploy/target/trained-at")));
             assertThat(Files.getAttribute(checkout.resolve("data"), "unix:uid")).isNotEqualTo(0);
         }
     }

@@ -36,8 +36,8 @@ final class LoadedRelease implements JoinedCluster.Launcher {
     private final ClassLoader classes;
 
     private static final class OwnClasses extends URLClassLoader {
-        OwnClasses(URL program) {
-            super(new URL[] {program}, LoadedRelease.class.getClassLoader());
+        OwnClasses(URL... program) {
+            super(program, LoadedRelease.class.getClassLoader());
         }
 
         @Override
@@ -54,8 +54,11 @@ final class LoadedRelease implements JoinedCluster.Launcher {
 
     /** @param program its {@code ./coffer} */
     LoadedRelease(Path program) throws IOException {
-        // Its manifest names the others.
+        // The first jar exists only after an edit. The manifest of the second names the others.
         classes = new OwnClasses(
+                program.resolveSibling("deploy/target/edits/classes.jar")
+                        .toUri()
+                        .toURL(),
                 program.resolveSibling("deploy/target/coffer.jar").toUri().toURL());
     }
 
