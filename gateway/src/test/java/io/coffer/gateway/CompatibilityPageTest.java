@@ -83,8 +83,8 @@ class CompatibilityPageTest {
                 mistaken for another operation. Every header, parameter and element of an offered operation takes effect or is refused, except for those
                 [without an effect](#options-without-an-effect). [Requests for missing features of other stores](dialects.md#other-apis) are refused too.
 
-                Unknown elements are refused. Unknown headers and parameters are ignored, as at Amazon, with one exception: a PUT or DELETE of a
-                bucket or an object gets 501 if it has a parameter without a value that may name a newer operation, such as `DELETE /bucket?feature`.
+                Unknown elements are refused. Unknown headers and parameters are ignored, as at Amazon, except for a parameter without a value in a PUT or DELETE.
+                On a bucket it gets 501 if it may name a newer operation, as in `DELETE /bucket?feature`, and on an object only if it names an operation of Amazon or MinIO.
 
                 A presigned URL may carry metadata, tags, ACLs, locks, the storage class and conditions as query parameters. They have the same effect as the
                 headers, and need the same permissions. Checksums, the source of a copy and encryption must be headers, as at Amazon, and so must the

@@ -22,20 +22,22 @@ final class OtherApis {
     private static final String QUALITY_OF_SERVICE = "MinIO's quality of service";
     private static final String DIRECTORY_BUCKETS = "ListDirectoryBuckets";
 
-    /** Parameters of the service and of buckets. Without its parameter, such a request would list, create or delete a bucket. */
-    private static final Map<String, String> ON_BUCKETS = Map.ofEntries(
-            Map.entry("max-directory-buckets", DIRECTORY_BUCKETS),
-            Map.entry("minio-inventory", "MinIO's inventory"),
-            Map.entry("qos", QUALITY_OF_SERVICE),
-            Map.entry("qos-metrics", QUALITY_OF_SERVICE),
-            Map.entry("replication-check", REPLICATION),
-            Map.entry("replication-metrics", REPLICATION),
-            Map.entry("replication-reset", REPLICATION),
-            Map.entry("replication-reset-cancel", REPLICATION),
-            Map.entry("replication-reset-status", REPLICATION),
-            Map.entry("mdsearch", "Ceph's search of metadata"),
-            Map.entry("usage", "Ceph's report of usage"),
-            Map.entry("searchmetadata", "Dell ECS's search of metadata"));
+    /** Amazon's and MinIO's parameters of the service and of buckets. Without its parameter, such a request would list, create or delete a bucket. */
+    private static final Map<String, String> ON_BUCKETS = Map.of(
+            "max-directory-buckets", DIRECTORY_BUCKETS,
+            "minio-inventory", "MinIO's inventory",
+            "qos", QUALITY_OF_SERVICE,
+            "qos-metrics", QUALITY_OF_SERVICE,
+            "replication-check", REPLICATION,
+            "replication-metrics", REPLICATION,
+            "replication-reset", REPLICATION,
+            "replication-reset-cancel", REPLICATION,
+            "replication-reset-status", REPLICATION);
+
+    private static final Map<String, String> ON_BUCKETS_OF_OTHERS = Map.of(
+            "mdsearch", "Ceph's search of metadata",
+            "usage", "Ceph's report of usage",
+            "searchmetadata", "Dell ECS's search of metadata");
 
     private static final Map<String, String> ON_OBJECTS = Map.of("lambdaArn", "MinIO's transformation of objects");
 
@@ -76,14 +78,16 @@ final class OtherApis {
             throw new RequestException(
                     RequestError.NOT_IMPLEMENTED, "The stream of events needs one bucket and the names of events.");
         }
-        Map<String, String> features = parsed.target() instanceof Target.ObjectTarget ? ON_OBJECTS : ON_BUCKETS;
         for (QueryParameters.Parameter parameter : parsed.query().list()) {
-            String feature = features.get(parameter.name());
+            String name = parameter.name();
+            String feature = parsed.target() instanceof Target.ObjectTarget
+                    ? ON_OBJECTS.get(name)
+                    : ON_BUCKETS.getOrDefault(name, ON_BUCKETS_OF_OTHERS.get(name));
             if (feature != null) {
                 throw notOffered(feature);
             }
-            if (isUnknownSubresource(parameter, parsed)) {
-                throw notOffered("The subresource '" + parameter.name() + "'");
+            if (meansAnotherOperation(parameter, parsed)) {
+                throw notOffered("The subresource '" + name + "'");
             }
         }
         String feature = featureOfHeaders(parsed);
@@ -93,14 +97,17 @@ final class OtherApis {
     }
 
     /**
-     * Whether the request would write or delete a bucket or an object, although it seems to be meant for an operation that is newer than this
-     * server. Reads are left alone, because links carry parameters of their own.
+     * Whether the request would write or delete a bucket or an object, although it seems to be meant for another operation. For a bucket, that
+     * may be one that is newer than this server. The URLs of objects often carry parameters of their own, such as {@code nocache}.
      */
-    private static boolean isUnknownSubresource(QueryParameters.Parameter parameter, Request parsed) {
+    private static boolean meansAnotherOperation(QueryParameters.Parameter parameter, Request parsed) {
+        String name = parameter.name();
         return parameter.value().isEmpty()
                 && (parsed.method().equals("PUT") || parsed.method().equals("DELETE"))
                 && !parsed.isControlCall()
-                && LIKE_SUBRESOURCE.matcher(parameter.name()).matches()
+                && (parsed.target() instanceof Target.ObjectTarget
+                        ? ON_BUCKETS.containsKey(name) || Subresources.ALL.contains(name)
+                        : LIKE_SUBRESOURCE.matcher(name).matches())
                 && Subresources.in(parsed.query()).isEmpty();
     }
 

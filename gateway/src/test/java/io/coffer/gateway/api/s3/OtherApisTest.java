@@ -117,7 +117,9 @@ final class OtherApisTest {
         "DELETE, /photos?id=a&minio-inventory=, inventory",
         "GET, /?max-directory-buckets=1000, ListDirectoryBuckets",
         "DELETE, /photos?nextFeature, nextFeature",
-        "PUT, /photos/k?next-feature=&id=a, next-feature",
+        "PUT, /photos?next-feature=&id=a, next-feature",
+        "PUT, /photos/k?replication-reset, replication-reset",
+        "DELETE, /photos/k?events, events",
         "DELETE, /photos?mdsearch, search of metadata",
         "GET, /photos/k?lambdaArn=a, transformation of objects"
     })
@@ -131,6 +133,15 @@ final class OtherApisTest {
         }
         owner.ok("PUT", "/photos/k", "content");
         assertThat(owner.ok("GET", "/photos/k?events=1", "").text()).isEqualTo("content");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nocache", "next-feature=&id=a", "usage"})
+    void anUnknownParameterWithoutAValueDoesNotStopTheWriteOfAnObject(String query) {
+        owner.ok("PUT", "/photos/k?" + query, "content");
+        assertThat(owner.ok("GET", "/photos/k", "").text()).isEqualTo("content");
+        owner.ok("DELETE", "/photos/k?" + query, "");
+        assertThat(owner.send("HEAD", "/photos/k", "").status()).isEqualTo(404);
     }
 
     @Test
