@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -113,6 +114,23 @@ class AdoptionIT {
         assertThat(parts.header("x-amz-meta-m")).isEqualTo("1");
         assertThat(store.request("GET", "/" + bucket + "/locked").send().header("x-amz-object-lock-mode"))
                 .isEqualTo("COMPLIANCE");
+    }
+
+    /** A gateway holds fewer of them at a time. Many are written in the same millisecond, so their order must come from the listing. */
+    @Test
+    void aKeyWithVeryManyVersionsArrivesWholeAndInOrder(Store store) {
+        String old = versioned(store);
+        IntStream.range(0, 2300).parallel().forEach(i -> put(store, old, "busy", "version " + i));
+        put(store, old, "quiet", "only");
+        String bucket = store.newBucket();
+        adopt(store, bucket, store, old, 0);
+
+        // The first reads wait until all versions are known, which takes longer than a client's patience.
+        await().atMost(Duration.ofMinutes(10))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(text(store, bucket, "busy")).isEqualTo(text(store, old, "busy")));
+        assertThat(command(store, 0, "adopt finish " + bucket)).contains("2301 versions", "is finished");
+        assertThat(versions(store, bucket)).hasSize(2301).isEqualTo(versions(store, old));
     }
 
     @Test

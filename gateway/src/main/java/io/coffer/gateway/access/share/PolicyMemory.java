@@ -23,8 +23,8 @@ public final class PolicyMemory implements Measured {
 
     private static final int PART_OF_HEAP = 8;
 
-    /** An account's share of this suffices for the largest session of a user with the most policies. */
-    private static final long MIN_BYTES = 30L << 20;
+    /** An account's share of this suffices for the largest session of a user with the most policies, at the bucket with the largest policy. */
+    static final long MIN_BYTES = 39L << 20;
 
     private static final int TAG_BYTES = 120;
 

@@ -6,7 +6,6 @@ import io.coffer.gateway.core.http.BodyTransfer;
 import io.coffer.gateway.core.json.JsonReader;
 import io.coffer.gateway.core.sender.Identity;
 import java.net.InetAddress;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,9 +96,9 @@ public final class Ticket implements AutoCloseable {
      *
      * @param client counts if the sender was not named
      */
-    public void answerWith(ByteBuffer document, InetAddress client) throws RequestException {
+    public void answerWith(long bytes, InetAddress client) throws RequestException {
         if (named == null || !isOperator(named)) {
-            answer = shares.answers().hold(named == null ? Party.at(client, "") : Party.of(named), document.capacity());
+            answer = shares.answers().hold(named == null ? Party.at(client, "") : Party.of(named), bytes);
         }
     }
 

@@ -39,6 +39,7 @@ import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestBodyException;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
+import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.http.WithHeaders;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
@@ -116,9 +117,14 @@ public final class AdminService implements ExchangeHandler {
             int status,
             String type,
             ByteBuffer body,
-            @Nullable Download download) {
+            @Nullable Download download,
+            @Nullable Csv table) {
         Answer(int status, String type, ByteBuffer body) {
-            this(status, type, body, null);
+            this(status, type, body, null, null);
+        }
+
+        long heldBytes() {
+            return table == null ? body.capacity() : table.heldBytes();
         }
 
         static Answer json(int status, Object document) {
@@ -148,7 +154,7 @@ public final class AdminService implements ExchangeHandler {
         Answer answer;
         try {
             answer = answer(exchange, requestId, audit, ticket);
-            ticket.answerWith(answer.body(), exchange.peer().address().getAddress());
+            ticket.answerWith(answer.heldBytes(), exchange.peer().address().getAddress());
         } catch (AdminException | RequestException | RefusedException | IOException | RuntimeException e) {
             AdminException refusal = outage(e, exchange).orElseGet(() -> refusal(e));
             boolean ofConsole = exchange.head().headers().contains(BrowserSessions.HEADER);
@@ -211,10 +217,20 @@ public final class AdminService implements ExchangeHandler {
                 .add("x-amz-request-id", requestId)
                 .add("Cache-Control", "no-store")
                 .addAll(cookies);
-        if (answer.body().hasRemaining()) {
+        Csv table = answer.table();
+        if (table != null || answer.body().hasRemaining()) {
             headers.add("Content-Type", answer.type());
         }
-        exchange.send(new ResponseHead(answer.status(), headers.build()), answer.body());
+        ResponseHead head = new ResponseHead(answer.status(), headers.build());
+        if (table == null) {
+            exchange.send(head, answer.body());
+        } else if (exchange.head().method().equals("HEAD")) {
+            exchange.respondHead(head, table.length());
+        } else {
+            try (ResponseSink sink = exchange.begin(head, table.length())) {
+                table.writeTo(sink);
+            }
+        }
     }
 
     private Answer answer(MeteredExchange exchange, String requestId, AuditNotes audit, Ticket ticket)
@@ -301,7 +317,7 @@ public final class AdminService implements ExchangeHandler {
         }
         Answer answer = switch (document) {
             case null -> new Answer(204, "", ByteBuffer.allocate(0));
-            case Csv table -> new Answer(200, "text/csv; charset=utf-8", table.bytes());
+            case Csv table -> new Answer(200, "text/csv; charset=utf-8", ByteBuffer.allocate(0), null, table);
             case Archive archive -> new Answer(200, "application/zip", archive.bytes());
             case Download download -> beginDownload(download, request.caller(), ticket);
             default -> Answer.json(200, document);
@@ -319,7 +335,7 @@ public final class AdminService implements ExchangeHandler {
                 throw e;
             }
         }
-        return new Answer(download.response().status(), "", ByteBuffer.allocate(0), download);
+        return new Answer(download.response().status(), "", ByteBuffer.allocate(0), download, null);
     }
 
     private static String read(ObjectBody body, Identity sender, Ticket ticket)

@@ -134,7 +134,7 @@ public final class KeystoneService implements FrontEnd {
             try {
                 answer = run(exchange, documents, event, ticket);
                 body = answer.body();
-                ticket.answerWith(body, exchange.peer().address().getAddress());
+                ticket.answerWith(body.capacity(), exchange.peer().address().getAddress());
                 if (answer.audited()) {
                     audit.record(event.succeeded(answer.status()));
                 }

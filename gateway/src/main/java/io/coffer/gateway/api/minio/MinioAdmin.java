@@ -193,7 +193,7 @@ public final class MinioAdmin implements ExchangeHandler {
             check.failed(500);
             throw e;
         }
-        ticket.answerWith(answer.body(), exchange.peer().address().getAddress());
+        ticket.answerWith(answer.body().capacity(), exchange.peer().address().getAddress());
         return answer;
     }
 

@@ -59,6 +59,10 @@ final class ArchiveNames {
                         segment.isEmpty() || DROPPED_END.matcher(segment).find() ? segment + '_' : segment)
                 .map(segment -> segment.startsWith("..") ? "__" + segment.substring(2) : segment)
                 .collect(Collectors.joining("/"));
-        return name.regionMatches(true, 0, SKIPPED + '/', 0, SKIPPED.length() + 1) ? '_' + name : name;
+        if (name.regionMatches(true, 0, SKIPPED + '/', 0, SKIPPED.length() + 1)) {
+            return '_' + name;
+        }
+        // The names stay in memory, so an unchanged one shares its bytes with the path.
+        return name.equals(path) ? path : name;
     }
 }

@@ -33,17 +33,21 @@ public final class FolderArchives {
     private static final int BYTES_PER_ENTRY = 400;
     private static final int BYTES_PER_CHARACTER = 4;
     private static final int BYTES_PER_ARCHIVE = 1 << 20;
-    private static final long MEMORY_BYTES = Runtime.getRuntime().maxMemory() / 8;
+    private static final int PART_OF_HEAP = 8;
 
-    /** The part of that memory that any account can get. */
-    private static final long ASSURED_BYTES = MEMORY_BYTES * 2 / 3;
+    /** One archive may take this much however small the heap is. */
+    private static final long ASSURED_BYTES = 48L << 20;
 
     private static final Set<Integer> SKIPPED_STATUSES = Set.of(403, 404);
 
     private static final int PAGE = 1000;
 
     private final BucketLister lister;
-    private final DocumentMemory memory = new DocumentMemory(MEMORY_BYTES);
+    private final DocumentMemory memory;
+    private final long maxBytes;
+
+    /** A larger archive counts as this half of the memory, so such archives take turns. */
+    private final long maxCountedBytes;
 
     /** Reads with the rights of an archive's recipient. */
     public interface Source {
@@ -55,7 +59,14 @@ public final class FolderArchives {
     }
 
     public FolderArchives(BucketLister lister) {
+        this(lister, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+    }
+
+    FolderArchives(BucketLister lister, long memoryBytes) {
         this.lister = lister;
+        this.memory = new DocumentMemory(memoryBytes);
+        this.maxBytes = Math.max(ASSURED_BYTES, memoryBytes * 3 / 4);
+        this.maxCountedBytes = memoryBytes / 2;
     }
 
     /** An empty archive, which the caller sends or closes. */
@@ -93,6 +104,7 @@ public final class FolderArchives {
         private final long nowMillis;
         private final DocumentMemory.Share share;
         private long heldBytes;
+        private long countedBytes;
 
         /** The keys without the prefix. */
         private final Set<String> paths = new LinkedHashSet<>();
@@ -132,27 +144,26 @@ public final class FolderArchives {
             } while (page.truncated());
         }
 
-        private void hold(int bytes) throws RequestException {
+        /** @param extraBytes those of a name that is not ASCII, which do not lower the number of objects that an archive may have */
+        private void hold(int bytes, int extraBytes) throws RequestException {
             heldBytes += bytes;
-            try {
-                share.take(bytes);
-            } catch (RequestException e) {
-                if (heldBytes <= ASSURED_BYTES) {
-                    throw e;
-                }
+            if (heldBytes > maxBytes + DocumentMemory.UNCOUNTED_BYTES) {
                 throw new RequestException(
                         RequestError.LIMIT_EXCEEDED,
                         "the names of these objects exceed this gateway's memory for an archive: download subfolders, or use an S3 client");
             }
+            int counted = (int) Math.min(bytes + extraBytes, maxCountedBytes - countedBytes);
+            share.take(counted);
+            countedBytes += counted;
         }
 
         /** Adds one object by its key without the prefix. */
         public void add(String path) throws RequestException {
             if (paths.isEmpty()) {
-                hold(BYTES_PER_ARCHIVE);
+                hold(BYTES_PER_ARCHIVE, 0);
             }
             if (paths.add(path)) {
-                hold(BYTES_PER_ENTRY + BYTES_PER_CHARACTER * path.length() + ZipSink.extraField(path).length);
+                hold(BYTES_PER_ENTRY + BYTES_PER_CHARACTER * path.length(), ZipSink.extraField(path).length);
             }
             if (paths.size() > MAX_OBJECTS) {
                 throw new RequestException(

@@ -64,6 +64,18 @@ final class PolicyMemoryTest {
     }
 
     @Test
+    void theSmallestPoolAdmitsTheLargestSenderAtTheBucketWithTheLargestPolicy() throws RequestException {
+        PolicyMemory smallest = new PolicyMemory(PolicyMemory.MIN_BYTES);
+        // A user has 16 MiB, and the policy of a key and that of a bucket can each have 200 times their 20 KiB.
+        long needed = (16L << 20) + 2 * 200 * (20L << 10);
+        Identity sender = sender("campus", 1, 1000);
+        for (long held = 0; held < needed; held += sender.rights().bytes()) {
+            leases.add(smallest.hold(sender("campus", 1, 1000)));
+        }
+        assertThat(smallest.metrics().value("coffer.request.memory.bytes")).isGreaterThanOrEqualTo(needed);
+    }
+
+    @Test
     void aPolicyCountsUntilItsLastRequestEnds() throws RequestException {
         Identity sender = sender("", 1, 100);
         Lease first = memory.hold(sender);

@@ -26,7 +26,6 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.usage.UsagePeriod;
 import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.usage.UsageRow;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The routes that read recorded usage. */
@@ -94,19 +93,20 @@ public final class UsageRoutes {
         UsagePeriod period = requests.period(request);
         Csv table = UsageCsv.emptyReport();
         // Deleted buckets keep their rows, so a customer decides how long its table grows.
-        List<Lease> held = new ArrayList<>();
+        Lease held = Lease.NONE;
         try {
             for (String after = ""; after != null; ) {
                 Page<UsageRow> page = page(request, filter, period, after, AdminRequest.MAX_LIMIT);
-                int before = table.length();
                 UsageCsv.addToReport(table, period, page.items());
                 if (request.scope() != Scope.CLUSTER) {
-                    held.add(answers.hold(Party.of(request.caller().identity()), table.length() - before));
+                    held.close();
+                    held = Lease.NONE;
+                    held = answers.hold(Party.of(request.caller().identity()), table.heldBytes());
                 }
                 after = page.next();
             }
         } finally {
-            held.forEach(Lease::close);
+            held.close();
         }
         return table;
     }

@@ -92,7 +92,7 @@ public final class QueryService implements FrontEnd {
                     return false;
                 }
                 ByteBuffer document = run(exchange, body, parameters, ticket, progress);
-                ticket.answerWith(document, exchange.peer().address().getAddress());
+                ticket.answerWith(document.capacity(), exchange.peer().address().getAddress());
                 ticket.endTurn();
                 send(exchange, 200, document, progress);
             } catch (RequestException | IOException | RuntimeException e) {

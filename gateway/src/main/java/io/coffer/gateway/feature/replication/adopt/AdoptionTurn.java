@@ -164,7 +164,17 @@ final class AdoptionTurn {
             throw new RemoteException(
                     "the old bucket has got versioning since the adoption began; abort it and start again");
         }
-        OldListing.Page page = old.list("", "", pass.key(), size).next();
+        OldListing listing = old.list("", "", pass.key(), size);
+        OldListing.Page page;
+        do {
+            page = listing.next();
+            learn(old, page, transfers);
+        } while (page.partial());
+        pass = page.last() == null ? pass.at(true, "", 0) : pass.at(false, page.last(), 0);
+    }
+
+    private void learn(OldBucket old, OldListing.Page page, Transfers transfers)
+            throws IOException, RefusedException, RequestException, InterruptedException {
         Map<SourceEntry, Long> seen = old.seen(page.keys());
         for (OldListing.Listed listed :
                 page.keys().stream().flatMap(List::stream).toList()) {
@@ -178,7 +188,6 @@ final class AdoptionTurn {
             });
         }
         finish(transfers);
-        pass = page.last() == null ? pass.at(true, "", 0) : pass.at(false, page.last(), 0);
     }
 
     private static AdoptionProgress.Counts learn(OldBucket old, OldListing.Listed listed, @Nullable Long seen)

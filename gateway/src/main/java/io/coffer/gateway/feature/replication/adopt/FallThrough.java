@@ -95,10 +95,23 @@ public final class FallThrough implements OldStores {
 
     @Override
     public void learn(Bucket bucket, Collection<String> keys) throws RequestException {
-        learning(
-                bucket,
-                true,
-                old -> sideBySide(keys, key -> key, key -> learn(old, List.of(old.versionsOf(key)), true)));
+        learning(bucket, true, old -> sideBySide(keys, key -> key, key -> learnKey(old, key)));
+    }
+
+    private void learnKey(OldBucket old, String key) throws IOException, RequestException {
+        OldListing listing = old.versionsOf(key);
+        for (List<OldListing.Listed> some = listing.nextVersions(); !some.isEmpty(); some = listing.nextVersions()) {
+            learn(old, List.of(some), true);
+        }
+    }
+
+    /** Learns the parts of a key with very many versions, and returns the page that ends it, which is still to learn. */
+    private OldListing.Page nextWholePage(OldBucket old, OldListing listing) throws IOException, RequestException {
+        OldListing.Page page = listing.next();
+        for (; page.partial(); page = listing.next()) {
+            learn(old, page.keys(), false);
+        }
+        return page;
     }
 
     /**
@@ -170,7 +183,7 @@ public final class FallThrough implements OldStores {
         return learning(bucket, () -> null, first -> {
             OldListing listing = first.list(prefix, delimiter, after, limit);
             return () -> learning(bucket, Optional.<String>empty(), old -> {
-                        OldListing.Page page = listing.next();
+                        OldListing.Page page = nextWholePage(old, listing);
                         learn(old, page.keys(), false);
                         sideBySide(page.prefixes(), common -> common, common -> learnOneBelow(old, common, versions));
                         return Optional.ofNullable(page.last());
@@ -190,7 +203,7 @@ public final class FallThrough implements OldStores {
                                 : own.objects(old.bucket(), prefix, "", "", 1))
                         .entries()
                         .isEmpty()) {
-            OldListing.Page page = listing.next();
+            OldListing.Page page = nextWholePage(old, listing);
             for (List<OldListing.Listed> key : page.keys()) {
                 learn(old, List.of(key), false);
             }

@@ -45,8 +45,19 @@ record OldBucket(Site site, Bucket bucket, Adoption adoption, ForeignBucket fore
         return new OldListing(foreign, adoption.versioned(), prefix, delimiter, after, limit);
     }
 
-    List<OldListing.Listed> versionsOf(String key) throws RemoteException {
-        return OldListing.of(foreign, adoption.versioned(), key);
+    /** A listing for {@link OldListing#nextVersions}. */
+    OldListing versionsOf(String key) {
+        return list(key, "", "", adoption.versioned() ? 8 : 1);
+    }
+
+    boolean isListed(SourceEntry entry) throws RemoteException {
+        OldListing listing = versionsOf(entry.key());
+        for (List<OldListing.Listed> some = listing.nextVersions(); !some.isEmpty(); some = listing.nextVersions()) {
+            if (some.stream().anyMatch(one -> one.entry().equals(entry))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Throws unless the old store answers. */
@@ -217,8 +228,7 @@ record OldBucket(Site site, Bucket bucket, Adoption adoption, ForeignBucket fore
         boolean gone = (failure.status() == RequestError.NO_SUCH_KEY.status()
                         || failure.status() == RequestError.PRECONDITION_FAILED.status()
                         || failure.status() == RequestError.INVALID_RANGE.status())
-                && versionsOf(version.key()).stream()
-                        .noneMatch(one -> one.entry().equals(SourceEntry.of(version)));
+                && !isListed(SourceEntry.of(version));
         if (gone) {
             site.objects().replicas().dropAbsent(bucket, version);
         }

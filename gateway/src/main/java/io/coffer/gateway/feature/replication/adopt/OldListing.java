@@ -23,12 +23,9 @@ import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
-/** Lists an old bucket in pages of whole keys. Used by one thread. */
+/** Lists an old bucket in pages of whole keys. Only a key with very many versions comes in several pages. Used by one thread. */
 final class OldListing {
     private static final long LAST_MICRO = 999;
-
-    /** The versions of a key are held together, at about a kilobyte each. */
-    private static final long MAX_VERSIONS = Runtime.getRuntime().maxMemory() / 4 / 1024;
 
     private final ForeignBucket old;
     private final boolean versioned;
@@ -39,6 +36,11 @@ final class OldListing {
     private String after;
     private @Nullable String token;
     private boolean ended;
+
+    /** The oldest version of the last page, if that ended inside a key. */
+    private @Nullable Listed cut;
+
+    private boolean leftKey;
 
     /**
      * A version or a delete marker of the old bucket.
@@ -54,11 +56,13 @@ final class OldListing {
     /**
      * @param keys the versions of each key, newest first
      * @param last the last key or common prefix that is complete; null at the end
+     * @param partial whether the page has only some versions of one key. The next page continues it, and this one has no {@code last}
      */
     record Page(
             List<List<Listed>> keys,
             List<String> prefixes,
-            @Nullable String last) {}
+            @Nullable String last,
+            boolean partial) {}
 
     OldListing(ForeignBucket old, boolean versioned, String prefix, String delimiter, String after, int limit) {
         this.old = old;
@@ -69,13 +73,16 @@ final class OldListing {
         this.limit = limit;
     }
 
-    /** All versions of one key, newest first. They are the first lines of the listing with the key as its prefix. */
-    static List<Listed> of(ForeignBucket old, boolean versioned, String key) throws RemoteException {
-        Page page = new OldListing(old, versioned, key, "", "", versioned ? 8 : 1).next();
-        return page.keys().isEmpty()
-                        || !page.keys().getFirst().getFirst().entry().key().equals(key)
-                ? List.of()
-                : page.keys().getFirst();
+    /** The next versions of the key that is this listing's prefix, which are its first lines; empty after the oldest. */
+    List<Listed> nextVersions() throws RemoteException {
+        if (leftKey) {
+            return List.of();
+        }
+        Page page = next();
+        boolean found = !page.keys().isEmpty()
+                && page.keys().getFirst().getFirst().entry().key().equals(prefix);
+        leftKey = !found || !page.partial();
+        return found ? page.keys().getFirst() : List.of();
     }
 
     Page next() throws RemoteException {
@@ -83,10 +90,6 @@ final class OldListing {
         for (int size = limit; ; size = Query.MAX_PAGE) {
             List<CommonPrefix> common = versioned ? readVersions(size) : readObjects(size);
             common.forEach(one -> prefixes.add(one.prefix()));
-            if (unfinished.size() > MAX_VERSIONS) {
-                throw new RemoteException("a key of the old bucket has more than " + MAX_VERSIONS
-                        + " versions; delete some there, or give the gateways more memory");
-            }
             TreeMap<String, List<Listed>> keys = new TreeMap<>(KeyOrder::compare);
             unfinished.forEach(one -> keys.computeIfAbsent(one.entry().key(), _ -> new ArrayList<>())
                     .add(one));
@@ -100,7 +103,13 @@ final class OldListing {
                         ? lastPrefix
                         : keys.lastKey();
                 return new Page(
-                        keys.values().stream().map(OldListing::ordered).toList(), prefixes, ended ? null : last);
+                        keys.values().stream().map(this::ordered).toList(), prefixes, ended ? null : last, false);
+            }
+            if (unfinished.size() >= Query.MAX_PAGE) {
+                List<Listed> some = ordered(unfinished);
+                unfinished.clear();
+                cut = some.getLast();
+                return new Page(List.of(some), List.of(), null, true);
             }
         }
     }
@@ -194,9 +203,12 @@ final class OldListing {
         }
     }
 
-    private static List<Listed> ordered(List<Listed> versions) {
+    private List<Listed> ordered(List<Listed> versions) {
         List<Listed> ordered = new ArrayList<>();
-        long below = Long.MAX_VALUE;
+        long below = cut != null
+                        && cut.entry().key().equals(versions.getFirst().entry().key())
+                ? cut.sequence()
+                : Long.MAX_VALUE;
         for (Listed one : versions) {
             below = Math.max(1, Math.min(one.sequence(), below - 1));
             ordered.add(new Listed(one.entry(), below, one.marker(), one.etag(), one.size()));

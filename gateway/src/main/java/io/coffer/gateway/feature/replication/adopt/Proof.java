@@ -100,8 +100,7 @@ record Proof(OldBucket old, OldListing.Listed listed) {
 
     /** A version that the old store has lost since its listing needs no account. */
     private Counts unlessListed(String failure) throws IOException, RequestException {
-        if (old.versionsOf(listed.entry().key()).stream()
-                .anyMatch(one -> one.entry().equals(listed.entry()))) {
+        if (old.isListed(listed.entry())) {
             throw new RequestException(RequestError.NO_SUCH_VERSION, failure);
         }
         return Counts.NONE;
