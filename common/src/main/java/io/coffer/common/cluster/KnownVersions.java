@@ -21,8 +21,10 @@ public record KnownVersions(int oldest, int newest) {
 
     public static final int RELEASE_0_4 = 7;
 
+    public static final int RELEASE_0_5 = 8;
+
     /** The versions that this program supports. */
-    public static final KnownVersions OWN = new KnownVersions(FIRST, RELEASE_0_4);
+    public static final KnownVersions OWN = new KnownVersions(FIRST, RELEASE_0_5);
 
     /** The versions assumed for a program that reports none. */
     public static final KnownVersions UNREPORTED = new KnownVersions(FIRST, FIRST);

@@ -51,7 +51,10 @@ public final class SystemGroupRules implements GroupRules {
     public Reply apply(Transaction tx, Stamp stamp, RequestId request, Command<?> command) throws RefusedException {
         UsageRules.prepareFor(tx, stamp, command);
         return switch (command) {
-            case ClusterCommand.RaiseClusterVersion c -> AccountIndexes.raiseVersion(tx, c.version());
+            case ClusterCommand.RaiseClusterVersion c -> {
+                QuotaRules.prepareForVersion(tx, c.version());
+                yield AccountIndexes.raiseVersion(tx, c.version());
+            }
             case ClusterCommand.SetDocument c -> {
                 Reply stored = ClusterRules.apply(tx, stamp, c);
                 Subjects.ofValue(c.name()).ifPresent(subject -> ChangeLog.noteIfPaired(tx, subject));

@@ -60,6 +60,10 @@ public record Quota(
         return new Quota(id, holder, name, limits, epoch, charged, entries);
     }
 
+    public Quota withLimits(QuotaLimits changed) {
+        return new Quota(id, holder, name, changed, epoch, charged, ledger);
+    }
+
     public Quota inNextEpoch(boolean isCharged) {
         return new Quota(id, holder, name, limits, epoch + 1, isCharged, ledger);
     }

@@ -7,7 +7,7 @@ import io.coffer.proto.metadata.QuotaMessages;
 /**
  * The limits of a quota, each of which may be {@link #UNLIMITED}.
  *
- * @param stored its entries may also be {@link #AUTOMATIC} or {@link #UNSTATED}
+ * @param stored its entries may also be {@link #AUTOMATIC}, {@link #AUTOMATIC_WITH_FLOOR} or {@link #UNSTATED}
  * @param softPercent the share of any limit from which the quota warns; 0 for no warning
  * @param setBy the lowest authority that may change them
  */
@@ -16,6 +16,9 @@ public record QuotaLimits(Quantity stored, long buckets, int softPercent, Author
 
     /** A limit on entries that follows from the other limits. */
     public static final long AUTOMATIC = -1;
+
+    /** The form in which cluster version 8 stores {@link #AUTOMATIC}. A small limit on bytes then still leaves room for many small objects. */
+    public static final long AUTOMATIC_WITH_FLOOR = -2;
 
     /** In a command, it keeps a quota's limit on entries, and gives a new quota the automatic one. A stored quota then has no such limit. */
     public static final long UNSTATED = 0;
@@ -26,6 +29,7 @@ public record QuotaLimits(Quantity stored, long buckets, int softPercent, Author
     private static final long BASE_ENTRIES = 1000;
     private static final long ENTRIES_PER_OBJECT = 2;
     private static final long BYTES_PER_ENTRY = 1024;
+    public static final long FLOOR_ENTRIES = 1_000_000;
 
     /** The parties that set quotas and rate limits, from the lowest to the highest. */
     public enum Authority {
@@ -81,14 +85,19 @@ public record QuotaLimits(Quantity stored, long buckets, int softPercent, Author
         return new QuotaLimits(stored.withEntries(entries), buckets, softPercent, setBy);
     }
 
+    public boolean hasAutomaticEntries() {
+        return stored.entries() == AUTOMATIC || stored.entries() == AUTOMATIC_WITH_FLOOR;
+    }
+
     private long entries() {
-        if (stored.entries() != AUTOMATIC) {
+        if (!hasAutomaticEntries()) {
             return stored.entries() == UNSTATED ? UNLIMITED : stored.entries();
         }
         if (stored.objects() < (UNLIMITED - BASE_ENTRIES) / ENTRIES_PER_OBJECT) {
             return BASE_ENTRIES + ENTRIES_PER_OBJECT * stored.objects();
         }
-        return stored.bytes() == UNLIMITED ? UNLIMITED : BASE_ENTRIES + stored.bytes() / BYTES_PER_ENTRY;
+        long entries = stored.bytes() == UNLIMITED ? UNLIMITED : BASE_ENTRIES + stored.bytes() / BYTES_PER_ENTRY;
+        return stored.entries() == AUTOMATIC_WITH_FLOOR ? Math.max(FLOOR_ENTRIES, entries) : entries;
     }
 
     public QuotaMessages.QuotaLimits toMessage() {

@@ -77,6 +77,30 @@ final class QuotaRoutesTest extends TenantsFixture {
     }
 
     @Test
+    void fromVersion8ALimitOnBytesAloneAllowsAMillionEntries() throws Exception {
+        finishUpgrade();
+        call("PUT accounts/lab/quota {'bytes':10240}");
+        call("PUT buckets/lab-data/quota {'bytes':10240,'entries':5}");
+        assertThat(entries("GET accounts/lab/quota")).isEqualTo(1010);
+
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_5));
+
+        QuotaHolder lab = new QuotaHolder.OfAccount(idOf("lab"));
+        assertThat(quotas.find(lab).orElseThrow().quota().free().entries()).isEqualTo(999_999);
+        assertThat(entries("GET buckets/lab-data/quota")).isEqualTo(5);
+        assertThat(entries("PUT tenants/campus/quota {'bytes':102400}")).isEqualTo(1_000_000);
+        assertThat(entries("PATCH buckets/lab-data/quota {'entries':0}")).isEqualTo(1_000_000);
+        assertThat(entries("PATCH accounts/lab/quota {'bytes':2048000000}")).isEqualTo(2_001_000);
+        assertThat(entries("PATCH accounts/lab/quota {'objects':200}")).isEqualTo(1400);
+        assertThat(call("GET accounts/lab/quota").get("automaticEntries").asBoolean())
+                .isTrue();
+    }
+
+    private long entries(String request) {
+        return call(request).get("entries").asLong();
+    }
+
+    @Test
     void aNewQuotaHasALimitOnEntriesThatFollowsItsOthers() {
         finishUpgrade();
 

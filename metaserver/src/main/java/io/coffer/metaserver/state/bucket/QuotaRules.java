@@ -57,9 +57,10 @@ public final class QuotaRules {
 
     private static Quota set(Transaction tx, Stamp stamp, QuotaCommand.SetQuota c) throws RefusedException {
         QuotaLimits limits = c.limits();
+        long automatic = hasFloor(tx) ? QuotaLimits.AUTOMATIC_WITH_FLOOR : QuotaLimits.AUTOMATIC;
         if (limits.stored().bytes() < 0
                 || limits.stored().objects() < 0
-                || limits.stored().entries() < QuotaLimits.AUTOMATIC
+                || limits.stored().entries() < automatic
                 || limits.buckets() < 0
                 || limits.softPercent() < 0
                 || limits.softPercent() > MAX_PERCENT) {
@@ -84,6 +85,9 @@ public final class QuotaRules {
             limits = limits.withEntries(
                     old.isUnlimited() ? QuotaLimits.AUTOMATIC : old.stored().entries());
         }
+        if (limits.hasAutomaticEntries()) {
+            limits = limits.withEntries(automatic);
+        }
         boolean keepsBuckets = !old.isUnlimited() && !limits.isUnlimited();
         long epoch = before.epoch() + (keepsBuckets && limits.inForce().covers(old.inForce()) ? 0 : 1);
         return put(
@@ -98,6 +102,22 @@ public final class QuotaRules {
                                 epoch,
                                 keepsBuckets && before.charged(),
                                 before.ledger())));
+    }
+
+    private static boolean hasFloor(Reader reader) {
+        return ClusterVersionRules.hasReached(reader, KnownVersions.RELEASE_0_5);
+    }
+
+    /** Gives the automatic limits their floor just before the group is raised to a version that has it. Limits only rise, so all grants stay valid. */
+    public static void prepareForVersion(Transaction tx, int version) {
+        if (version < KnownVersions.RELEASE_0_5 || hasFloor(tx)) {
+            return;
+        }
+        for (Quota quota : tx.all(QuotaRows.QUOTAS, Keys.letter(QuotaRows.LETTER))) {
+            if (quota.limits().hasAutomaticEntries()) {
+                Ledgers.put(tx, quota.withLimits(quota.limits().withEntries(QuotaLimits.AUTOMATIC_WITH_FLOOR)));
+            }
+        }
     }
 
     private static String nameOf(Transaction tx, QuotaHolder holder) throws RefusedException {

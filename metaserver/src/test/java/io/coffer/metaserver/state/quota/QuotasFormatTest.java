@@ -68,6 +68,10 @@ final class QuotasFormatTest {
         assertThat(HEX.formatHex(
                         new Quantity(0, 0, QuotaLimits.AUTOMATIC).toMessage().toByteArray()))
                 .isEqualTo("18ffffffffffffffffff01");
+        assertThat(HEX.formatHex(new Quantity(0, 0, QuotaLimits.AUTOMATIC_WITH_FLOOR)
+                        .toMessage()
+                        .toByteArray()))
+                .isEqualTo("18feffffffffffffffff01");
     }
 
     @Test

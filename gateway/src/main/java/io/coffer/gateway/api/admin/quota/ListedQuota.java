@@ -61,7 +61,7 @@ record ListedQuota(
                 limit(limits.stored().objects()),
                 use.used().objects(),
                 limit(limits.inForce().entries()),
-                limits.stored().entries() == QuotaLimits.AUTOMATIC,
+                limits.hasAutomaticEntries(),
                 use.used().entries(),
                 limit(limits.buckets()),
                 limits.buckets() == QuotaLimits.UNLIMITED ? null : use.buckets(),
