@@ -141,6 +141,7 @@ export const de: typeof en = {
     "operator-keys": "Keine Betreiberschlüssel in Programmen",
     "key-rights": "Keine Schlüssel mit ungenutzten Rechten",
     "second-factor": "Ein zweiter Faktor für Betreiber",
+    "factor-policies": "Richtlinien, die einen zweiten Faktor verlangen",
     approvals: "Freigabe zerstörender Änderungen",
     "rescue-key": "Kein Rettungsschlüssel",
     pair: "Der zweite Standort",

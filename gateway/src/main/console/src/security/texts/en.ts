@@ -137,6 +137,7 @@ export const en = {
     "operator-keys": "No operator's key in programs",
     "key-rights": "No keys with more rights than they use",
     "second-factor": "A second factor for operators",
+    "factor-policies": "Policies that demand a second factor",
     approvals: "Approval of destructive acts",
     "rescue-key": "No rescue key",
     pair: "The other site of the pair",

@@ -138,6 +138,7 @@ export const ko: typeof en = {
     "operator-keys": "프로그램에서 운영자 키 미사용",
     "key-rights": "권한이 과도한 키 없음",
     "second-factor": "운영자 2단계 인증",
+    "factor-policies": "2단계 인증을 요구하는 정책",
     approvals: "파괴적 작업의 승인",
     "rescue-key": "비상 키 없음",
     pair: "연결된 다른 사이트",

@@ -182,6 +182,19 @@ public final class AdminClient implements AutoCloseable {
         });
     }
 
+    /** The answer of a route that sends a short file. */
+    byte[] bytes(Map<String, ?> parameters, String... path) throws AdminFailure {
+        return repeating(() -> {
+            HttpResponse<byte[]> response =
+                    exchange("GET", path, parameters, NO_BODY, HttpResponse.BodyHandlers.ofByteArray());
+            if (response.statusCode() != 200) {
+                answer(response.statusCode(), response.body());
+                throw strange("status " + response.statusCode());
+            }
+            return response.body();
+        });
+    }
+
     /** Streams the answer of a route that sends bytes into a file. */
     void download(Map<String, ?> parameters, SavedFile target, String... path) throws AdminFailure {
         var _ = repeating(() -> {

@@ -1,11 +1,14 @@
 package io.coffer.deploy.cli.admin;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.deploy.client.StoreClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -18,9 +21,13 @@ final class ChangedBehaviour {
     /** A disk with less free space takes no new data. */
     private static final double FULL_BELOW = 0.02;
 
+    private static final String REWRITE =
+            "Before the restart, let such policies deny with BoolIfExists and false, or allow with Bool and true";
+
     private final AdminClient client;
     private final JsonNode status;
     private final List<String> notes = new ArrayList<>();
+    private final List<String> unaffected = new ArrayList<>();
 
     private ChangedBehaviour(AdminClient client, JsonNode status) {
         this.client = client;
@@ -28,13 +35,19 @@ final class ChangedBehaviour {
     }
 
     /**
-     * Returns one note for each change, with its release and the action to take.
-     *
-     * @param check the store's answer to the check of an upgrade
+     * @param changes one note for each change that affects the store, with its release and the action to take
+     * @param unaffected the changes of access that were checked, and do not affect it
      */
-    static List<String> affecting(AdminClient client, int clusterVersion, JsonNode check) throws AdminFailure {
+    record Notes(List<String> changes, List<String> unaffected) {}
+
+    /**
+     * @param check the store's answer to the check of an upgrade
+     * @param s3 the caller's key at the S3 address; null if that address is unknown
+     */
+    static Notes affecting(AdminClient client, int clusterVersion, JsonNode check, StoreClient.@Nullable Target s3)
+            throws AdminFailure {
         if (clusterVersion >= KnownVersions.OWN.newest()) {
-            return List.of();
+            return new Notes(List.of(), List.of());
         }
         ChangedBehaviour changes = new ChangedBehaviour(client, client.get("status"));
         if (clusterVersion < KnownVersions.RELEASE_0_2) {
@@ -49,12 +62,10 @@ final class ChangedBehaviour {
             changes.ofReplications();
             changes.ofResidency();
             changes.ofEvents();
+            changes.ofServiceTokens();
         }
         if (clusterVersion < KnownVersions.RELEASE_0_4) {
-            changes.add(
-                    "0.4.0",
-                    "temporary keys and logins without a one-time code pass a policy that tests aws:MultiFactorAuthPresent with Null."
-                            + " This check reads no policies: deny with BoolIfExists false, and allow with Bool true");
+            changes.ofFactorPolicies(check.path("factorPolicies"), clusterVersion, s3);
         }
         if (clusterVersion < KnownVersions.RELEASE_0_4 && changes.isCluster()) {
             changes.add(
@@ -62,7 +73,10 @@ final class ChangedBehaviour {
                     "an existing bucket that was never cut is not cut automatically, because its clients may rely on atomic renames."
                             + " After the upgrade, run 'coffer admin bucket keep-whole NAME --off' for each one that may outgrow a metadata group");
         }
-        return changes.notes;
+        if (clusterVersion == KnownVersions.RELEASE_0_4) {
+            changes.ofQuotas();
+        }
+        return new Notes(changes.notes, changes.unaffected);
     }
 
     private void ofSecondRelease() throws AdminFailure {
@@ -137,7 +151,7 @@ final class ChangedBehaviour {
         } else {
             addNamed(
                     release,
-                    rules.valueStream().map(rule -> rule.asString("")).toList(),
+                    texts(rules),
                     "after 'upgrade finish', the lifecycle rules %s no longer move locked versions to their tiers."
                             + remedy);
         }
@@ -199,6 +213,85 @@ final class ChangedBehaviour {
                 names("name", _ -> true, "event-targets"),
                 "after 'upgrade finish', the backlog of the event targets %s holds about half as many changes,"
                         + " and those with MinIO's format see the metadata of objects. 'coffer admin event limit' raises the backlog's size");
+    }
+
+    /** @param found the result of the server's own search; missing before release 0.5.0 */
+    private void ofFactorPolicies(JsonNode found, int clusterVersion, StoreClient.@Nullable Target s3)
+            throws AdminFailure {
+        int before = notes.size();
+        if (found.isObject()) {
+            ofFactorPolicies(texts(found.path("widened")), texts(found.path("narrowed")));
+            if (!found.path("complete").asBoolean()) {
+                add(
+                        "0.4.0",
+                        "the time did not suffice to search all policies for aws:MultiFactorAuthPresent. " + REWRITE);
+            }
+        } else if (clusterVersion >= KnownVersions.IDENTITIES) {
+            EarlierPolicies policies = new EarlierPolicies(client);
+            policies.readIdentities();
+            policies.readBuckets(s3);
+            ofFactorPolicies(policies.widened, policies.narrowed);
+            addNamed(
+                    "0.4.0",
+                    policies.unreadBuckets,
+                    "the policies of the buckets %s were not searched for aws:MultiFactorAuthPresent, whose meaning changes."
+                            + " This server shows one only to the bucket's owner, at the S3 address that --s3 gives."
+                            + " Ask the owners, or repeat this check right after the first restart");
+        } else {
+            add(
+                    "0.4.0",
+                    "this server cannot be searched for policies that test aws:MultiFactorAuthPresent. " + REWRITE);
+        }
+        if (notes.size() == before) {
+            unaffected.add("no stored policy changes its meaning with aws:MultiFactorAuthPresent");
+        }
+    }
+
+    /** Each policy needs an action, so all are named. */
+    private void ofFactorPolicies(List<String> widened, List<String> narrowed) {
+        String cause =
+                "aws:MultiFactorAuthPresent is false instead of absent for temporary keys and logins without a one-time code.";
+        if (!widened.isEmpty()) {
+            add("0.4.0", cause + " They gain access under: " + String.join(", ", widened) + ". " + REWRITE);
+        }
+        if (!narrowed.isEmpty()) {
+            add(
+                    "0.4.0",
+                    cause + " They lose access under: " + String.join(", ", narrowed)
+                            + ". Check that this is intended");
+        }
+    }
+
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(text -> text.asString("")).toList();
+    }
+
+    private void ofServiceTokens() {
+        String change = "Swift accepts a user's expired token beside a service token."
+                + " Raise Keystone's [revoke] expiration_buffer, or empty federation.keystone.service-roles";
+        switch (KeystoneUse.of(client)) {
+            case USED -> add("0.4.0", "this store uses a cloud's Keystone, and " + change);
+            case UNKNOWN ->
+                add(
+                        "0.4.0",
+                        "the settings of the hosts could not be read, which takes the right to make a support bundle. If one sets federation.keystone.url: "
+                                + change);
+            case UNUSED ->
+                unaffected.add("no host uses a cloud's Keystone, so its service tokens do not concern this store");
+        }
+    }
+
+    private void ofQuotas() throws AdminFailure {
+        addNamed(
+                "0.5.0",
+                names("name", ChangedBehaviour::getsFloor, "quotas"),
+                "after 'upgrade finish', the quotas of %s allow a million metadata entries. 'coffer admin quota set --entries' sets a lower limit");
+    }
+
+    private static boolean getsFloor(JsonNode quota) {
+        return quota.path("automaticEntries").asBoolean(false)
+                && !quota.hasNonNull("objects")
+                && quota.path("entries").asLong(Long.MAX_VALUE) < QuotaLimits.FLOOR_ENTRIES;
     }
 
     private static boolean isOfPair(JsonNode replication) {

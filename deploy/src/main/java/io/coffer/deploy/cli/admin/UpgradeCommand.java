@@ -1,11 +1,13 @@
 package io.coffer.deploy.cli.admin;
 
 import io.coffer.common.cluster.KnownVersions;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,13 +35,27 @@ final class UpgradeCommand extends Noun {
             name = "check",
             description =
                     "List the obstacles to an upgrade to this release, and the changes that affect the store. The exit code is 1 if there is an obstacle.")
-    int check() throws AdminFailure {
+    int check(
+            @Option(
+                            names = "--s3",
+                            paramLabel = "URL",
+                            description =
+                                    "The store's S3 address, at which a server before release 0.4.0 shows bucket policies. Default: port 9000, if the admin interface is at port 9001")
+                    @Nullable
+                    URI s3)
+            throws AdminFailure {
+        URI address = admin.s3Address(s3).orElse(null);
         ObjectNode check;
         try (AdminClient client = admin.client()) {
             OptionalInt version = clusterVersion(client);
             check = version.isPresent() ? (ObjectNode) client.get("upgrade", "check") : checkFirstRelease(client);
-            ChangedBehaviour.affecting(client, version.orElse(KnownVersions.FIRST), check)
-                    .forEach(check.putArray("changes")::add);
+            ChangedBehaviour.Notes notes = ChangedBehaviour.affecting(
+                    client,
+                    version.orElse(KnownVersions.FIRST),
+                    check,
+                    address == null ? null : admin.target(AdminClient.REGION).at(address));
+            notes.changes().forEach(check.putArray("changes")::add);
+            notes.unaffected().forEach(check.putArray("unaffected")::add);
         }
         boolean ready = check.path("ready").asBoolean();
         if (admin.printsJson()) {
@@ -49,6 +65,7 @@ final class UpgradeCommand extends Noun {
 
             check.path("warnings").forEach(warning -> admin.print("warning: " + warning.asString("")));
             check.path("changes").forEach(change -> admin.print(change.asString("")));
+            check.path("unaffected").forEach(note -> admin.print("checked: " + note.asString("")));
             if (ready) {
                 boolean noted = !check.path("warnings").isEmpty()
                         || !check.path("changes").isEmpty();

@@ -5,13 +5,41 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.cluster.KnownVersions;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class UpgradeCommandTest extends AdminCommandFixture {
     private static final String POLICIES = """
             {"items":[{"name":"replica-3","sites":""},{"name":"europe","sites":"bonn,oslo"}]}""";
     private static final String TARGETS = "{\"items\":[{\"name\":\"bus\"}]}";
+
+    @BeforeEach
+    void haveNoPolicies() {
+        for (String list : List.of("keys?users=true", "accounts?limit=1000", "buckets", "quotas")) {
+            answers.put("GET /v1/" + list, "{\"items\":[]}");
+        }
+        answers.put("GET /v1/whoami", "{}");
+    }
+
+    @Test
+    void theCheckNamesTheQuotasThatGetMoreEntries() {
+        answers.put("GET /v1/upgrade", "{\"version\":7}");
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");
+        answers.put("GET /v1/status", "{\"nodes\":1}");
+        answers.put("GET /v1/quotas", """
+                {"items":[{"name":"small","automaticEntries":true,"objects":null,"entries":1100},
+                {"name":"large","automaticEntries":true,"objects":null,"entries":2000000},
+                {"name":"counted","automaticEntries":true,"objects":5,"entries":1010},
+                {"name":"given","automaticEntries":false,"objects":null,"entries":5}]}""");
+
+        assertThat(run("upgrade", "check")).isZero();
+
+        assertThat(out.toString())
+                .contains("changed in 0.5.0: ", "the quotas of small allow")
+                .doesNotContain("0.4.0");
+    }
 
     @Test
     void theCheckNamesThePartsThatChangedBehaviourAffects() {
@@ -47,7 +75,8 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         assertThat(run("upgrade", "check")).isZero();
 
         assertThat(out.toString())
-                .contains("changed in 0.4.0: ", "keep-whole NAME --off", "aws:MultiFactorAuthPresent with Null");
+                .contains("changed in 0.4.0: ", "keep-whole NAME --off", "checked: no stored policy changes")
+                .contains("the settings of the hosts could not be read");
     }
 
     @Test

@@ -43,6 +43,23 @@ final class HardeningTest extends OperatorsFixture {
     }
 
     @Test
+    void policiesThatTreatSessionsWithoutACodeUnlikeKeysAreNamed() {
+        String denial =
+                "{'Statement':{'Effect':'Deny','Action':'s3:*','Resource':'*','Condition':{'%s':{'aws:MultiFactorAuthPresent':%s}}}}";
+        call("POST accounts/root/policies {'name':'right','document':%s}"
+                .formatted(denial.formatted("BoolIfExists", false)));
+        assertThat(check("factor-policies").path("state").asString()).isEqualTo("MET");
+
+        call("POST accounts/root/policies {'name':'strict','document':%s}".formatted(denial.formatted("Bool", false)));
+        assertThat(check("factor-policies").path("state").asString()).isEqualTo("NOT_CHECKED");
+
+        send("PUT accounts/root/users/bob/inline-policies/open {'document':%s}"
+                .formatted(denial.formatted("Null", true)));
+        assertThat(check("factor-policies").path("state").asString()).isEqualTo("MISSING");
+        assertThat(names("factor-policies")).containsExactly("policy open of user bob@root", "policy strict@root");
+    }
+
+    @Test
     void keysAreJudgedByTheirLastUse() {
         Key program = user("root", "program", "none");
         now += Duration.ofDays(91).toMillis();

@@ -74,7 +74,7 @@ public final class ClusterRoutes {
                         jobs(new JobOperations(parts)),
                         new RestartOperations(parts).routes(),
                         upgrades(new UpgradeOperations(
-                                parts.metadata(),
+                                parts,
                                 own.copied(),
                                 health::backups,
                                 new StoppingRules(parts.metadata(), parts.buckets(), tiers),

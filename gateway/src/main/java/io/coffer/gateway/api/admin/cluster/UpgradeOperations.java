@@ -14,7 +14,9 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.gateway.api.admin.identity.FactorPolicies;
 import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.error.RequestException;
@@ -26,11 +28,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Upgrades in the admin interface: what would stand in the way of one, how far it is, and its end. Thread-safe. */
 final class UpgradeOperations {
     static final String FINISH_WITHOUT_AWAY = "'coffer admin upgrade finish --ignore-away'";
 
+    private final AdminParts parts;
     private final MetadataService metadata;
     private final BooleanSupplier copied;
     private final Supplier<BackupHealth> backups;
@@ -39,14 +43,15 @@ final class UpgradeOperations {
 
     /** @param copied whether every directory of a store of one process has a copy of the metadata */
     UpgradeOperations(
-            MetadataService metadata,
+            AdminParts parts,
             BooleanSupplier copied,
             Supplier<BackupHealth> backups,
             StoppingRules rules,
             PublicMetrics metrics) {
         this.metrics = metrics;
         this.rules = rules;
-        this.metadata = metadata;
+        this.parts = parts;
+        this.metadata = parts.metadata();
         this.copied = copied;
         this.backups = backups;
     }
@@ -84,7 +89,11 @@ final class UpgradeOperations {
 
             @Meaning(
                     "The lifecycle rules that stop moving locked versions to a remote tier when the upgrade is finished.")
-            List<String> stoppingRules) {}
+            List<String> stoppingRules,
+
+            @Meaning(
+                    "The policies whose tests of aws:MultiFactorAuthPresent change their meaning; null from cluster version 7.")
+            FactorPolicies.@Nullable Changed factorPolicies) {}
 
     UpgradeStatus status(AdminRequest request) throws RefusedException, RequestException {
         return status();
@@ -180,7 +189,12 @@ final class UpgradeOperations {
         if (metrics.survey()) {
             warnings.add(PublicMetrics.PROBLEM + " " + PublicMetrics.REMEDY);
         }
-        return new UpgradeCheck(obstacles.isEmpty(), obstacles, warnings, rules.find());
+        return new UpgradeCheck(
+                obstacles.isEmpty(),
+                obstacles,
+                warnings,
+                rules.find(),
+                metadata.hasReached(KnownVersions.RELEASE_0_4) ? null : FactorPolicies.find(parts));
     }
 
     private static void checkMembers(ClusterMap map, MetadataGroup group, List<String> obstacles) {

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.identity.User;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.identity.SecondFactors;
 import io.coffer.gateway.access.safeguard.SafeguardRule;
+import io.coffer.gateway.api.admin.identity.FactorPolicies;
 import io.coffer.gateway.api.admin.identity.KeyReview;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The review of a store's protection against a stolen key. It changes nothing, and calls no outside server. */
 public record HardeningRoutes(
@@ -67,6 +69,7 @@ public record HardeningRoutes(
                 operatorKeys(request, rule),
                 keyRights(request),
                 secondFactor(request.caller().account(), rule),
+                factorPolicies(),
                 approvals(rule),
                 hosts.rescueKey()));
         if (pairs.isPaired()) {
@@ -203,6 +206,36 @@ public record HardeningRoutes(
                         "It is not required, so an operator's key alone can change everything."
                                 + (without.isEmpty() ? "" : " These operators have no device."),
                         without);
+    }
+
+    private HardeningCheck factorPolicies() throws RefusedException, RequestException {
+        Item item = new Item(
+                "factor-policies",
+                "Policies that demand a second factor",
+                "Let them deny with BoolIfExists and false, or allow with Bool and true.");
+        FactorPolicies.Changed changed = FactorPolicies.find(parts);
+        String gap = changed.complete() ? "" : " The time did not suffice to read all policies.";
+        String fault =
+                "The meaning of these policies changed in release 0.4.0, which gives aws:MultiFactorAuthPresent the value false in a session without a one-time code.";
+        if (!changed.widened().isEmpty()) {
+            return item.missing(
+                    fault + " Such sessions gained access under "
+                            + (changed.narrowed().isEmpty()
+                                    ? "them."
+                                    : "the first " + changed.widened().size() + '.') + gap,
+                    Stream.concat(changed.widened().stream(), changed.narrowed().stream())
+                            .toList());
+        }
+        if (!changed.narrowed().isEmpty()) {
+            return item.notChecked(
+                    fault + " They stop such sessions, but no permanent key. Check that this is intended." + gap,
+                    changed.narrowed());
+        }
+        return item.judge(
+                List.of(),
+                "",
+                gap.strip(),
+                "Every policy treats a session without a one-time code like a permanent key.");
     }
 
     private static HardeningCheck approvals(SafeguardRule rule) {

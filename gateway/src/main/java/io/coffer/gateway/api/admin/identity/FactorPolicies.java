@@ -1,0 +1,136 @@
+package io.coffer.gateway.api.admin.identity;
+
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.identity.Entity;
+import io.coffer.common.metadata.identity.Group;
+import io.coffer.common.metadata.identity.ManagedPolicy;
+import io.coffer.common.metadata.identity.PolicyHolder;
+import io.coffer.common.metadata.identity.Role;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.identity.AccessKeys;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.BucketPolicy;
+import io.coffer.gateway.core.policy.FactorChange;
+import io.coffer.gateway.core.policy.IdentityPolicy;
+import io.coffer.gateway.core.policy.TrustPolicy;
+import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.metadata.Pages;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Searches all stored policies for those with a {@link FactorChange}. Used once. */
+public final class FactorPolicies {
+    /** It leaves the caller's request time to be answered. */
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    private final AdminParts parts;
+    private final long endNanos = System.nanoTime() + PATIENCE.toNanos();
+    private final List<String> widened = new ArrayList<>();
+    private final List<String> narrowed = new ArrayList<>();
+    private boolean complete = true;
+
+    /** The policies whose meaning changed in release 0.4.0. */
+    public record Changed(
+            @Meaning("The policies under which a session without a one-time code gains access.")
+            List<String> widened,
+
+            @Meaning("The policies under which it loses access.")
+            List<String> narrowed,
+
+            @Meaning("Whether the time sufficed to read all policies.")
+            boolean complete) {}
+
+    private FactorPolicies(AdminParts parts) {
+        this.parts = parts;
+    }
+
+    public static Changed find(AdminParts parts) throws RefusedException, RequestException {
+        FactorPolicies search = new FactorPolicies(parts);
+        search.forEach(parts.buckets().pages(null), search::ofBucket);
+        if (parts.identities().entities().areOffered()) {
+            search.forEach(after -> parts.identities().keys().list(null, null, after, Query.MAX_PAGE), search::ofKey);
+            search.forEach(
+                    after -> parts.identities().tenants().accounts("", after, Query.MAX_PAGE), search::ofAccount);
+        }
+        return new Changed(search.widened, search.narrowed, search.complete);
+    }
+
+    private <T> void forEach(Pages.Source<T, RuntimeException> source, Pages.Action<T, RefusedException> action)
+            throws RefusedException, RequestException {
+        Pages.<T, RuntimeException, RefusedException>forEach(
+                after -> hasTime() ? source.after(after) : new Page<>(List.of(), ""), item -> {
+                    if (hasTime()) {
+                        action.accept(item);
+                    }
+                });
+    }
+
+    private boolean hasTime() {
+        complete &= System.nanoTime() - endNanos < 0;
+        return complete;
+    }
+
+    private void ofBucket(Bucket bucket) throws RefusedException, RequestException {
+        BucketDocumentReply stored =
+                bucket.state() != Bucket.State.ACTIVE || bucket.settings().revisionOf(DocumentKind.POLICY) == 0
+                        ? null
+                        : parts.buckets().stored(bucket, DocumentKind.POLICY);
+        if (stored != null) {
+            note(
+                    "bucket " + bucket.qualifiedName(),
+                    FactorChange.of(BucketPolicy.parseStored(stored.content(), bucket)));
+        }
+    }
+
+    private void ofKey(AccessKeys.Listed listed) throws RequestException {
+        note("key " + listed.key().accessKey(), listed.key().policy());
+    }
+
+    private void ofAccount(Account account) throws RefusedException, RequestException {
+        for (Class<? extends Entity> type : List.of(ManagedPolicy.class, User.class, Group.class, Role.class)) {
+            forEach(
+                    after -> parts.identities().entities().list(type, account.id(), after, Query.MAX_PAGE),
+                    entity -> ofEntity(entity, entity.info().name() + '@' + account.name()));
+        }
+    }
+
+    private void ofEntity(Entity entity, String name) throws RequestException {
+        if (entity instanceof ManagedPolicy policy) {
+            note("policy " + name, policy.document());
+        }
+        if (entity instanceof PolicyHolder holder) {
+            String kind = entity.kind().name().toLowerCase(Locale.ROOT);
+            for (Map.Entry<String, String> inline :
+                    holder.permissions().inline().entrySet()) {
+                note("policy " + inline.getKey() + " of " + kind + ' ' + name, inline.getValue());
+            }
+        }
+        if (entity instanceof Role role) {
+            note("trust policy of role " + name, FactorChange.of(TrustPolicy.parseStored(role.trustPolicy())));
+        }
+    }
+
+    private void note(String name, String identityPolicy) throws RequestException {
+        if (!identityPolicy.isEmpty()) {
+            note(name, FactorChange.of(IdentityPolicy.parseStored(identityPolicy, name)));
+        }
+    }
+
+    private void note(String name, FactorChange change) {
+        switch (change) {
+            case WIDENS -> widened.add(name);
+            case NARROWS -> narrowed.add(name);
+            case NONE -> {}
+        }
+    }
+}
