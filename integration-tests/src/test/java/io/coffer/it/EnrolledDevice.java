@@ -9,8 +9,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A new device of a store's signer. Its recovery codes spare a test the 30 seconds between two codes. */
-record EnrolledDevice(Store store, String serial, Iterator<JsonNode> codes, JsonNode session) {
-    static EnrolledDevice of(Store store) {
+public record EnrolledDevice(Store store, String serial, Iterator<JsonNode> codes, JsonNode session) {
+    public static EnrolledDevice of(Store store) {
         JsonNode pending = JsonMapper.shared()
                 .readTree(store.admin("POST", "/v1/second-factor").send().text());
         String code = new Seed(pending.required("seed").asString()).code(System.currentTimeMillis() / Seed.STEP_MILLIS);

@@ -33,7 +33,12 @@ class ArchivedStoresIT {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"0.1.0, " + EarlierRelease.FIRST, "0.2.0, " + EarlierRelease.SECOND, "0.3.0, " + EarlierRelease.THIRD})
+    @CsvSource({
+        "0.1.0, " + EarlierRelease.FIRST,
+        "0.2.0, " + EarlierRelease.SECOND,
+        "0.3.0, " + EarlierRelease.THIRD,
+        "0.4.0, " + EarlierRelease.FOURTH
+    })
     void itsObjectsAreUnchangedAndItTakesNewOnes(String release, String commit, @TempDir Path scratch)
             throws Exception {
         Path archive = Checkout.directory().resolve("integration-tests/src/test/stores/" + release + ".tar.gz");

@@ -3,51 +3,31 @@ package io.coffer.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.coffer.it.CofferCommand;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.S3Object;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
-/** Writes the kinds of stored data that cluster version 6 has added, and remembers how to check each of them. */
-final class DataOfVersion6 {
+/** Writes the kinds of stored data that cluster version 6 has added. */
+final class DataOfVersion6 extends WrittenData {
     private static final int LARGE = 300_000;
     private static final int SMALL = 20_000;
     private static final int PACKED_OBJECTS = 24;
     private static final String SSH_KEY =
             "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIP2z7Xetty+CSSwqojVxqXcA2LVyhStM8rmObDE4AtQ1";
 
-    private final Store writer;
-    private final List<Check> checks = new ArrayList<>();
-
-    private interface Check {
-        void run(Store store) throws Exception;
-    }
-
     /** Writes the kinds that any store can have. */
     DataOfVersion6(Store writer) throws Exception {
-        this.writer = writer;
+        super(writer);
         settings();
         quota();
         searchIndex();
         inventory();
-    }
-
-    /** Requires that a store has all that was written. */
-    void check(Store store) throws Exception {
-        for (Check check : checks) {
-            check.run(store);
-        }
     }
 
     private void settings() throws Exception {
@@ -59,11 +39,6 @@ final class DataOfVersion6 {
         admin(writer, "user create ann");
         send("POST", "accounts/-/users/ann/ssh-keys", Map.of("publicKey", SSH_KEY));
         checks.add(store -> assertThat(admin(store, "ssh-key list ann")).hasSize(1));
-    }
-
-    private void setting(String change, String question, String expected) throws Exception {
-        admin(writer, change);
-        checks.add(store -> assertThat(admin(store, question).toString()).contains(expected));
     }
 
     private void quota() throws Exception {
@@ -202,46 +177,6 @@ final class DataOfVersion6 {
                     .extracting(S3Object::key)
                     .containsExactly("left", "right");
         });
-    }
-
-    private void bucket(String name) {
-        writer.s3().createBucket(create -> create.bucket(name));
-    }
-
-    private void put(String bucket, String key, int length, String storageClass) {
-        writer.s3()
-                .putObject(
-                        put -> put.bucket(bucket).key(key).storageClass(storageClass),
-                        RequestBody.fromBytes(bytes(key, length)));
-        expect(bucket, key, length);
-    }
-
-    private void expect(String bucket, String key, int length) {
-        checks.add(store -> {
-            byte[] read = store.s3()
-                    .getObjectAsBytes(get -> get.bucket(bucket).key(key))
-                    .asByteArray();
-            assertThat(Arrays.mismatch(read, bytes(key, length)))
-                    .as("the first wrong byte of %s/%s", bucket, key)
-                    .isEqualTo(-1);
-        });
-    }
-
-    private static byte[] bytes(String key, int length) {
-        byte[] bytes = new byte[length];
-        new Random(key.hashCode()).nextBytes(bytes);
-        return bytes;
-    }
-
-    private static JsonNode admin(Store store, String line) throws IOException, InterruptedException {
-        return CofferCommand.admin(store.adminEndpoint().toString(), line.split(" "));
-    }
-
-    private void send(String method, String path, Map<String, String> document) {
-        RawResponse answer = writer.admin(method, "/v1/" + path)
-                .body(JsonMapper.shared().writeValueAsString(document))
-                .send();
-        assertThat(answer.status()).as(answer.text()).isBetween(200, 299);
     }
 
     private String metrics() throws IOException {

@@ -9,9 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The program as it was at an earlier commit, built from the history of this clone when a test first asks for it, and kept in the user's cache directory. */
-final class EarlierRelease {
+public final class EarlierRelease {
     /** The first one with stores that have to be opened for ever. */
     static final String FIRST = "5586418717b8c6ba4edf72cf10d7c2e307fe34c6";
 
@@ -19,7 +20,10 @@ final class EarlierRelease {
     static final String SECOND = "873e989003f9c87ba9e49e34259b3633ddaf30d2";
 
     /** Cluster version 6. */
-    static final String THIRD = "334e1ea969071c3ea3eca656e294419af0d36872";
+    public static final String THIRD = "334e1ea969071c3ea3eca656e294419af0d36872";
+
+    /** Cluster version 7. */
+    public static final String FOURTH = "074459ebcb43d4e8ee1d3d5d60e1aee58d2e251b";
 
     private static final Duration BUILD = Duration.ofMinutes(15);
 
@@ -33,10 +37,10 @@ final class EarlierRelease {
             "-Derrorprone.flags=-XepDisableAllChecks",
             "-Denforcer.skip=true",
             "-Dmaven.antrun.skip=true",
-            "-pl",
-            "deploy",
             "-am",
             "package");
+
+    private static final String LIBRARIES = "target/libraries";
 
     private EarlierRelease() {}
 
@@ -47,6 +51,26 @@ final class EarlierRelease {
             build(commit, release);
         }
         return release.resolve("coffer");
+    }
+
+    /** The root of its sources. */
+    public static Path checkout(String commit) throws IOException, InterruptedException {
+        return program(commit).getParent();
+    }
+
+    /** The class path of its integration tests, without the classes of the tests themselves. */
+    public static synchronized String testLibraries(String commit) throws IOException, InterruptedException {
+        Path list = checkout(commit).resolve("integration-tests").resolve(LIBRARIES);
+        if (!Files.exists(list)) {
+            require(
+                    checkout(commit),
+                    maven("-pl", "integration-tests", "dependency:build-classpath", "-Dmdep.outputFile=" + LIBRARIES));
+        }
+        return Files.readString(list).strip();
+    }
+
+    private static List<String> maven(String... more) {
+        return Stream.concat(MAVEN.stream(), Stream.of(more)).toList();
     }
 
     private static Path cache() throws IOException {
@@ -67,7 +91,7 @@ final class EarlierRelease {
         try {
             require(clone, List.of("git", "archive", "--output=" + work.resolve("sources.tar"), commit));
             require(work, List.of("tar", "-xf", "sources.tar"));
-            require(work, MAVEN);
+            require(work, maven("-pl", "deploy"));
             if (!Files.exists(release)) {
                 Files.move(work, release);
             }

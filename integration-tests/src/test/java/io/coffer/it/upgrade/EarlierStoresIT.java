@@ -38,7 +38,7 @@ class EarlierStoresIT {
     private final Map<String, String> environment = new HashMap<>(Map.of("COFFER_ENCRYPTION_CUSTOMER_KEYS", "always"));
     private final List<Path> disks = new ArrayList<>();
     private final Map<OneOfEach, SortedMap<String, String>> written = new LinkedHashMap<>();
-    private final List<DataOfVersion6> later = new ArrayList<>();
+    private final List<WrittenData> later = new ArrayList<>();
 
     @TempDir
     private Path directory;
@@ -53,6 +53,29 @@ class EarlierStoresIT {
     @BeforeEach
     void nameTwoDisks() {
         disks.addAll(List.of(directory.resolve("a"), directory.resolve("b")));
+    }
+
+    /** The fourth release comes back until the upgrade is finished. */
+    @Test
+    void aStoreOfTheFourthReleaseOpens() throws Exception {
+        Path fourth = EarlierRelease.program(EarlierRelease.FOURTH);
+        serve(fourth, (process, store) -> {
+            later.add(new DataOfVersion6(store));
+            later.add(new DataOfVersion7(store));
+            assertThat(admin(process, "upgrade", "check").path("changes").toString())
+                    .contains("changed in 0.5.0", "the quotas of target")
+                    .doesNotContain("changed in 0.4.0");
+            write(store);
+            process.kill();
+        });
+        serve(CofferCommand.program(), this::writeAndStop);
+        serve(fourth, this::writeAndStop);
+        serve(CofferCommand.program(), (process, store) -> {
+            admin(process, "upgrade", "finish");
+            write(store);
+            process.kill();
+        });
+        serve(CofferCommand.program(), (_, store) -> DataOfVersion7.checkFloor(store));
     }
 
     /** The third release comes back in the end, which it can as long as the cluster version is its own. */
@@ -162,7 +185,7 @@ class EarlierStoresIT {
                 Store store = client(process)) {
             written.forEach(
                     (made, expected) -> assertThat(made.read(List.of(store))).isEqualTo(expected));
-            for (DataOfVersion6 data : later) {
+            for (WrittenData data : later) {
                 data.check(store);
             }
             work.run(process, store);

@@ -75,7 +75,8 @@ class RollingUpgradeIT {
     @ParameterizedTest
     @CsvSource({
         EarlierRelease.FIRST + ", " + KnownVersions.FIRST,
-        EarlierRelease.THIRD + ", " + KnownVersions.RELEASE_0_3
+        EarlierRelease.THIRD + ", " + KnownVersions.RELEASE_0_3,
+        EarlierRelease.FOURTH + ", " + KnownVersions.RELEASE_0_4
     })
     void eachReleaseTakesThePlaceOfTheOther(String commit, int version, @TempDir Path directory) throws Exception {
         JoinedCluster.Launcher earlier = launcher(EarlierRelease.program(commit));
@@ -92,12 +93,15 @@ class RollingUpgradeIT {
                 }
             }
             awaitWhole(cluster);
-            List<DataOfVersion6> later = new ArrayList<>();
+            List<WrittenData> later = new ArrayList<>();
             if (version >= KnownVersions.RELEASE_0_3) {
                 DataOfVersion6 data = new DataOfVersion6(stores.getFirst());
                 data.addSplit();
                 groups++;
                 later.add(data);
+            }
+            if (version >= KnownVersions.RELEASE_0_4) {
+                later.add(new DataOfVersion7(stores.getFirst()));
             }
             ClusterHistory history = ClusterHistory.startLight("RollingUpgradeIT", cluster.gateways());
             try (LoadBalancer balancer = new LoadBalancer(cluster.gateways(), cluster.adminInterfaces())) {
@@ -118,8 +122,11 @@ class RollingUpgradeIT {
             }
             history.judge(() -> cluster.adminStatus(0));
             written.forEach((made, expected) -> assertThat(made.read(stores)).isEqualTo(expected));
-            for (DataOfVersion6 data : later) {
+            for (WrittenData data : later) {
                 data.check(stores.getLast());
+            }
+            if (version >= KnownVersions.RELEASE_0_4) {
+                DataOfVersion7.checkFloor(stores.getLast());
             }
 
             cluster.stop();
