@@ -251,6 +251,7 @@ public final class Runner implements TestExecutionListener {
         final Thread thread = Thread.currentThread();
         private final long began = System.nanoTime();
         private final StringBuilder cases = new StringBuilder();
+        private double lastCaseEnded;
         boolean failed;
 
         Report(String name) {
@@ -258,7 +259,15 @@ public final class Runner implements TestExecutionListener {
         }
 
         void add(String method, String outcome) {
-            cases.append("<testcase classname=\"%s\" name=\"%s\">%s</testcase>\n".formatted(name, method, outcome));
+            double now = seconds();
+            cases.append(String.format(
+                    Locale.ROOT,
+                    "<testcase classname=\"%s\" name=\"%s\" time=\"%.1f\">%s</testcase>\n",
+                    name,
+                    method,
+                    now - lastCaseEnded,
+                    outcome));
+            lastCaseEnded = now;
         }
 
         void fail(String method, @Nullable String reason) {
