@@ -11,6 +11,9 @@ jobs:
   tests:
     uses: ./.github/workflows/tests.yml
 
+  slow:
+    uses: ./.github/workflows/slow.yml
+
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
@@ -32,7 +35,7 @@ jobs:
 
   # A separate job, so that no plugin or library of the build runs beside the key and the right to write.
   draft:
-    needs: [tests, build]
+    needs: [tests, slow, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment: release

@@ -26,6 +26,14 @@ class WorkflowsIT {
     }
 
     @Test
+    void aReleaseWaitsForTheFastTiersAndTheSlowGroups() throws Exception {
+        assertThat(Files.readString(ROOT.resolve(".github/workflows/release.yml")))
+                .contains(
+                        "  slow:\n    uses: ./.github/workflows/slow.yml\n",
+                        "  draft:\n    needs: [tests, slow, build]\n");
+    }
+
+    @Test
     void theyOnlyReadByDefaultAndRunOnlyTheScriptsOfTheProject() throws Exception {
         try (Stream<Path> workflows = Files.list(ROOT.resolve(".github/workflows"))) {
             assertThat(workflows).isNotEmpty().allSatisfy(workflow -> {
