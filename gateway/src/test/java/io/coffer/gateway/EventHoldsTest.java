@@ -77,6 +77,7 @@ final class EventHoldsTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void theDateMovesUntilTheRelease() {
         finishUpgrade();
         owner.ok("PUT", "/vault/k", "x", headers(HELD));
@@ -194,6 +195,7 @@ final class EventHoldsTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void permissionsAndConditionsApply() throws RequestException {
         finishUpgrade();
         MemoryGateways.Client writer =

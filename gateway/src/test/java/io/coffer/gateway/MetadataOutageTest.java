@@ -52,6 +52,7 @@ final class MetadataOutageTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void theNextRequestIsAsPatientAsEver() {
         assertOneWait(owner.send("PUT", "/photos/k", ""));
         store.metadata.intercept(Interceptor.unavailable().times(1));

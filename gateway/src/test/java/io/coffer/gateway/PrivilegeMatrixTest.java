@@ -2,6 +2,7 @@ package io.coffer.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.access.auth.PrivilegeMatrix;
 import io.coffer.gateway.access.auth.UserPrivilegeMatrix;
 import io.coffer.gateway.api.s3.operation.Operation;
@@ -12,12 +13,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Everybody × every setting of a bucket × every operation of the catalogue. The expected results are computed only from
  * the table of operations here.
  */
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class PrivilegeMatrixTest {
     /**
      * Operation, then for each action that it needs: its name that a policy has to allow, after a slash that on a version if it is

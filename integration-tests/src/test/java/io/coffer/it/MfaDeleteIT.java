@@ -24,6 +24,7 @@ class MfaDeleteIT {
             "<LifecycleConfiguration><Rule><Status>Enabled</Status><Filter/><Expiration><Days>1</Days></Expiration></Rule></LifecycleConfiguration>";
 
     @Test
+    @Tag(Suite.CI)
     void versionsGoOnlyWithACodeOfTheRoot(@TempDir Path directory) throws Exception {
         try (StoreProcess process =
                         StoreProcess.start(List.of(directory), Map.of("COFFER_S3_FORWARDED_FROM", "127.0.0.1"));

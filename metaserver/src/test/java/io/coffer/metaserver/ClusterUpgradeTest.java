@@ -44,6 +44,7 @@ final class ClusterUpgradeTest {
     Path directory;
 
     @Test
+    @Tag(Suite.CI)
     void theVersionRisesWhenEveryNodeKnowsItAndReachesEveryMember() throws Exception {
         try (MetaCluster cluster = new MetaCluster(directory, 1)) {
             cluster.versions = KnownVersions.UNREPORTED;

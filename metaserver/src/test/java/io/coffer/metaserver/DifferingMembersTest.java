@@ -35,6 +35,7 @@ final class DifferingMembersTest {
     Path directory;
 
     @Test
+    @Tag(Suite.CI)
     void aMemberWhoseRowsDifferIsNamed() throws Exception {
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();

@@ -79,6 +79,7 @@ final class MetadataRotSim {
 
     /** The procedure of the manual, for directories that are damaged in different files. */
     @Test
+    @Tag(Suite.CI)
     void aFileFromAnotherDamagedDirectoryRepairsTheOneInUse() throws Exception {
         try (Life life = new Life(temp, 0)) {
             life.run(life::rotEverywhereAndRepairByHand);

@@ -3,16 +3,20 @@ package io.coffer.common.erasure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.coffer.common.suite.Suite;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag(Suite.STORAGE)
+@Tag(Suite.QUICK)
 class CauchyMatrixTest {
     private static final int MAX_PARITY = 6;
 
     static IntStream dataCounts() {
-        return IntStream.rangeClosed(2, 20);
+        return IntStream.rangeClosed(2, Suite.isThorough() ? 20 : 12);
     }
 
     /**

@@ -262,10 +262,10 @@ public final class Runner implements TestExecutionListener {
             double now = seconds();
             cases.append(String.format(
                     Locale.ROOT,
-                    "<testcase classname=\"%s\" name=\"%s\" time=\"%.1f\">%s</testcase>\n",
+                    "<testcase time=\"%.1f\" classname=\"%s\" name=\"%s\">%s</testcase>\n",
+                    now - lastCaseEnded,
                     name,
                     method,
-                    now - lastCaseEnded,
                     outcome));
             lastCaseEnded = now;
         }

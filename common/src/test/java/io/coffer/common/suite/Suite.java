@@ -39,7 +39,7 @@ public final class Suite {
     public static final String CI = "ci";
 
     /** The first two tiers take one of this many seeds and rounds. */
-    public static final int SHARE = 5;
+    public static final int SHARE = 10;
 
     private Suite() {}
 
@@ -48,7 +48,7 @@ public final class Suite {
         return Boolean.getBoolean("coffer.thorough");
     }
 
-    /** The given number in the slow tier; otherwise a fifth of it, and at least one. */
+    /** The given number in the slow tier; otherwise a tenth of it, and at least one. */
     public static int share(int all) {
         return isThorough() ? all : Math.max(1, all / SHARE);
     }

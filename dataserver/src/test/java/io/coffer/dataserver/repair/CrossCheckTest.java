@@ -87,6 +87,7 @@ final class CrossCheckTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aChunkThatIsDeletedWhileMembersAreComparedStaysDeleted() throws Exception {
         absent.add(chunk(1, 0, 7));
         run(Duration.ofSeconds(40));

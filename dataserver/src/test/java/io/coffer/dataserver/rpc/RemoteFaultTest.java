@@ -82,6 +82,7 @@ final class RemoteFaultTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aCallerThatWasRemovedFromTheClusterLosesItsConnectionAndGetsNoOther() throws Exception {
         byte[] bytes = OpenStore.bytes(1, 1000);
         try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, ChunkServerOptions.DEFAULT)) {
@@ -291,6 +292,7 @@ final class RemoteFaultTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void bytesDamagedOnTheWayAreNoticed() throws Exception {
         byte[] bytes = OpenStore.bytes(1, 300_000);
         AtomicInteger damaged = new AtomicInteger();

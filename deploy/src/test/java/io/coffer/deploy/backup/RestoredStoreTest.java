@@ -50,6 +50,7 @@ final class RestoredStoreTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aBackupCanBeRestoredAgainAfterTheStoreHasGoneOnFromIt() throws Exception {
         assertThat(restore())
                 .startsWith("0 ")

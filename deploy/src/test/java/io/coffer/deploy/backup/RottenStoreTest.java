@@ -48,6 +48,7 @@ final class RottenStoreTest {
     private Path temp;
 
     @Test
+    @Tag(Suite.CI)
     void aStartLeavesADamagedDirectory() throws Exception {
         try (CofferServer server = start("a", "b")) {
             fill(server);

@@ -56,6 +56,7 @@ final class ViewsTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void theSenderSelectsTheViewAndNobodyElseGetsIn() throws IOException {
         assertThat(m.tree.top("team@ann", 0)).isSameAs(ann);
         assertThat(m.tree.top("team@ann", BOB)).isSameAs(bob);
@@ -68,6 +69,7 @@ final class ViewsTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void noListingBlockOrDraftServesAnotherUser() throws IOException {
         Node own = m.tree.lookUp(ann, "file");
         Node other = m.tree.lookUp(bob, "file");

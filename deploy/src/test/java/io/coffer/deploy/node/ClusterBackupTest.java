@@ -66,6 +66,7 @@ final class ClusterBackupTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void objectsAreFoundOnADataserverThatJoinedAfterTheBackup() throws Exception {
         assertThat(admin("backup", "create", place, "--unencrypted")).startsWith("0 ");
         cluster.startDataserver("later", cluster.token("dataserver"));

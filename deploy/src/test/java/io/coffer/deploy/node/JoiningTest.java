@@ -89,6 +89,7 @@ final class JoiningTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aReinstalledDataserverServesTheObjectsOnItsDisk(@TempDir Path directory) throws Exception {
         byte[] content = new byte[300_000];
         new Random(1).nextBytes(content);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The built checkout of an earlier release as a directory of links, in which {@code ./coffer} is the program of this checkout. */
-record EarlierCheckout(Path original, Path root) {
+record EarlierCheckout(Path original, Path root) implements AutoCloseable {
     private static final String TESTS = "integration-tests";
 
     static EarlierCheckout of(String commit, Path directory) throws IOException, InterruptedException {
@@ -54,6 +54,16 @@ record EarlierCheckout(Path original, Path root) {
         } finally {
             process.descendants().forEach(ProcessHandle::destroy);
             process.destroy();
+        }
+    }
+
+    /** JUnit would warn of each link that it deletes. */
+    @Override
+    public void close() throws IOException {
+        try (Stream<Path> entries = Files.walk(root)) {
+            for (Path link : entries.filter(Files::isSymbolicLink).toList()) {
+                Files.delete(link);
+            }
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,10 +23,16 @@ class EarlierClientsIT {
     /** The script prints a line for each job, and below it the indented output of a failed one. */
     private static final Pattern JOB = Pattern.compile("(?m)^(ok|FAILED|skipped) +(\\w+)(.*\\n(?: {4}.*\\n)*+)");
 
+    @TempDir
+    private Path directory;
+
+    @AutoClose
+    private EarlierCheckout checkout;
+
     @ParameterizedTest
     @CsvSource({"0.3.0, " + EarlierRelease.THIRD, "0.4.0, " + EarlierRelease.FOURTH})
-    void theyWorkWithThisProgram(String release, String commit, @TempDir Path directory) throws Exception {
-        EarlierCheckout checkout = EarlierCheckout.of(commit, directory);
+    void theyWorkWithThisProgram(String release, String commit) throws Exception {
+        checkout = EarlierCheckout.of(commit, directory);
 
         String output = checkout.run(
                         List.of(checkout.tests().resolve("clients/run").toString()), Map.of("CLIENTS_MIB", "16"))

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,10 +45,11 @@ class EarlierTestsIT {
 
     private static final String GUIDES = "guide";
 
-    /** These test faults, load and costs, and no answers. */
+    /** These test faults, load and costs instead of answers, or require that no job is ever added. */
     private static final Set<String> OTHER_SUBJECTS = Set.of(
             "EventOutageIT",
             "HugeObjectIT",
+            "JobCommandIT",
             "KilledAccessLogIT",
             "KilledRewrapIT",
             "RandomRequestsIT",
@@ -58,14 +60,17 @@ class EarlierTestsIT {
     @TempDir
     private Path directory;
 
+    @AutoClose
+    private EarlierCheckout checkout;
+
     @ParameterizedTest
     @CsvSource({"0.3.0, " + EarlierRelease.THIRD, "0.4.0, " + EarlierRelease.FOURTH})
     void theyPassWithThisProgram(String release, String commit) throws Exception {
         String libraries = EarlierRelease.testLibraries(commit);
-        EarlierCheckout checkout = EarlierCheckout.of(commit, directory);
-        List<Path> sources = chosenSources(checkout);
+        checkout = EarlierCheckout.of(commit, directory);
+        List<Path> sources = chosenSources();
         // A test starts ./coffer if the class path has the jar of the same checkout.
-        String path = compile(checkout, sources, libraries.replace(checkout.original() + "/", checkout.root() + "/"));
+        String path = compile(sources, libraries.replace(checkout.original() + "/", checkout.root() + "/"));
         List<String> classes = sources.stream()
                 .map(source -> source.toString()
                         .replaceAll(".*/src/test/java/|\\.java$", "")
@@ -73,7 +78,7 @@ class EarlierTestsIT {
                 .toList();
 
         Path reports = Files.createDirectory(directory.resolve("reports"));
-        String output = run(checkout, path, classes, reports);
+        String output = run(path, classes, reports);
 
         List<String> ran = new ArrayList<>();
         List<Differences.Failure> failures = new ArrayList<>();
@@ -87,7 +92,7 @@ class EarlierTestsIT {
         Differences.requireExactly(release, ran, failures);
     }
 
-    private static List<Path> chosenSources(EarlierCheckout checkout) throws IOException {
+    private List<Path> chosenSources() throws IOException {
         List<Path> chosen = new ArrayList<>();
         try (Stream<Path> files = Files.walk(checkout.original().resolve("integration-tests/src/test/java"))) {
             for (Path file : files.sorted().toList()) {
@@ -106,7 +111,7 @@ class EarlierTestsIT {
     }
 
     /** Compiles them with this checkout's {@link Runner}, and returns the class path for it. */
-    private String compile(EarlierCheckout checkout, List<Path> sources, String libraries) throws Exception {
+    private String compile(List<Path> sources, String libraries) throws Exception {
         Path classes = Files.createDirectory(directory.resolve("classes"));
         Path launcher = Path.of(Launcher.class
                 .getProtectionDomain()
@@ -116,14 +121,13 @@ class EarlierTestsIT {
         String path = String.join(
                 File.pathSeparator,
                 classes.toString(),
-                inModules(checkout, "src/test/resources"),
+                inModules("src/test/resources"),
                 checkout.tests().resolve("clients").toString(),
                 libraries,
                 launcher.toString());
         List<String> command = new ArrayList<>(
                 List.of(tool("javac"), "-J-XX:TieredStopAtLevel=1", "-parameters", "-proc:none", "-nowarn"));
-        command.addAll(
-                List.of("-d", classes.toString(), "-cp", path, "-sourcepath", inModules(checkout, "src/test/java")));
+        command.addAll(List.of("-d", classes.toString(), "-cp", path, "-sourcepath", inModules("src/test/java")));
         command.add(Checkout.directory() + "/common/src/test/java/"
                 + Runner.class.getName().replace('.', '/') + ".java");
         sources.forEach(source -> command.add(source.toString()));
@@ -132,7 +136,7 @@ class EarlierTestsIT {
         return path;
     }
 
-    private String run(EarlierCheckout checkout, String path, List<String> classes, Path reports) throws Exception {
+    private String run(String path, List<String> classes, Path reports) throws Exception {
         List<String> command = new ArrayList<>(List.of(tool("java")));
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(flag -> !flag.startsWith("-Dcoffer."))
@@ -160,7 +164,7 @@ class EarlierTestsIT {
         }
     }
 
-    private static String inModules(EarlierCheckout checkout, String folder) {
+    private String inModules(String folder) {
         return MODULES.stream()
                 .map(module ->
                         checkout.original().resolve(module).resolve(folder).toString())

@@ -88,6 +88,7 @@ class FullDiskIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aStoreThatFilledItsDiskRefusesWritesAndReadsAndDeletes() throws Exception {
         Path ballast = files.root().resolve("ballast");
         Files.write(ballast, new byte[BALLAST]);

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @OwnStore
 @Tag(Suite.STORAGE)
-@Tag(Suite.QUICK)
+@Tag(Suite.CI)
 class PowerCutIT {
     private static final String BUCKET = "history";
     private static final int CLIENTS = 8;

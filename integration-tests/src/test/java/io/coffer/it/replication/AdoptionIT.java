@@ -54,6 +54,7 @@ class AdoptionIT {
     private static final long SLOW = 64 << 10;
 
     @Test
+    @Tag(Suite.CI)
     void clientsSeeEveryVersionAtOnceAndTheirWritesGoBack(Store store) {
         String old = lockable(store);
         String first = put(store, old, ODD_KEY, "first");

@@ -244,6 +244,7 @@ class SftpIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aBrokenConnectionKeepsTheOldFileAndLeavesNoParts() throws IOException {
         put("report", random(10));
         write(create("report"), random(7 << 20), 0, 7 << 20);
@@ -350,6 +351,7 @@ class SftpIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aUserWhoMayOnlyWriteDropsFilesAndSeesNothing() throws Exception {
         put("in/theirs", random(5));
         try (ClientSession hers = logIn(ann("s3:PutObject"), PASSWORD)) {

@@ -119,6 +119,7 @@ final class SitesSim {
     }
 
     @Test
+    @Tag(Suite.CI)
     void writesContinueWithoutEachSiteInTurnAndItCatchesUp() {
         for (ProtectionPolicy policy : POLICIES.subList(0, 5)) {
             try (RepairRun run = run(0, continuing(policy), Flaw.NONE)) {

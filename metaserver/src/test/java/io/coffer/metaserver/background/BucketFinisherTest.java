@@ -15,12 +15,14 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class BucketFinisherTest {
@@ -105,6 +107,7 @@ final class BucketFinisherTest {
     }
 
     @Test
+    @Tag(Suite.STORAGE)
     void aPurgeOfMoreThanOneAnswerHoldsIsNoOrdinaryDeletion() throws Exception {
         bucket(Bucket.State.DELETING);
         metadata.given().object(metadata.bucket("b"), "a", 1);

@@ -312,6 +312,7 @@ final class RebalancePlannerTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void eachClassIsEvenedOutByItself() {
         topology = Topology.racks(4, 100, 2);
         topology.classify("flash", 11, 21, 31, 41);

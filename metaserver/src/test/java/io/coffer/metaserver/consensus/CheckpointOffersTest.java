@@ -111,6 +111,7 @@ final class CheckpointOffersTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aTransferThatBrokeOffGoesOnWithTheNextFile() throws IOException {
         SnapshotInfo checkpoint = checkpoint(2 * ConsensusLimits.SENT_BYTES, ConsensusLimits.SENT_BYTES, 100);
         AtomicInteger parts = new AtomicInteger();

@@ -137,6 +137,7 @@ final class CheckpointTransferTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aMemberThatReturnsIsSentOnlyWhatItLacks() throws Exception {
         start(1, List.of(GroupSpec.joining(DATA)));
         setMembers(peers);

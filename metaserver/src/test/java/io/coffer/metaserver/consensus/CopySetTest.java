@@ -125,6 +125,7 @@ final class CopySetTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void eachDirectoryAloneHasWhatWasAcknowledged() throws Exception {
         try (Running store = start(List.of("a", "b"))) {
             put(store.group(), "early", "one");

@@ -70,6 +70,7 @@ final class LeadershipCheckTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aLeaderWithoutAMajorityAnswersNoReadThoughAnEarlierOneWasConfirmed() throws Exception {
         Peer first = peer(0);
         ConsensusGroup leader = leading(start(first, WITHOUT_LEASE, new GroupSpec(DATA, List.of(first))), DATA);

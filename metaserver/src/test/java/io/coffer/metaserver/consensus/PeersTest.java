@@ -172,6 +172,7 @@ final class PeersTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void theOthersGoOnWhenTheLeaderIsGoneAndItCatchesUpLater() throws Exception {
         for (int i = 0; i < 3; i++) {
             start(i);
@@ -310,6 +311,7 @@ final class PeersTest {
 
     /** Left to Ratis it would stay a candidate that never stands again. */
     @Test
+    @Tag(Suite.CI)
     void aPeerThatCanNotStoreItsVoteStopsAndKeepsTheOneBefore() throws Exception {
         for (int i = 0; i < 3; i++) {
             start(i);

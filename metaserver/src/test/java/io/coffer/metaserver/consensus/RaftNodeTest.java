@@ -83,6 +83,7 @@ final class RaftNodeTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void whatWasAcknowledgedIsThereAfterAKill() throws Exception {
         Path copy = directory.resolve("copy");
         try (RaftNode node = alone(directory.resolve("live"))) {
@@ -101,6 +102,7 @@ final class RaftNodeTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aCheckpointPurgesTheLogAndARestartGoesOnBehindIt() throws Exception {
         Path copy = directory.resolve("copy");
         try (RaftNode node = alone(directory.resolve("live"))) {

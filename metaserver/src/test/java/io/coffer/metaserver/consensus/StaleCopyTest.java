@@ -107,6 +107,7 @@ final class StaleCopyTest {
 
     /** The same, where the directory that was used later is chosen for the sake of its other group. */
     @Test
+    @Tag(Suite.CI)
     void whatWasNeverAcknowledgedIsNotAddedToWhatWasWrittenLater() throws Exception {
         found("a", "b");
         appendUnacknowledged(directory("b"), "stale", 5);

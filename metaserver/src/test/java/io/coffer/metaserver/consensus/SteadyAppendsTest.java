@@ -118,6 +118,7 @@ final class SteadyAppendsTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void entriesThatAreUnderWayWhenTheLinksBreakAreCommittedAndTheLinksReturn() throws Exception {
         start(false);
         for (int round = 0; round < 3; round++) {
@@ -136,6 +137,7 @@ final class SteadyAppendsTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void anEntryThatASilentLinkHasLostIsSentAgain() throws Exception {
         start(false);
         awaitEntriesOnTheLink();

@@ -72,6 +72,7 @@ final class RenewalTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void givesTheSameNodeANewKeyAndItsHostsOfToday() throws Exception {
         assertThat(renewal.renewIfDue()).isFalse();
         time.advance(Duration.ofHours(2));

@@ -37,6 +37,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.state.StateLimits;
 import java.nio.ByteBuffer;
@@ -48,6 +49,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -257,6 +259,7 @@ class SystemGroupRulesTest {
     }
 
     @Test
+    @Tag(Suite.UPGRADE)
     void anAccountHasABoundedNumberOfBuckets() throws RefusedException {
         createAccounts();
         for (int i = 0; i < StateLimits.MAX_BUCKETS_PER_ACCOUNT; i++) {

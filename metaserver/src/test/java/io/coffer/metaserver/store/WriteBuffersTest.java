@@ -63,6 +63,7 @@ class WriteBuffersTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void oneOfManyGroupsGathersWhatIsWrittenToIt() {
         for (int i = 0; i < 63; i++) {
             group();

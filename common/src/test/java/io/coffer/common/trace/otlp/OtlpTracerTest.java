@@ -33,6 +33,7 @@ class OtlpTracerTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aTraceIsAsItsFirstProcessWantsIt() {
         try (OtlpTracer never = tracer("http://127.0.0.1:1", 0);
                 OtlpTracer always = tracer("http://127.0.0.1:1", 1)) {

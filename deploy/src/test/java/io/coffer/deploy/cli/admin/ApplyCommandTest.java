@@ -81,6 +81,7 @@ final class ApplyCommandTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void theExamplesOfTheManualAreShownAppliedAndThenUnchanged() throws IOException {
         String yaml = Pattern.compile("(?s)```yaml\n(.*?)```")
                 .matcher(Files.readString(Path.of("../docs/use/declared-state.md")))

@@ -16,6 +16,7 @@ final class HostsCommandTest extends AdminCommandFixture {
             "store-1 is leaving the cluster. Left: 3 volumes (1.00 MiB) and 1 metadata group.";
 
     @Test
+    @Tag(Suite.CI)
     void hostsAndTheirDisksAreShownInHumanUnits() {
         answers.put("GET /v1/hosts", "{\"items\": [" + LEAVING + "]}");
         answers.put("GET /v1/hosts/store-1", """

@@ -25,6 +25,7 @@ final class SecondFactorTest extends FactorFixture {
     private static final String APPROVAL = "ApprovalRequired";
 
     @Test
+    @Tag(Suite.CI)
     void aSignInNeedsAnUnusedCodeAndLogsNone() {
         for (String proof : List.of(ANN, "'accessKey':'%s','secretKey':'%s'".formatted(ann.id(), ann.secret()))) {
             cookie = "";
@@ -71,6 +72,7 @@ final class SecondFactorTest extends FactorFixture {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aPassedSessionIsNoFreshCode() throws RequestException {
         Seed second = propose("");
         List<String> changes = List.of(enable("", second), "POST second-factor/recovery-codes", "DELETE second-factor");
@@ -130,6 +132,7 @@ final class SecondFactorTest extends FactorFixture {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aLoneOperatorReplacesALostDeviceByWaiting() throws Exception {
         require(true);
         refused(signIn(ANN + ",'lostDevice':true"), 403, APPROVAL);
@@ -149,6 +152,7 @@ final class SecondFactorTest extends FactorFixture {
     }
 
     @Test
+    @Tag(Suite.CI)
     void limitedKeysLeaveTheDeviceOfAnOperatorAlone() throws RequestException {
         for (Key limited :
                 List.of(key("'account':'root','expires':'1d'"), key("'account':'root','user':'ann','expires':'1d'"))) {

@@ -129,6 +129,7 @@ final class UsageRecordsTest extends UsageFixture {
     }
 
     @Test
+    @Tag(Suite.CI)
     void callersSeeOnlyTheirOwnPartAndThePastStaysWithTheOldTenant() throws Exception {
         upgrade();
         Bucket moving = bucket("lab-data", "lab", 1);

@@ -215,6 +215,7 @@ class SftpLimitsTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aFlatProfileGivesUsersTheirRights() throws Exception {
         Identities identities = store.gateway.identities();
         Entities entities = identities.entities();

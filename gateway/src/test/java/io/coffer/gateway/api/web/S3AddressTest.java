@@ -202,7 +202,7 @@ final class S3AddressTest extends DeliveryFixture {
                 eu/s3 | GET | media.example.test | /v20180820/jobs                    | 200 | stored
                 eu/s3 | GET | media.example.test | /v20180820/jobs x-amz-account-id:1 | 501 | S3 Control
                 -     | PUT | localhost          | /media/key x-amz-rdma-token:1      | 501 | RDMA
-                -     | PUT | localhost          | /media/key?newer                   | 501 | subresource
+                -     | PUT | localhost          | /media/key?qos                     | 501 | subresource
                 eu/s3 | PUT | localhost          | /media/copy x-amz-copy-source:media/a+b | 200 | <CopyObjectResult
                 eu/s3 | GET | localhost          | /media/a+c                         | 404 | <Key>a c</Key>
                 eu/s3 | GET | localhost          | /media/VEEAM                       | 200 | stored

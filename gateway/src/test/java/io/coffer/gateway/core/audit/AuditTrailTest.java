@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.Ticker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -163,6 +165,7 @@ class AuditTrailTest {
     }
 
     @Test
+    @Tag(Suite.FEATURES)
     void aFloodTakesNoRoomFromOtherTenantsAndNoChangeGoesUnrecorded() {
         var logger = (Logger) LoggerFactory.getLogger(Destination.class);
         var logged = new ListAppender<ILoggingEvent>();

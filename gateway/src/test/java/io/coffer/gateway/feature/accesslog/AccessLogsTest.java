@@ -119,6 +119,7 @@ class AccessLogsTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void eachRequestIsALineOfOneObjectThatAppearsByTheClock() {
         String id = owner.ok("PUT", "/data/a%20b", "hello").headers().first("x-amz-request-id");
         tick();

@@ -181,6 +181,7 @@ class InventoriesTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aReportHasAmazonsLayout() throws Exception {
         owner.ok("PUT", "/data/in/a%20b%2B%22%C3%BC", "hello");
         owner.ok("PUT", "/data/out", "");

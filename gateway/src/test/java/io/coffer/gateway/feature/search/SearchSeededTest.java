@@ -158,6 +158,7 @@ final class SearchSeededTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag(Suite.CI)
     void searchesAgreeWithTheModel(long seed) throws Exception {
         random = new SplittableRandom(seed);
         groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.encryption.KeyStoreCodec;
 import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -212,6 +214,7 @@ class KeyStoreTest {
     }
 
     @Test
+    @Tag(Suite.FEATURES)
     void aFullStoreSaysSo() throws Exception {
         MasterKey key = store.create(ACCOUNT, "", "");
         assertRefused(KeyStoreException.Reason.FULL, () -> {

@@ -109,6 +109,7 @@ class ManyVersionsTest {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aKeyWithManyVersionsHasNoSlowPath() throws RefusedException {
         try (TestGroup group = TestGroup.bucket(directory)) {
             List<VersionId> versions = new ArrayList<>(VERSIONS);
