@@ -1,6 +1,7 @@
 package io.coffer.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.suite.Suite;
 import java.io.IOException;
@@ -10,19 +11,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.jar.JarFile;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code .mvn/recompile} with the real JDK on a module of a few classes. */
 @Tag(Suite.RELEASE)
@@ -33,8 +34,8 @@ final class RecompileTest {
     private static final Map<String, String> CLASSES = Map.of(
             "Limit", "class Limit { static final int MAX = 1; static String name() { return \"old\"; } }",
             "Derived", "class Derived { static final int TWICE = 2 * Limit.MAX; }",
-            "Parent", "class Parent { int size() { return 3; } }",
-            "Child", "class Child extends Parent {}",
+            "Parent", "class Parent { int size() { return 3; } static class Inner {} }",
+            "Child", "class Child extends Parent { Object inner = new Parent.Inner(); }",
             "Names", "class Names { static String get() { return Limit.name(); } }",
             "Sizes", "class Sizes { static String get() { return \"\" + new Child().size(); } }",
             "Main",
@@ -58,21 +59,18 @@ final class RecompileTest {
         write("m/target/maven-status/plugin/compile/default/inputFiles.lst", String.join("\n", files) + '\n');
         write("pom.xml", "  <version>1.2.3</version>\n");
         write("m/src/main/resources/text", "old");
-        write("m/target/built", "");
         files.addAll(
                 List.of("-proc:none", "-d", home.resolve("m/target/classes").toString()));
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, files.toArray(String[]::new)))
                 .isZero();
-        FileTime earlier = FileTime.from(Instant.now().minusSeconds(60));
-        try (Stream<Path> all = Files.walk(home)) {
-            for (Path file : all.toList()) {
-                Files.setLastModifiedTime(file, earlier);
-            }
-        }
+        FileTime built = Files.getLastModifiedTime(write("m/target/built", ""));
+        await().until(() -> Files.getLastModifiedTime(write("clock", "")).compareTo(built) > 0);
     }
 
     @Test
     void aChangedMethodIsCompiledAloneAndChangedDeclarationsWithAllTheirUsers() throws Exception {
+        Path limit = home.resolve(JAVA + "Limit.java");
+        Path original = Files.copy(limit, home.resolve("Limit.java"), StandardCopyOption.COPY_ATTRIBUTES);
         edit("Limit", "\"old\"", "\"new\"");
         write("m/src/main/resources/text", "new");
         assertThat(recompile()).isZero();
@@ -88,11 +86,16 @@ final class RecompileTest {
         edit("Parent", "int size() { return 3", "long size() { return 5");
         assertThat(recompile()).isZero();
         assertThat(result()).isEqualTo("new85");
+
+        Files.move(original, limit, StandardCopyOption.REPLACE_EXISTING);
+        assertThat(recompile()).isZero();
+        assertThat(result()).isEqualTo("old25");
     }
 
-    @Test
-    void anErrorInAnUnchangedUserIsFound() throws Exception {
-        edit("Limit", "name()", "title()");
+    @ParameterizedTest
+    @CsvSource({"Limit, name(), title()", "Parent, Inner, Other"})
+    void anErrorInAnUnchangedUserIsFound(String name, String from, String to) throws Exception {
+        edit(name, from, to);
 
         assertThat(recompile()).isEqualTo(1);
         assertThat(home.resolve(JAR)).doesNotExist();
@@ -101,6 +104,14 @@ final class RecompileTest {
     @Test
     void aDeletedFileNeedsMaven() throws Exception {
         Files.delete(home.resolve(JAVA + "Main.java"));
+
+        assertThat(recompile()).isEqualTo(3);
+    }
+
+    @Test
+    void theRemainsOfAFailedBuildNeedMaven() throws Exception {
+        Files.delete(home.resolve("m/target/classes/p/Names.class"));
+        edit("Limit", "name()", "title()");
 
         assertThat(recompile()).isEqualTo(3);
     }

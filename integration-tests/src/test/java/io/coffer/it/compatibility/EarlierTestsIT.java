@@ -1,6 +1,7 @@
 package io.coffer.it.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.coffer.common.suite.Runner;
 import io.coffer.common.suite.Suite;
@@ -26,18 +27,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.LauncherSessionListener;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /**
  * The tests of S3, IAM and the admin API of earlier releases, with the SDKs and the admin command of those releases. Every server that they start is
- * this one. {@code -Dcoffer.earlier=EXPRESSION} runs only the classes whose names match.
+ * this one. {@code -Dcoffer.earlier=EXPRESSION} runs only the classes in whose {@code RELEASE/NAME} it is found.
  */
 @OwnCluster
 @Tag(Suite.COMPATIBILITY)
 class EarlierTestsIT {
     private static final List<String> MODULES = List.of("integration-tests", "common", "metaserver");
-    private static final Pattern WANTED = Pattern.compile(System.getProperty("coffer.earlier", ".*"));
+    private static final Pattern WANTED = Pattern.compile(System.getProperty("coffer.earlier", ""));
 
     /** Classes with these need clusters, faulty disks, browsers or other servers. The providers' guides need only boto3. */
     private static final Pattern NEEDS_MORE =
@@ -68,7 +70,8 @@ class EarlierTestsIT {
     void theyPassWithThisProgram(String release, String commit) throws Exception {
         String libraries = EarlierRelease.testLibraries(commit);
         checkout = EarlierCheckout.of(commit, directory);
-        List<Path> sources = chosenSources();
+        List<Path> sources = chosenSources(release);
+        assumeFalse(sources.isEmpty(), "no class of this release is chosen");
         // A test starts ./coffer if the class path has the jar of the same checkout.
         String path = compile(sources, libraries.replace(checkout.original() + "/", checkout.root() + "/"));
         List<String> classes = sources.stream()
@@ -92,13 +95,13 @@ class EarlierTestsIT {
         Differences.requireExactly(release, ran, failures);
     }
 
-    private List<Path> chosenSources() throws IOException {
+    private List<Path> chosenSources(String release) throws IOException {
         List<Path> chosen = new ArrayList<>();
         try (Stream<Path> files = Files.walk(checkout.original().resolve("integration-tests/src/test/java"))) {
             for (Path file : files.sorted().toList()) {
                 String name = file.getFileName().toString().replace(".java", "");
                 if (name.endsWith("IT")
-                        && WANTED.matcher(name).matches()
+                        && WANTED.matcher(release + '/' + name).find()
                         && !OTHER_SUBJECTS.contains(name)
                         && (file.getParent().endsWith(GUIDES)
                                 || !NEEDS_MORE.matcher(Files.readString(file)).find())) {
@@ -106,7 +109,6 @@ class EarlierTestsIT {
                 }
             }
         }
-        assertThat(chosen).isNotEmpty();
         return chosen;
     }
 
@@ -131,9 +133,22 @@ class EarlierTestsIT {
         command.add(Checkout.directory() + "/common/src/test/java/"
                 + Runner.class.getName().replace('.', '/') + ".java");
         sources.forEach(source -> command.add(source.toString()));
+        command.addAll(listeners());
         EarlierCheckout.Ended compiled = checkout.run(command, Map.of());
         assertThat(compiled.code()).as(compiled.output()).isZero();
         return path;
+    }
+
+    /** The sources of the classes that only JUnit's service loader names. */
+    private List<String> listeners() throws IOException {
+        Path tests = checkout.original().resolve("integration-tests/src/test");
+        Path list = tests.resolve("resources/META-INF/services/" + LauncherSessionListener.class.getName());
+        return Files.exists(list)
+                ? Files.readAllLines(list).stream()
+                        .filter(line -> line.startsWith("io.coffer."))
+                        .map(name -> tests + "/java/" + name.replace('.', '/') + ".java")
+                        .toList()
+                : List.of();
     }
 
     private String run(String path, List<String> classes, Path reports) throws Exception {

@@ -54,7 +54,6 @@ class AdoptionIT {
     private static final long SLOW = 64 << 10;
 
     @Test
-    @Tag(Suite.CI)
     void clientsSeeEveryVersionAtOnceAndTheirWritesGoBack(Store store) {
         String old = lockable(store);
         String first = put(store, old, ODD_KEY, "first");
@@ -135,6 +134,7 @@ class AdoptionIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void withoutVersioningADeletedOrReplacedObjectDoesNotComeBack(Store store) {
         String old = store.newBucket();
         for (String key : List.of("deleted", "kept", "replaced")) {

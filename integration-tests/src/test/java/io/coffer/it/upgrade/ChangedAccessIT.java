@@ -15,6 +15,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.iam.IamClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -41,7 +44,30 @@ class ChangedAccessIT {
 
             assertThat(check.path("unaffected").toString())
                     .contains("no stored policy", "no host uses a cloud's Keystone");
-            assertThat(check.path("changes").toString()).doesNotContain("MultiFactorAuthPresent", "Keystone");
+            assertThat(check.path("changes").toString())
+                    .contains("session policies")
+                    .doesNotContain("access under", "not searched", "Keystone");
+        }
+    }
+
+    @Test
+    void anInlinePolicyThatTheSecondReleaseDoesNotShowIsNamedAsUnread() throws Exception {
+        try (StoreProcess process = start(EarlierRelease.program(EarlierRelease.SECOND), Map.of());
+                Store store = client(process);
+                IamClient iam = IamClient.builder()
+                        .endpointOverride(store.endpoint())
+                        .region(Region.US_EAST_1)
+                        .httpClientBuilder(UrlConnectionHttpClient.builder())
+                        .credentialsProvider(store.credentials())
+                        .build()) {
+            iam.createUser(user -> user.userName("ann"));
+            iam.putUserPolicy(put -> put.userName("ann").policyName("inner").policyDocument(OPEN.replace('\'', '"')));
+
+            JsonNode check = check(store);
+
+            assertThat(check.path("changes").toString())
+                    .contains("could not be searched", "policy inner of user ann@root");
+            assertThat(check.path("unaffected")).isEmpty();
         }
     }
 

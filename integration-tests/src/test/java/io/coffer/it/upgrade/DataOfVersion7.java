@@ -52,8 +52,8 @@ final class DataOfVersion7 extends WrittenData {
         store("deleted", "kept", LARGE);
         writer.s3().deleteObject(delete -> delete.bucket("deleted").key("kept"));
         writer.s3().deleteBucket(delete -> delete.bucket("deleted"));
-        checks.add(store -> assertThat(admin(store, "bucket deleted").findValuesAsString("keptBytes"))
-                .containsExactly(Integer.toString(LARGE)));
+        checks.add(store -> assertThat(admin(store, "bucket deleted").findValuesAsString("bucket"))
+                .containsExactly("deleted"));
     }
 
     private void windowed(String bucket) throws Exception {

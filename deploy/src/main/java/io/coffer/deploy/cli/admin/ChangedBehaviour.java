@@ -22,7 +22,7 @@ final class ChangedBehaviour {
     private static final double FULL_BELOW = 0.02;
 
     private static final String REWRITE =
-            "Before the restart, let such policies deny with BoolIfExists and false, or allow with Bool and true";
+            "Let such policies deny with BoolIfExists and false, or allow with Bool and true, if possible before the restart";
 
     private final AdminClient client;
     private final JsonNode status;
@@ -222,15 +222,18 @@ final class ChangedBehaviour {
         if (found.isObject()) {
             ofFactorPolicies(texts(found.path("widened")), texts(found.path("narrowed")));
             if (!found.path("complete").asBoolean()) {
-                add(
-                        "0.4.0",
-                        "the time did not suffice to search all policies for aws:MultiFactorAuthPresent. " + REWRITE);
+                add("0.4.0", "not all policies could be searched for aws:MultiFactorAuthPresent. " + REWRITE);
             }
         } else if (clusterVersion >= KnownVersions.IDENTITIES) {
             EarlierPolicies policies = new EarlierPolicies(client);
             policies.readIdentities();
             policies.readBuckets(s3);
             ofFactorPolicies(policies.widened, policies.narrowed);
+            addNamed(
+                    "0.4.0",
+                    policies.unreadIdentities,
+                    "these could not be searched for aws:MultiFactorAuthPresent, whose meaning changes: %s."
+                            + " Repeat this check right after the first restart");
             addNamed(
                     "0.4.0",
                     policies.unreadBuckets,
@@ -243,8 +246,11 @@ final class ChangedBehaviour {
                     "this server cannot be searched for policies that test aws:MultiFactorAuthPresent. " + REWRITE);
         }
         if (notes.size() == before) {
-            unaffected.add("no stored policy changes its meaning with aws:MultiFactorAuthPresent");
+            unaffected.add("no stored policy that applies now changes its meaning with aws:MultiFactorAuthPresent");
         }
+        add(
+                "0.4.0",
+                "the session policies that programs pass to STS are not stored, so search those programs for aws:MultiFactorAuthPresent");
     }
 
     /** Each policy needs an action, so all are named. */
@@ -252,12 +258,12 @@ final class ChangedBehaviour {
         String cause =
                 "aws:MultiFactorAuthPresent is false instead of absent for temporary keys and logins without a one-time code.";
         if (!widened.isEmpty()) {
-            add("0.4.0", cause + " They gain access under: " + String.join(", ", widened) + ". " + REWRITE);
+            add("0.4.0", cause + " They may gain access under: " + String.join(", ", widened) + ". " + REWRITE);
         }
         if (!narrowed.isEmpty()) {
             add(
                     "0.4.0",
-                    cause + " They lose access under: " + String.join(", ", narrowed)
+                    cause + " They may lose access under: " + String.join(", ", narrowed)
                             + ". Check that this is intended");
         }
     }

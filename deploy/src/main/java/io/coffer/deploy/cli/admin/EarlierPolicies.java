@@ -11,13 +11,19 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Finds the policies with a {@link FactorChange} at a server of a release before 0.5.0, which cannot search them itself. Used once. */
 final class EarlierPolicies {
+    private static final Set<String> GONE = Set.of("NoSuchEntity", "NoSuchAccount");
+
     final List<String> widened = new ArrayList<>();
     final List<String> narrowed = new ArrayList<>();
+
+    /** Release 0.2.0 has no route for inline policies, and any other request may fail. */
+    final List<String> unreadIdentities = new ArrayList<>();
 
     /** Such a server shows the policy of a bucket only to its owner, through S3. */
     final List<String> unreadBuckets = new ArrayList<>();
@@ -30,31 +36,59 @@ final class EarlierPolicies {
     }
 
     /** Reads the policies of keys, users, groups and roles. */
-    void readIdentities() throws AdminFailure {
-        for (JsonNode key : client.list(Map.of("users", "true"), "keys")) {
-            note("key " + key.path("accessKey").asString(), key.path("policy"));
-        }
-        for (JsonNode account : client.list(Map.of("limit", "1000"), "accounts")) {
-            String id = account.path("accountId").asString();
-            for (String kind : List.of("policy", "user", "group", "role")) {
-                String kinds = kind.equals("policy") ? "policies" : kind + 's';
-                for (JsonNode listed : client.list(Map.of(), "accounts", id, kinds)) {
-                    String name = listed.path("name").asString();
-                    read(kind, name + '@' + account.path("name").asString(), "accounts", id, kinds, name);
-                }
+    void readIdentities() {
+        attempt("the keys", () -> {
+            for (JsonNode key : client.list(Map.of("users", "true"), "keys")) {
+                note("key " + key.path("accessKey").asString(), key.path("policy"));
+            }
+        });
+        attempt("the accounts", () -> {
+            for (JsonNode account : client.list(Map.of("limit", "1000"), "accounts")) {
+                String name = account.path("name").asString();
+                attempt(
+                        "account " + name,
+                        () -> readAccount(account.path("accountId").asString(), name));
+            }
+        });
+    }
+
+    private interface Reading {
+        void run() throws AdminFailure;
+    }
+
+    /** The search only gives advice, so no failure ends it. Something that was deleted meanwhile has no policy. */
+    private void attempt(String name, Reading reading) {
+        try {
+            reading.run();
+        } catch (AdminFailure e) {
+            if (!GONE.contains(e.code())) {
+                unreadIdentities.add(name);
             }
         }
     }
 
-    private void read(String kind, String name, String accounts, String id, String kinds, String entity)
-            throws AdminFailure {
-        JsonNode shown = client.get(accounts, id, kinds, entity);
+    private void readAccount(String id, String account) throws AdminFailure {
+        for (String kind : List.of("policy", "user", "group", "role")) {
+            String kinds = kind.equals("policy") ? "policies" : kind + 's';
+            for (JsonNode listed : client.list(Map.of(), "accounts", id, kinds)) {
+                String entity = listed.path("name").asString();
+                String name = entity + '@' + account;
+                attempt(kind + ' ' + name, () -> read(kind, name, id, kinds, entity));
+            }
+        }
+    }
+
+    private void read(String kind, String name, String id, String kinds, String entity) throws AdminFailure {
+        JsonNode shown = client.get("accounts", id, kinds, entity);
         note("policy " + name, shown.path("document"));
         for (JsonNode inline : shown.path("inlinePolicies")) {
-            note(
-                    "policy " + inline.asString() + " of " + kind + ' ' + name,
-                    client.get(accounts, id, kinds, entity, "inline-policies", inline.asString())
-                            .path("document"));
+            String policy = "policy " + inline.asString() + " of " + kind + ' ' + name;
+            attempt(
+                    policy,
+                    () -> note(
+                            policy,
+                            client.get("accounts", id, kinds, entity, "inline-policies", inline.asString())
+                                    .path("document")));
         }
         if (shown.has("trustPolicy")) {
             note(

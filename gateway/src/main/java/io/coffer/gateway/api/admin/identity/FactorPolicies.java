@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Searches all stored policies for those with a {@link FactorChange}. Used once. */
+/** Searches the stored policies that apply now for those with a {@link FactorChange}. Used once. */
 public final class FactorPolicies {
     /** It leaves the caller's request time to be answered. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -47,7 +47,7 @@ public final class FactorPolicies {
             @Meaning("The policies under which it loses access.")
             List<String> narrowed,
 
-            @Meaning("Whether the time sufficed to read all policies.")
+            @Meaning("Whether all policies could be read in time.")
             boolean complete) {}
 
     private FactorPolicies(AdminParts parts) {
@@ -69,15 +69,21 @@ public final class FactorPolicies {
             throws RefusedException, RequestException {
         Pages.<T, RuntimeException, RefusedException>forEach(
                 after -> hasTime() ? source.after(after) : new Page<>(List.of(), ""), item -> {
-                    if (hasTime()) {
-                        action.accept(item);
+                    try {
+                        if (hasTime()) {
+                            action.accept(item);
+                        }
+                    } catch (RefusedException | RequestException e) {
+                        // One item that is damaged, or was deleted meanwhile, must not hide the others.
+                        complete = false;
                     }
                 });
     }
 
     private boolean hasTime() {
-        complete &= System.nanoTime() - endNanos < 0;
-        return complete;
+        boolean hasTime = System.nanoTime() - endNanos < 0;
+        complete &= hasTime;
+        return hasTime;
     }
 
     private void ofBucket(Bucket bucket) throws RefusedException, RequestException {

@@ -214,12 +214,12 @@ public record HardeningRoutes(
                 "Policies that demand a second factor",
                 "Let them deny with BoolIfExists and false, or allow with Bool and true.");
         FactorPolicies.Changed changed = FactorPolicies.find(parts);
-        String gap = changed.complete() ? "" : " The time did not suffice to read all policies.";
+        String gap = changed.complete() ? "" : " Not all policies could be read.";
         String fault =
                 "The meaning of these policies changed in release 0.4.0, which gives aws:MultiFactorAuthPresent the value false in a session without a one-time code.";
         if (!changed.widened().isEmpty()) {
             return item.missing(
-                    fault + " Such sessions gained access under "
+                    fault + " Such sessions may have gained access under "
                             + (changed.narrowed().isEmpty()
                                     ? "them."
                                     : "the first " + changed.widened().size() + '.') + gap,
@@ -235,7 +235,7 @@ public record HardeningRoutes(
                 List.of(),
                 "",
                 gap.strip(),
-                "Every policy treats a session without a one-time code like a permanent key.");
+                "Every stored policy that applies now treats a session without a one-time code like a permanent key. The session policies of programs were not checked.");
     }
 
     private static HardeningCheck approvals(SafeguardRule rule) {

@@ -162,11 +162,16 @@ final class OldListing {
             unfinished.add(version);
         });
         unfinished.addAll(markers);
+        String formerKey = after;
+        String formerVersion = token;
         after = Objects.requireNonNullElse(page.nextKeyMarker(), after);
         token = page.nextVersionIdMarker() == null || page.nextVersionIdMarker().isEmpty()
                 ? null
                 : page.nextVersionIdMarker();
         ended = !Objects.equals(page.isTruncated(), true);
+        if (!ended && after.equals(formerKey) && Objects.equals(token, formerVersion)) {
+            throw new RemoteException("the old store repeats a page of its listing of versions");
+        }
         return page.commonPrefixes();
     }
 
