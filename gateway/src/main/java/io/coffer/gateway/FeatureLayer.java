@@ -190,7 +190,7 @@ final class FeatureLayer implements Measured {
         cache = measured(new ObjectCache(stored, settings.cache(), clock, Ticker.SYSTEM));
         jobs.add(_ -> new PurgeOrders(metadata).job(cache));
         afterJobs.add(cache);
-        archives = new FolderArchives(store.objects.list());
+        archives = new FolderArchives(store.objects.list(), access.shares);
 
         deliveryAccess = new DeliveryAccess(new StoredOwners(access.blocks), store.keys, clock);
         verifier = new Verifier(

@@ -1,6 +1,7 @@
 package io.coffer.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.it.EnrolledDevice;
@@ -53,7 +54,8 @@ final class DataOfVersion7 extends WrittenData {
         writer.s3().deleteObject(delete -> delete.bucket("deleted").key("kept"));
         writer.s3().deleteBucket(delete -> delete.bucket("deleted"));
         checks.add(store -> assertThat(admin(store, "bucket deleted").findValuesAsString("bucket"))
-                .containsExactly("deleted"));
+                .singleElement(STRING)
+                .startsWith("deleted~"));
     }
 
     private void windowed(String bucket) throws Exception {

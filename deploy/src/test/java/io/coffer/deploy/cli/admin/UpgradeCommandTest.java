@@ -75,7 +75,7 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         assertThat(run("upgrade", "check")).isZero();
 
         assertThat(out.toString())
-                .contains("changed in 0.4.0: ", "keep-whole NAME --off", "checked: no stored policy changes")
+                .contains("changed in 0.4.0: ", "keep-whole NAME --off", "checked: no stored policy that applies now")
                 .contains("the settings of the hosts could not be read");
     }
 

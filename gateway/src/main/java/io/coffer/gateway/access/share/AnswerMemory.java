@@ -34,6 +34,10 @@ public final class AnswerMemory implements Measured {
         return () -> memory.giveBack(party, counted);
     }
 
+    Lease holdHalf(Party party) throws RequestException {
+        return memory.holdHalf(party);
+    }
+
     @Override
     public MetricSet metrics() {
         return memory.metrics();

@@ -9,6 +9,7 @@ import io.coffer.gateway.core.policy.Rights;
 import io.coffer.gateway.core.sender.Identity;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +24,15 @@ public final class PolicyMemory implements Measured {
 
     private static final int PART_OF_HEAP = 8;
 
-    /** An account's share of this suffices for the largest session of a user with the most policies, at the bucket with the largest policy. */
-    static final long MIN_BYTES = 39L << 20;
+    /** An account's share of this suffices for the largest session of a user with the most policies. */
+    private static final long MIN_BYTES = 30L << 20;
 
     private static final int TAG_BYTES = 120;
 
     private final SharedBytes memory;
+
+    /** One decision at a time may go beyond its share, so a sender that fills the share alone is still served at a bucket with a large policy. */
+    private final Semaphore spare = new Semaphore(1);
 
     /** Guarded by this. */
     private final Map<Party, PolicyCounts> held = new HashMap<>();
@@ -59,7 +63,14 @@ public final class PolicyMemory implements Measured {
             return Lease.NONE;
         }
         Party party = Party.of(sender, bucket);
-        take(party, policy);
+        try {
+            take(party, policy);
+        } catch (RequestException e) {
+            if (spare.tryAcquire()) {
+                return spare::release;
+            }
+            throw e;
+        }
         return () -> giveBack(party, policy);
     }
 
@@ -121,6 +132,10 @@ public final class PolicyMemory implements Measured {
             held.remove(party);
         }
         return bytes;
+    }
+
+    Lease holdHalf(Party party) throws RequestException {
+        return memory.holdHalf(party);
     }
 
     @Override

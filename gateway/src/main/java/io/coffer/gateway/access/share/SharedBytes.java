@@ -25,10 +25,13 @@ public final class SharedBytes implements Measured {
     private final Holdings held = new Holdings();
     private long left;
 
+    private final long capacity;
+
     /** @param use for the reason of a refusal */
     public SharedBytes(String use, long capacity) {
         this.use = use;
         this.left = capacity;
+        this.capacity = capacity;
         metrics.gauge("coffer.request.memory.bytes", "Heap held by requests in progress", () -> capacity - left());
         metrics.gauge(
                 "coffer.request.memory.limit.bytes", "The limit of heap for requests in progress", () -> capacity);
@@ -51,6 +54,12 @@ public final class SharedBytes implements Measured {
         }
         count(party, bytes);
         return () -> giveBack(party, bytes);
+    }
+
+    /** SlowDown if the party's share has less room. */
+    Lease holdHalf(Party party) throws RequestException {
+        take(party, capacity / 2);
+        return () -> giveBack(party, capacity / 2);
     }
 
     private boolean fits(Party party, long bytes) {

@@ -3,6 +3,7 @@ package io.coffer.gateway.access.share;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.unit.MemoryBudget;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.BodyTransfer;
 import java.time.Duration;
 
@@ -103,6 +104,21 @@ public record Shares(
                 new RequestPlaces(CALL_TRANSFERS, owners),
                 new RequestPlaces(connections, RESERVED_QUARTERS_OF_CONNECTIONS, owners),
                 owners);
+    }
+
+    /** Takes half of the memory for answers and for policies, for work that outgrows its own pool in a small heap. SlowDown if they are in use. */
+    public Lease borrow(Party party) throws RequestException {
+        Lease ofAnswers = answers.holdHalf(party);
+        try {
+            Lease ofPolicies = policies.holdHalf(party);
+            return () -> {
+                ofPolicies.close();
+                ofAnswers.close();
+            };
+        } catch (RequestException e) {
+            ofAnswers.close();
+            throw e;
+        }
     }
 
     /** For a call that has just come. */

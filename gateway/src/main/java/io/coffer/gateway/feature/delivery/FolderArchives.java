@@ -4,7 +4,9 @@ import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.access.share.DocumentMemory;
+import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.HttpDate;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Streams a folder, or some of its entries, as a ZIP archive. The keys are listed first, so that most refusals come before the first byte.
@@ -44,7 +47,10 @@ public final class FolderArchives {
 
     private final BucketLister lister;
     private final DocumentMemory memory;
-    private final long maxBytes;
+    private final Shares shares;
+
+    /** A larger archive, which only a small heap has, borrows from the other pools. */
+    private final long maxOwnBytes;
 
     /** A larger archive counts as this half of the memory, so such archives take turns. */
     private final long maxCountedBytes;
@@ -58,14 +64,15 @@ public final class FolderArchives {
         default void listsMore() throws RequestException {}
     }
 
-    public FolderArchives(BucketLister lister) {
-        this(lister, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+    public FolderArchives(BucketLister lister, Shares shares) {
+        this(lister, shares, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
     }
 
-    FolderArchives(BucketLister lister, long memoryBytes) {
+    FolderArchives(BucketLister lister, Shares shares, long memoryBytes) {
+        this.shares = shares;
         this.lister = lister;
         this.memory = new DocumentMemory(memoryBytes);
-        this.maxBytes = Math.max(ASSURED_BYTES, memoryBytes * 3 / 4);
+        this.maxOwnBytes = memoryBytes * 3 / 4;
         this.maxCountedBytes = memoryBytes / 2;
     }
 
@@ -98,6 +105,7 @@ public final class FolderArchives {
 
     /** One archive, with the memory of its names. */
     public final class Archive implements S3Response.Body {
+        private final Party party;
         private final Bucket bucket;
         private final String prefix;
         private final Source source;
@@ -105,11 +113,13 @@ public final class FolderArchives {
         private final DocumentMemory.Share share;
         private long heldBytes;
         private long countedBytes;
+        private @Nullable Lease borrowed;
 
         /** The keys without the prefix. */
         private final Set<String> paths = new LinkedHashSet<>();
 
         private Archive(Party party, Bucket bucket, String prefix, Source source, long nowMillis) {
+            this.party = party;
             this.bucket = bucket;
             this.prefix = prefix;
             this.source = source;
@@ -147,10 +157,13 @@ public final class FolderArchives {
         /** @param extraBytes those of a name that is not ASCII, which do not lower the number of objects that an archive may have */
         private void hold(int bytes, int extraBytes) throws RequestException {
             heldBytes += bytes;
-            if (heldBytes > maxBytes + DocumentMemory.UNCOUNTED_BYTES) {
+            if (heldBytes > Math.max(ASSURED_BYTES, maxOwnBytes) + DocumentMemory.UNCOUNTED_BYTES) {
                 throw new RequestException(
                         RequestError.LIMIT_EXCEEDED,
                         "the names of these objects exceed this gateway's memory for an archive: download subfolders, or use an S3 client");
+            }
+            if (borrowed == null && heldBytes > maxOwnBytes + DocumentMemory.UNCOUNTED_BYTES) {
+                borrowed = shares.borrow(party);
             }
             int counted = (int) Math.min(bytes + extraBytes, maxCountedBytes - countedBytes);
             share.take(counted);
@@ -226,6 +239,10 @@ public final class FolderArchives {
         @Override
         public void close() {
             share.close();
+            if (borrowed != null) {
+                borrowed.close();
+                borrowed = null;
+            }
         }
     }
 }

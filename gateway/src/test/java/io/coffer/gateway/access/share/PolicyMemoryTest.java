@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.BucketPolicy;
 import io.coffer.gateway.core.policy.IdentityPolicy;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.policy.Rights;
 import io.coffer.gateway.core.sender.Identity;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -64,15 +70,28 @@ final class PolicyMemoryTest {
     }
 
     @Test
-    void theSmallestPoolAdmitsTheLargestSenderAtTheBucketWithTheLargestPolicy() throws RequestException {
-        PolicyMemory smallest = new PolicyMemory(PolicyMemory.MIN_BYTES);
-        // A user has 16 MiB, and the policy of a key and that of a bucket can each have 200 times their 20 KiB.
-        long needed = (16L << 20) + 2 * 200 * (20L << 10);
-        Identity sender = sender("campus", 1, 1000);
-        for (long held = 0; held < needed; held += sender.rights().bytes()) {
-            leases.add(smallest.hold(sender("campus", 1, 1000)));
+    void aSenderThatFillsItsShareGetsOneDecisionAtATimeFromALargeBucketPolicy() throws RequestException {
+        Identity sender = sender("campus", 1, 1500);
+        memory.hold(sender);
+        Bucket bucket = TestValues.bucket(
+                new BucketId(1),
+                "b",
+                new AccountId("000000000001"),
+                "",
+                0,
+                Bucket.State.ACTIVE,
+                "",
+                List.of(),
+                BucketSettings.UNSET);
+        String text = "{'Statement':{'Effect':'Deny','Principal':'*','Action':'s3:*','Resource':[%s'arn:aws:s3:::b']}}"
+                .formatted("'arn:aws:s3:::b/*',".repeat(1000))
+                .replace('\'', '"');
+        BucketPolicy policy = BucketPolicy.parse(StandardCharsets.UTF_8.encode(text), bucket);
+
+        try (Lease _ = memory.hold(sender, bucket, policy)) {
+            assertThatThrownBy(() -> memory.hold(sender, bucket, policy)).isInstanceOf(RequestException.class);
         }
-        assertThat(smallest.metrics().value("coffer.request.memory.bytes")).isGreaterThanOrEqualTo(needed);
+        memory.hold(sender, bucket, policy).close();
     }
 
     @Test

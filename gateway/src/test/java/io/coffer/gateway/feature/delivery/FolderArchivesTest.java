@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import org.junit.jupiter.api.Test;
 
 /** The memory of archives in the heap of the smallest budget. */
 final class FolderArchivesTest {
-    private final FolderArchives archives = new FolderArchives(null, (170L << 20) / 8);
+    private final Shares shares = Shares.of(100, null);
+    private final FolderArchives archives = new FolderArchives(null, shares, (170L << 20) / 8);
 
     private FolderArchives.Archive filled(String tenant, int objects, String name) throws RequestException {
         FolderArchives.Archive archive = archives.begin(new Party(tenant, "account"), null, "", null, 0);
@@ -32,6 +34,9 @@ final class FolderArchivesTest {
             assertThatThrownBy(() -> filled("mall", 100_000, "photo-"))
                     .isInstanceOfSatisfying(
                             RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
+            assertThatThrownBy(() -> shares.borrow(new Party("campus", "account")))
+                    .as("the other pools have lent their room")
+                    .isInstanceOf(RequestException.class);
             filled("mall", 5000, "photo-").close();
         }
         assertThat(filled("mall", 100_000, "photo-").size()).isEqualTo(100_000);
