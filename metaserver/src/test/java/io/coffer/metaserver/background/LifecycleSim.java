@@ -71,7 +71,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Suite.STORAGE)
 @Tag(Suite.QUICK)
 final class LifecycleSim {
-    private static final int RUNS = 40;
+    private static final int RUNS = 80;
     private static final int STEPS = 250;
     private static final long DAY = 1000;
     private static final List<String> KEYS = List.of("a", "ab", "abc", "b/1", "b/2");

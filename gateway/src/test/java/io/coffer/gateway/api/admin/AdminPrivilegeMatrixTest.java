@@ -9,7 +9,6 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.Session;
-import io.coffer.common.suite.Suite;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Sessions;
@@ -27,15 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every kind of caller tries every route, mostly on the account {@code lab} and its user {@code ann}. The metadata refuse all commands meanwhile,
  * so that each call meets the same state.
  */
-@Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 final class AdminPrivilegeMatrixTest extends TenantsFixture {
     /**
      * The permitted callers of each route: F, O and R are the operators of the cluster; T administers the tenant of
