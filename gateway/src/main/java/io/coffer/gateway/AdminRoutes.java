@@ -142,6 +142,7 @@ final class AdminRoutes {
                 features.rollbacks,
                 access.authorizer,
                 access.newBuckets,
+                features.deliveryAccess,
                 parts.sealer().sealer());
         routes.addAll(WindowRoutes.of(admin, reach, settings.locks().longestWindow(), rollbacks));
         routes.addAll(new BackupTargetRoutes(

@@ -41,6 +41,7 @@ import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rate.RateLimits;
 import io.coffer.gateway.feature.rate.RateShares;
+import io.coffer.gateway.feature.recovery.LostBytes;
 import io.coffer.gateway.feature.recovery.Rollbacks;
 import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.adopt.Adoptions;
@@ -318,7 +319,8 @@ final class FeatureLayer implements Measured {
                 store.bucketService,
                 store.objects,
                 access.work,
-                access.encryption::renewer);
+                access.encryption::renewer,
+                new LostBytes(verifier, clock, parts.secrets()));
         jobs.add(at -> rollbacks.job(at.share()));
     }
 

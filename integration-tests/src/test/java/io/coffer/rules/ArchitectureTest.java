@@ -70,6 +70,7 @@ final class ArchitectureTest {
             "health uses domain",
             "health uses durability",
             "health uses history",
+            "recovery uses verify", // A rollback restores no lost bytes.
             "replication uses delivery", // A pair copies the links of buckets.
             "website uses delivery");
 

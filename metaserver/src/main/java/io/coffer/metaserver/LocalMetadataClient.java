@@ -58,7 +58,7 @@ final class LocalMetadataClient implements MetadataClient {
             // leader that has room.
             if (member.group().leads()) {
                 versions.requireAllowed(member.group(), command);
-                space.requireRoomFor(command);
+                space.requireRoomFor(command, member.group()::answer);
             }
         } catch (RefusedException | MetadataUnavailableException e) {
             return CompletableFuture.failedFuture(e);

@@ -3,20 +3,9 @@ package io.coffer.metaserver;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.metadata.Command;
+import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.bucket.BucketCommand;
-import io.coffer.common.metadata.bucket.PartitionCommand;
-import io.coffer.common.metadata.encryption.RenewSeals;
-import io.coffer.common.metadata.object.ObjectCommand;
-import io.coffer.common.metadata.object.TransferCommand;
-import io.coffer.common.metadata.recovery.RollBackKeys;
-import io.coffer.common.metadata.replica.ReplicaCommand;
-import io.coffer.common.metadata.rewrite.RewriteCommand;
-import io.coffer.common.metadata.search.UpdateSearchIndex;
-import io.coffer.common.metadata.split.SplitCommand;
-import io.coffer.common.metadata.upload.UploadCommand;
-import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.common.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,8 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps room on the disk that holds the metadata. A group whose log or rows can't be written has to stop, reads included, so
- * commands are refused before that: those that add something from the reserve on, and all when most of it is gone. Deletes need
- * the difference, until what they deleted has left the disk.
+ * commands are refused before that, each from the level of its {@link SpaceClaim} on.
  *
  * <p>Thread-safe. The disk is asked now and then only; what is written meanwhile is small against the reserve.
  */
@@ -45,9 +33,6 @@ final class MetadataSpace {
 
     private static final int SMALLEST_PART = 4;
     private static final long MAX_RESERVE_BYTES = 16L << 30;
-
-    /** All commands are refused when less than such a part of the reserve is left. */
-    private static final int LAST_PART = 4;
 
     private static final long SAMPLED_FOR_NANOS = Duration.ofMillis(50).toNanos();
     private static final long SHRINK_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -89,13 +74,14 @@ final class MetadataSpace {
         return Math.clamp((long) (diskBytes * RESERVE_PART), least, MAX_RESERVE_BYTES);
     }
 
-    /** NO_SPACE when the command has to wait until there is room. */
-    void requireRoomFor(Command<?> command) throws RefusedException {
+    /** NO_SPACE when the command has to wait until there is room. The group's state is asked only while space is short. */
+    void requireRoomFor(Command<?> command, SpaceClaim.State state)
+            throws RefusedException, MetadataUnavailableException {
         if (!isTight()) {
             return;
         }
         long usable = usableBytes;
-        if (adds(command) || usable < reserveBytes / LAST_PART) {
+        if (usable < SpaceClaim.of(command, state).leftOf(reserveBytes)) {
             throw new RefusedException(
                     Refusal.NO_SPACE,
                     "%d bytes are free for metadata, %d are the reserve".formatted(usable, reserveBytes));
@@ -114,7 +100,7 @@ final class MetadataSpace {
 
     /** Whether a group that stopped for want of space can work again; deletes at least. */
     boolean hasRoom() {
-        return usable() >= reserveBytes / LAST_PART;
+        return usable() >= SpaceClaim.UPKEEP.leftOf(reserveBytes);
     }
 
     private long usable() {
@@ -139,7 +125,7 @@ final class MetadataSpace {
             tight = isShort;
             if (isShort) {
                 LOG.warn(
-                        "metadata takes no more writes: {} bytes are free, {} are the reserve; deletes go on",
+                        "the metadata take no more writes: {} bytes are free, {} are the reserve; rollbacks and deletions that free space go on",
                         usableBytes,
                         reserveBytes);
             } else {
@@ -164,41 +150,5 @@ final class MetadataSpace {
         if (now - last >= SHRINK_PAUSE_NANOS && shrunkAt.compareAndSet(last, now)) {
             shrink.run();
         }
-    }
-
-    /** Whether a command leaves more behind than it takes away. */
-    private static boolean adds(Command<?> command) {
-        return switch (command) {
-            case ObjectCommand<?> aboutObjects -> adds(aboutObjects);
-            case UploadCommand<?> aboutUploads -> !(aboutUploads instanceof UploadCommand.AbortUpload);
-            case PartitionCommand.OpenPartition _,
-                    RenewSeals _,
-                    RollBackKeys _,
-                    UpdateSearchIndex _,
-                    SplitCommand.ForkGroup _,
-                    UsageCommand.RecordTraffic _,
-                    RewriteCommand.ReplaceRuns _,
-                    ReplicaCommand.PutReplica _,
-                    TransferCommand.ReceiveRename _,
-                    TransferCommand.ReceiveCompose _,
-                    TransferCommand.ReceiveCopy _,
-                    BucketCommand.CreateBucket _ -> true;
-            case BucketCommand.SetBucketDocument document -> document.content() != null;
-            // The cluster's own figures and an operator's commands are few, and a full store must start.
-            default -> false;
-        };
-    }
-
-    private static boolean adds(ObjectCommand<?> command) {
-        return switch (command) {
-            case ObjectCommand.PutObject _,
-                    ObjectCommand.AppendObject _,
-                    ObjectCommand.ComposeObject _,
-                    ObjectCommand.RenameObject _ -> true;
-            case ObjectCommand.ChangeVersion _,
-                    ObjectCommand.DeleteObject _,
-                    ObjectCommand.DeleteObjects _,
-                    ObjectCommand.PurgePartition _ -> false;
-        };
     }
 }

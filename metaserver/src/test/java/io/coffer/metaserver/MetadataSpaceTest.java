@@ -121,11 +121,11 @@ final class MetadataSpaceTest {
     }
 
     private void assertTaken(Command<?> command) {
-        assertThatCode(() -> space.requireRoomFor(command)).doesNotThrowAnyException();
+        assertThatCode(() -> space.requireRoomFor(command, null)).doesNotThrowAnyException();
     }
 
     private void assertRefused(Command<?> command) {
-        assertThatThrownBy(() -> space.requireRoomFor(command))
+        assertThatThrownBy(() -> space.requireRoomFor(command, null))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.NO_SPACE));
     }

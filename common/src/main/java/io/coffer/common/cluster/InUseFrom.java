@@ -3,7 +3,7 @@ package io.coffer.common.cluster;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.coffer.proto.metadata.ValueMessages;
+import io.coffer.proto.metadata.VersionOptions;
 import java.util.List;
 import java.util.Map;
 
@@ -16,11 +16,11 @@ public final class InUseFrom {
     private InUseFrom() {}
 
     public static int of(FieldDescriptor field) {
-        return Math.max(KnownVersions.FIRST, field.getOptions().getExtension(ValueMessages.sinceVersion));
+        return Math.max(KnownVersions.FIRST, field.getOptions().getExtension(VersionOptions.sinceVersion));
     }
 
     public static int of(EnumValueDescriptor constant) {
-        return Math.max(KnownVersions.FIRST, constant.getOptions().getExtension(ValueMessages.valueSinceVersion));
+        return Math.max(KnownVersions.FIRST, constant.getOptions().getExtension(VersionOptions.valueSinceVersion));
     }
 
     /** Returns the highest version that any populated field of a message requires. */

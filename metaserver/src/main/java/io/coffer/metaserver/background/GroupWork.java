@@ -247,20 +247,28 @@ final class GroupWork {
     }
 
     /**
-     * Moves the leader to where it should be, if that has been so for a while. One without room refuses what others could take: it is moved
-     * at once, and none is moved there.
+     * Moves the leader to where it should be, if that has been so for a while. One without room refuses what others could take, so it is moved
+     * at once. But unless a majority has room, one without must lead, or clients would use up the reserves of the members that the group needs.
      */
     private boolean lead(MetadataGroup group, HostedGroups look, MemberStatus leader, boolean wasMisled)
             throws MetadataUnavailableException, InterruptedException {
         NodeId leading = leader.leader().orElseThrow();
+        long roomy = group.members().stream()
+                .filter(member -> look.isThere(member) && !look.isTight(member))
+                .count();
+        boolean isShort = roomy <= group.members().size() / 2;
+        if (isShort && look.isTight(leading)) {
+            return false;
+        }
         Optional<NodeId> able = group.members().stream()
-                .filter(member ->
-                        isCurrent(look, leader, member) && !look.isTight(member) && !look.isDamaged(member, group.id()))
+                .filter(member -> isCurrent(look, leader, member)
+                        && look.isTight(member) == isShort
+                        && !look.isDamaged(member, group.id()))
                 .findFirst();
         if (able.isEmpty() || able.get().equals(leading)) {
             return false;
         }
-        if (!look.isTight(leading)) {
+        if (!isShort && !look.isTight(leading)) {
             if (!able.get().equals(group.members().getFirst())) {
                 return false;
             }

@@ -48,10 +48,10 @@ final class TransitionJudge {
             key = version.key();
             noncurrent = 0;
         }
-        long since = version.latest() ? version.modifiedMillis() : newerMillis;
+        long since = version.latest() ? version.writtenMillis() : newerMillis;
         int newer = noncurrent;
         noncurrent += version.latest() ? 0 : 1;
-        newerMillis = version.modifiedMillis();
+        newerMillis = version.writtenMillis();
         if (version.deleteMarker() || classes.isEmpty()) {
             return Optional.empty();
         }
@@ -65,7 +65,7 @@ final class TransitionJudge {
                 .mapToInt(StorageClass::coldness)
                 .sum();
         LifecycleRules.Facts facts = new LifecycleRules.Facts(
-                version.key(), version.size(), version.attributes().tags(), version.modifiedMillis());
+                version.key(), version.size(), version.attributes().tags(), version.writtenMillis());
         List<StorageClass> open =
                 hasWindow || version.attributes().lock().forbidsDeletion(nowMillis, false) ? forLocked : classes;
         if (version.attributes().lock().isUnderComplianceHold()) {

@@ -68,7 +68,7 @@ final class VersionJudge {
         }
         // The sender chooses the date of a replica, and must not be able to shorten the life of older versions.
         newerMillis = Math.max(
-                version.modifiedMillis(),
+                version.writtenMillis(),
                 version.provenance().isReplica() ? version.provenance().arrivedMillis() : 0);
     }
 
@@ -105,7 +105,10 @@ final class VersionJudge {
             }
             return;
         }
-        boolean goes = rules.removesNoncurrent(facts(version), newerMillis, noncurrent, nowMillis, day);
+        long since = version.provenance().restoration() == null
+                ? newerMillis
+                : Math.max(newerMillis, version.writtenMillis());
+        boolean goes = rules.removesNoncurrent(facts(version), since, noncurrent, nowMillis, day);
         noncurrent++;
         // The state machine decides about locks; what is locked as far as one sees here isn't worth a command every
         // day.
@@ -139,6 +142,6 @@ final class VersionJudge {
     }
 
     private static Facts facts(ObjectVersion version) {
-        return new Facts(version.key(), version.size(), version.attributes().tags(), version.modifiedMillis());
+        return new Facts(version.key(), version.size(), version.attributes().tags(), version.writtenMillis());
     }
 }

@@ -161,7 +161,7 @@ class WindowRestoreTest extends RestoreFixture {
     private Rollback restoreRollbackThatIs(Rollback.State state, boolean isKnownToPartition) throws Exception {
         switchOn();
         change(new WindowCommand.StartRollback(
-                bucket.id(), new RollbackOrder(moment(), "", false, 0, "", "", false, false)));
+                bucket.id(), new RollbackOrder(moment(), "", false, 0, "", "", false, false, false, false)));
         tellPartition();
         change(new WindowCommand.NoteRollback(
                 bucket.id(),

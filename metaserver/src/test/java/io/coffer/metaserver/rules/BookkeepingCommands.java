@@ -101,7 +101,7 @@ final class BookkeepingCommands {
         all.put(SplitCommand.EndFork.class, () -> new SplitCommand.EndFork(new GroupId(100), true));
         all.put(SplitCommand.DropLeftovers.class, () -> new SplitCommand.DropLeftovers(1000));
         // The partition has no window, so HistoryRulesTest tries a running rollback against a lock.
-        all.put(RollBackKeys.class, () -> new RollBackKeys(PARTITION, 1, 1, TestGroup.OWNER, false, List.of()));
+        all.put(RollBackKeys.class, () -> new RollBackKeys(PARTITION, 1, 1, TestGroup.OWNER, false, List.of(), false));
         return all;
     }
 }

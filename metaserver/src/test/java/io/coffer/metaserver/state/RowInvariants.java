@@ -168,7 +168,8 @@ public final class RowInvariants {
             List<StoredVersion> kept = reader.all(HistoryRows.KEPT, HistoryRows.kept(Keys.bucket(bucket)));
             assertThat(Usage.of(reader, partition.partition().id()))
                     .returns((long) kept.size(), Usage::keptVersions)
-                    .returns(kept.stream().mapToLong(StoredVersion::keptBytes).sum(), Usage::keptBytes);
+                    .returns(
+                            kept.stream().mapToLong(StoredVersion::countedBytes).sum(), Usage::keptBytes);
         });
         each(
                 HistoryRows.KEPT,

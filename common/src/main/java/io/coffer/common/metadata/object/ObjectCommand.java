@@ -25,6 +25,7 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
      * @param etag without quotes
      * @param versioning the bucket's versioning as the gateway read it; a partition that has its own settings uses
      *     those
+     * @param dateMillis the date of the version that a rollback copies; 0 for the present
      */
     record PutObject(
             PartitionRef partition,
@@ -36,8 +37,23 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
             ObjectAttributes attributes,
             Payload payload,
             WriteCondition condition,
-            Versioning versioning)
+            Versioning versioning,
+            long dateMillis)
             implements ObjectCommand<PutReply> {
+        public PutObject(
+                PartitionRef partition,
+                String key,
+                AccountId owner,
+                String etag,
+                long size,
+                @Nullable StoredChecksum checksum,
+                ObjectAttributes attributes,
+                Payload payload,
+                WriteCondition condition,
+                Versioning versioning) {
+            this(partition, key, owner, etag, size, checksum, attributes, payload, condition, versioning, 0);
+        }
+
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             CommandMessages.PutObject.Builder m = CommandMessages.PutObject.newBuilder()
@@ -49,7 +65,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     .setAttributes(attributes.toMessage())
                     .setPayload(payload.toMessage())
                     .setCondition(condition.toMessage())
-                    .setVersioning(versioning.toMessage());
+                    .setVersioning(versioning.toMessage())
+                    .setDateMillis(dateMillis);
             if (checksum != null) {
                 m.setChecksum(checksum.toMessage());
             }
@@ -67,7 +84,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     ObjectAttributes.fromMessage(m.getAttributes()),
                     Payload.fromMessage(m.getPayload()),
                     WriteCondition.fromMessage(m.getCondition()),
-                    Versioning.fromMessage(m.getVersioning()));
+                    Versioning.fromMessage(m.getVersioning()),
+                    m.getDateMillis());
         }
     }
 

@@ -6,6 +6,7 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.proto.metadata.ReplyMessages;
 import io.coffer.proto.metadata.ValueMessages;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param nullVersion whether S3 shows its version id as {@code null}
  * @param etag without quotes: 32 hex digits, or those with {@code -N} for N parts; empty for a delete marker
  * @param size bytes
- * @param modifiedMillis since 1970
+ * @param modifiedMillis the date that clients see, since 1970
  * @param parts number of parts it was assembled from; 0 when it was not
  * @param checksum null when the client gave none and none was made
  * @param pieces the number of pieces from appends or composition; 0 for any other version, and in listings
@@ -34,6 +35,18 @@ public record ObjectVersion(
         ObjectAttributes attributes,
         int pieces,
         Provenance provenance) {
+    public VersionDate date() {
+        return new VersionDate(modifiedMillis, provenance.restoration());
+    }
+
+    /** The time from which its age counts. That of a restored version is the rollback's. */
+    public long writtenMillis() {
+        Restoration restoration = provenance.restoration();
+        return restoration == null
+                ? modifiedMillis
+                : TimeUnit.MICROSECONDS.toMillis(Math.max(version.sequence(), restoration.micros()));
+    }
+
     public ObjectVersion withContent(int otherParts, @Nullable StoredChecksum otherChecksum) {
         return new ObjectVersion(
                 key,

@@ -5,16 +5,18 @@ import io.coffer.common.id.VersionId;
 import io.coffer.proto.metadata.ProvenanceMessages;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a version that replication and adoption keep. It is {@link #NONE} in buckets that use neither.
+ * The part of a version that replication, adoption and rollbacks keep. It is {@link #NONE} in buckets that use none of them.
  *
  * @param arrivedMillis the time at which it came from another store; 0 if it was made here
  * @param foreignId its id in a store with other ids, or the name of its entry in an adopted store; empty for none
  * @param absent whether its bytes are still in the store that its bucket adopts
  * @param revision the number of changes that clients of this cluster, or a MinIO, have made to its tags, lock and ACL, and of those that this cluster passes on
+ * @param restoration null unless a rollback has restored it with its date
  */
 public record Provenance(
         Source source,
@@ -23,7 +25,8 @@ public record Provenance(
         boolean absent,
         int revision,
         Stamps stamps,
-        List<Receipt> receipts) {
+        List<Receipt> receipts,
+        @Nullable Restoration restoration) {
     public static final Provenance NONE = of(Source.CLIENT, "");
 
     /** The maker of a version. The constants have the names of those in the message. */
@@ -104,7 +107,7 @@ public record Provenance(
     }
 
     public static Provenance of(Source source, String foreignId) {
-        return new Provenance(source, 0, foreignId, false, 0, Stamps.NONE, List.of());
+        return new Provenance(source, 0, foreignId, false, 0, Stamps.NONE, List.of(), null);
     }
 
     /** The id of a version with this provenance. */
@@ -128,29 +131,43 @@ public record Provenance(
         List<Receipt> all = Stream.concat(
                         receipts.stream().filter(one -> one.destination() != receipt.destination()), Stream.of(receipt))
                 .toList();
-        return new Provenance(source, arrivedMillis, foreignId, absent, revision, stamps, all);
+        return new Provenance(source, arrivedMillis, foreignId, absent, revision, stamps, all, restoration);
     }
 
     public Provenance with(Stamps now) {
-        return new Provenance(source, arrivedMillis, foreignId, absent, revision, now, receipts);
+        return new Provenance(source, arrivedMillis, foreignId, absent, revision, now, receipts, restoration);
+    }
+
+    public Provenance restored(@Nullable Restoration now) {
+        return new Provenance(source, arrivedMillis, foreignId, absent, revision, stamps, receipts, now);
+    }
+
+    /** As a changed version of this cluster's own, which all destinations are owed. */
+    public Provenance asOwn() {
+        return new Provenance(Source.CLIENT, 0, foreignId, absent, revision + 1, stamps, List.of(), restoration);
+    }
+
+    /** The date of a version with this provenance. */
+    public long dateMillis(long sequence) {
+        return restoration == null ? TimeUnit.MICROSECONDS.toMillis(sequence) : restoration.dateMillis();
     }
 
     public Provenance withAbsent(boolean now) {
-        return new Provenance(source, arrivedMillis, foreignId, now, revision, stamps, receipts);
+        return new Provenance(source, arrivedMillis, foreignId, now, revision, stamps, receipts, restoration);
     }
 
     /** After a change by a client. */
     public Provenance revised() {
-        return new Provenance(source, arrivedMillis, foreignId, absent, revision + 1, stamps, receipts);
+        return new Provenance(source, arrivedMillis, foreignId, absent, revision + 1, stamps, receipts, restoration);
     }
 
     /** As a new version of this cluster, without the other cluster's records of it. */
     public Provenance arrivedAt(long millis) {
-        return new Provenance(source, millis, foreignId, absent, 0, stamps, List.of());
+        return new Provenance(source, millis, foreignId, absent, 0, stamps, List.of(), restoration);
     }
 
     public ProvenanceMessages.Provenance toMessage() {
-        return ProvenanceMessages.Provenance.newBuilder()
+        ProvenanceMessages.Provenance.Builder m = ProvenanceMessages.Provenance.newBuilder()
                 .setSource(ProvenanceMessages.VersionSource.valueOf(source.name()))
                 .setArrivedMillis(arrivedMillis)
                 .setForeignId(foreignId)
@@ -159,8 +176,8 @@ public record Provenance(
                 .setTagsStamp(stamps.tags())
                 .setHoldStamp(stamps.hold())
                 .setAclStamp(stamps.acl())
-                .addAllReceipts(Messages.map(receipts, Receipt::toMessage))
-                .build();
+                .addAllReceipts(Messages.map(receipts, Receipt::toMessage));
+        return (restoration == null ? m : m.setRestoration(restoration.toMessage())).build();
     }
 
     public static Provenance fromMessage(ProvenanceMessages.Provenance m) {
@@ -171,6 +188,7 @@ public record Provenance(
                 m.getAbsent(),
                 m.getRevision(),
                 new Stamps(m.getTagsStamp(), m.getHoldStamp(), m.getAclStamp()),
-                Messages.map(m.getReceiptsList(), Receipt::fromMessage));
+                Messages.map(m.getReceiptsList(), Receipt::fromMessage),
+                m.hasRestoration() ? Restoration.fromMessage(m.getRestoration()) : null);
     }
 }

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.bucket.PartitionRef;
 
 /** Reads the history that a recovery window has recorded in a partition, which may be closed. These queries need version 7 of the cluster. */
 public sealed interface HistoryQuery<R extends Reply> extends BucketGroupQuery<R> {
+    /** A reference with the epoch 0 means the partition in any epoch. */
     record GetHistory(PartitionRef partition) implements HistoryQuery<HistoryReply> {}
 
     /**
@@ -14,8 +15,10 @@ public sealed interface HistoryQuery<R extends Reply> extends BucketGroupQuery<R
      * @param oneKey whether the prefix is a whole key, and no longer key is meant
      * @param startKey {@link DifferencesPage#nextKey}, which stays valid after a split; empty to begin
      * @param below {@link DifferencesPage#below}; 0 to begin
+     * @param keepsDates whether an object with another date differs
      */
-    record FindDifferences(PartitionRef partition, String prefix, boolean oneKey, String startKey, long below)
+    record FindDifferences(
+            PartitionRef partition, String prefix, boolean oneKey, String startKey, long below, boolean keepsDates)
             implements HistoryQuery<DifferencesPage> {}
 
     /**

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.Reply;
  * @param rollbackMicros a moment just before the first change of its last rollback; 0 for none
  * @param openUntilMicros the moment before the deletion of its bucket reached it; {@link Long#MAX_VALUE} while it is open
  * @param lastClosedMicros the time of its last closing, even if it is open again; 0 for never
+ * @param rollsBack whether a rollback in place is running
  */
 public record HistoryReply(
         long earliestMicros,
@@ -18,5 +19,10 @@ public record HistoryReply(
         long keptVersions,
         long keptBytes,
         long openUntilMicros,
-        long lastClosedMicros)
-        implements Reply {}
+        long lastClosedMicros,
+        boolean rollsBack)
+        implements Reply {
+    public boolean hasWindow() {
+        return earliestMicros != Long.MAX_VALUE;
+    }
+}

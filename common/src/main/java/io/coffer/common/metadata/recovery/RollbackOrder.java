@@ -11,6 +11,8 @@ import io.coffer.proto.metadata.RecoveryMessages;
  * @param author the identity whose permissions it needs, as in {@code docs/internals/formats/authors.md}; empty for a full operator
  * @param disablesLifecycle whether it first disables the lifecycle rules that would delete its keys
  * @param undeletes whether each partition goes back only to its own closing, because it has accepted writes until then
+ * @param keepsDates whether restored objects keep their dates. It needs version 8 of the cluster, as does the next
+ * @param blocksPublicAccess whether the bucket gets a full public-access block as the rollback starts
  */
 public record RollbackOrder(
         long momentMicros,
@@ -20,7 +22,9 @@ public record RollbackOrder(
         String intoName,
         String author,
         boolean disablesLifecycle,
-        boolean undeletes) {
+        boolean undeletes,
+        boolean keepsDates,
+        boolean blocksPublicAccess) {
     public boolean isInPlace() {
         return intoName.isEmpty();
     }
@@ -38,7 +42,9 @@ public record RollbackOrder(
                 target.qualifiedName(),
                 author,
                 disablesLifecycle,
-                undeletes);
+                undeletes,
+                keepsDates,
+                blocksPublicAccess);
     }
 
     public RecoveryMessages.RollbackOrder toMessage() {
@@ -51,6 +57,8 @@ public record RollbackOrder(
                 .setAuthor(author)
                 .setDisablesLifecycle(disablesLifecycle)
                 .setUndeletes(undeletes)
+                .setKeepsDates(keepsDates)
+                .setBlocksPublicAccess(blocksPublicAccess)
                 .build();
     }
 
@@ -63,6 +71,8 @@ public record RollbackOrder(
                 m.getIntoName(),
                 m.getAuthor(),
                 m.getDisablesLifecycle(),
-                m.getUndeletes());
+                m.getUndeletes(),
+                m.getKeepsDates(),
+                m.getBlocksPublicAccess());
     }
 }

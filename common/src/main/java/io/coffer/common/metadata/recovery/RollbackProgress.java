@@ -19,7 +19,7 @@ public record RollbackProgress(
     /** The number of changes that were not made for one reason, and the first of their keys. */
     public record LeftKeys(long count, List<String> examples) {
         public static final LeftKeys NONE = new LeftKeys(0, List.of());
-        private static final int MAX_EXAMPLES = 5;
+        private static final int MAX_EXAMPLES = 100;
 
         public LeftKeys {
             examples = List.copyOf(examples);

@@ -16,7 +16,6 @@ import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.ReplicaMessages;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The commands of replication and adoption. They need version 6 of the cluster. */
@@ -53,7 +52,7 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
                     version.owner(),
                     version.etag(),
                     version.size(),
-                    TimeUnit.MICROSECONDS.toMillis(sequence),
+                    version.provenance().dateMillis(sequence),
                     version.parts(),
                     version.checksum(),
                     version.attributes(),
@@ -99,7 +98,7 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
                             IdCodec.account(m.getOwner()),
                             m.getEtag(),
                             m.getSize(),
-                            TimeUnit.MICROSECONDS.toMillis(m.getVersion()),
+                            provenance.dateMillis(m.getVersion()),
                             m.getParts(),
                             m.hasChecksum() ? StoredChecksum.fromMessage(m.getChecksum()) : null,
                             ObjectAttributes.fromMessage(m.getAttributes()),

@@ -138,7 +138,7 @@ public final class ReplicationDestination {
 
     private static long madeMillis(ObjectVersion version) {
         return version.provenance().arrivedMillis() == 0
-                ? version.modifiedMillis()
+                ? version.writtenMillis()
                 : version.provenance().arrivedMillis();
     }
 

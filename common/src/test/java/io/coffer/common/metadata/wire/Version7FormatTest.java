@@ -124,7 +124,8 @@ final class Version7FormatTest {
                 new TierCommand.KeepCopy(new ExtentId(1, 2), null, 3, new ExtentId(4, 5)),
                 new WindowCommand.SetWindow(BUCKET, 1, true),
                 new WindowCommand.PurgeWindow(BUCKET, 1),
-                new WindowCommand.StartRollback(BUCKET, new RollbackOrder(1, "", false, 0, "", "", false, true)),
+                new WindowCommand.StartRollback(
+                        BUCKET, new RollbackOrder(1, "", false, 0, "", "", false, true, false, false)),
                 new WindowCommand.NoteRollback(BUCKET, 1, 2, Rollback.State.DONE, RollbackProgress.NONE, ""),
                 new WindowCommand.NoteRollback(BUCKET, 1, 2, Rollback.State.CANCELLED, RollbackProgress.NONE, ""));
 
@@ -152,7 +153,7 @@ final class Version7FormatTest {
         List<Query<?>> queries = List.of(
                 new WindowQuery.ListWindows(1),
                 new HistoryQuery.GetHistory(PARTITION),
-                new HistoryQuery.FindDifferences(PARTITION, "p", true, "s", 1),
+                new HistoryQuery.FindDifferences(PARTITION, "p", true, "s", 1, false),
                 new HistoryQuery.ReadActivity(PARTITION, 1, 2, 3));
 
         assertThat(hex(queries, MetadataCodec::encode, MetadataCodec::decode)).isEqualTo("""
@@ -169,7 +170,7 @@ final class Version7FormatTest {
         WindowState shrinking = WindowState.NONE.withShortening(new WindowState.Shortening(1, 2));
         List<Reply> replies = List.of(
                 new WindowsReply(List.of(new WindowsReply.BucketWindow(bucket, shrinking)), 1, 2, 3),
-                new HistoryReply(1, 2, 3, 4, 5, 6, 7),
+                new HistoryReply(1, 2, 3, 4, 5, 6, 7, false),
                 new DifferencesPage(
                         List.of(
                                 new KeyDifference("a", KeyDifference.Kind.ADDED, 1, 2),

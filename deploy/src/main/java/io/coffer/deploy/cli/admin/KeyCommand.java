@@ -12,6 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin key}. */
 @Command(name = "key", description = "Access keys.", synopsisSubcommandLabel = "COMMAND")
@@ -37,7 +38,10 @@ final class KeyCommand extends Noun {
                         "Limits the key to read, write, write-no-delete (which can still overwrite), restic, veeam, proxmox or rclone.")
         private @Nullable String purpose;
 
-        @Option(names = "--bucket", paramLabel = "NAME", description = "A bucket for --purpose. Repeat it for more.")
+        @Option(
+                names = "--bucket",
+                paramLabel = "NAME",
+                description = "A bucket or a view for --purpose. Repeat it for more.")
         private @Nullable List<String> buckets;
 
         @Option(
@@ -108,6 +112,12 @@ final class KeyCommand extends Noun {
                 client.tell("DELETE", "keys", made.path("accessKey").asString(""));
                 throw new AdminFailure(
                         "this gateway is too old for --purpose, so the key was deleted again: upgrade it, or use --policy");
+            }
+            if (made.has("warning")) {
+                admin.warn(made.path("warning").asString(""));
+                if (!admin.printsJson()) {
+                    ((ObjectNode) made).remove("warning");
+                }
             }
             admin.print(made);
         }

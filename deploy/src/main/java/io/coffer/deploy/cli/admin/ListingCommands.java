@@ -41,7 +41,13 @@ final class ListingCommands {
     @Command(
             name = "bucket",
             description = "Buckets of all accounts.",
-            subcommands = {WindowCommand.class, TimelineCommand.class, ViewCommand.class, RollbackCommand.class})
+            subcommands = {
+                WindowCommand.class,
+                TimelineCommand.class,
+                ViewCommand.class,
+                RollbackCommand.class,
+                UndeleteCommand.class
+            })
     static final class Buckets extends Listing {
         private static final Duration POLL = Duration.ofMillis(500);
 
@@ -138,17 +144,6 @@ final class ListingCommands {
         @Command(name = "deleted", description = "List the deleted buckets that recovery windows keep.")
         int deleted() throws AdminFailure {
             return list("deleted-buckets", List.of("bucket", "owner", "created", "deleted", "keptUntil"));
-        }
-
-        @Command(
-                name = "undelete",
-                description =
-                        "Bring a deleted bucket back with its settings, and with the objects that it had just before the deletion.")
-        int undelete(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure, InterruptedException {
-            try (AdminClient client = admin.client()) {
-                return new RollbackWatch(admin, client)
-                        .report(client.post(Map.of(), "buckets", bucket, "undelete"), true);
-            }
         }
 
         @Command(

@@ -82,10 +82,40 @@ final class RollbackWatch {
         admin.print("  Changes made: " + text(status, "changes") + ", with " + text(status, "restoredBytes"));
         printLeft(status, "overtaken", "Overtaken by the writes of clients");
         printLeft(status, "failed", "Failed");
+        if (!isRunning(status)) {
+            printAdvice(status);
+        }
         if (!isRunning(status) && !text(status, "undoTo").isEmpty()) {
             admin.print("To undo its changes to objects, and all later ones:\n  coffer admin bucket rollback "
                     + text(status, "exactName") + " --to " + text(status, "undoTo") + option(status, "prefix")
                     + option(status, "key"));
+        }
+    }
+
+    private void printAdvice(JsonNode status) {
+        String into = text(status, "into");
+        if (status.path("failed").asLong(0) > 0) {
+            admin.print(
+                    "The failed keys were left as they are, because their old bytes cannot be read or a lock forbids the change."
+                            + " 'coffer admin verify " + text(status, "bucket")
+                            + "' names lost versions. If disks are away, roll back again when they have returned.");
+        }
+        if (status.path("disablesLifecycle").asBoolean(false)) {
+            admin.print("Lifecycle rules were disabled. Check the bucket's rules, and enable your own again.");
+        }
+        if (status.path("blocksPublicAccess").asBoolean(false)) {
+            admin.print(
+                    "Public access was blocked. Check the bucket's policy and ACL before you remove its public-access block.");
+        }
+        if (!text(status, "warning").isEmpty()) {
+            admin.print(text(status, "warning") + " 'coffer admin verify "
+                    + (into.isEmpty() ? text(status, "bucket") : into) + "' reads them.");
+        }
+        if (into.isEmpty()
+                && status.path("keepsDates").asBoolean(false)
+                && status.path("restoredBytes").asLong(0) > 0) {
+            admin.print(
+                    "The objects have their earlier dates. If a program mirrors the bucket by dates alone, roll back again with --new-dates.");
         }
     }
 

@@ -23,6 +23,7 @@ import io.coffer.gateway.core.policy.FactorFacts;
 import io.coffer.gateway.core.policy.GivenFacts;
 import io.coffer.gateway.core.policy.PolicyFacts;
 import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.policy.ViewFacts;
 import io.coffer.gateway.core.sender.Identity;
 import java.time.Instant;
 import java.util.List;
@@ -190,7 +191,7 @@ final class RequestFacts implements PolicyFacts {
             case AWS_REFERER -> header("Referer");
             case AWS_REQUESTED_REGION -> region();
             // The rest is about the sender, or belongs to services that aren't here.
-            default -> principal().values(key).stream().findFirst().orElse(null);
+            default -> otherValues(key).stream().findFirst().orElse(null);
         };
     }
 
@@ -205,7 +206,14 @@ final class RequestFacts implements PolicyFacts {
         if (key.name() == ConditionKey.Name.S3_ENCRYPTION_KEY) {
             return encryption.keyNames();
         }
-        return key.name() == ConditionKey.Name.OTHER ? principal().values(key) : PolicyFacts.super.values(key);
+        return key.name() == ConditionKey.Name.OTHER ? otherValues(key) : PolicyFacts.super.values(key);
+    }
+
+    private List<String> otherValues(ConditionKey key) {
+        if (key.equals(ViewFacts.KEY)) {
+            return bucket != null && bucket.isView() ? List.of(bucket.name()) : List.of();
+        }
+        return principal().values(key);
     }
 
     @Override

@@ -135,7 +135,7 @@ final class LargeObjects {
         Headers.Builder headers = ObjectHeaders.ofRead(call, version, ObjectHeaders.type(version))
                 .add("Etag", '"' + content.etag() + '"');
         ReadConditions.Outcome outcome =
-                ReadConditions.of(call.headers()).check(content.etag(), version.modifiedMillis(), call.nowMillis);
+                ReadConditions.of(call.headers()).check(content.etag(), version.date(), call.nowMillis);
         if (outcome instanceof ReadConditions.Outcome.Failed) {
             throw new RequestException(RequestError.PRECONDITION_FAILED);
         }
@@ -148,7 +148,7 @@ final class LargeObjects {
             return;
         }
         Optional<Span> range = Span.of(call.header("Range"), content.size())
-                .filter(_ -> ReadConditions.isRangeCurrent(call.headers(), content.etag(), version.modifiedMillis()));
+                .filter(_ -> ReadConditions.isRangeCurrent(call.headers(), content.etag(), version.date()));
         Span span = range.orElse(new Span(0, content.size()));
         if (range.isPresent()) {
             if (span.length() == 0) {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.core.header;
 
+import io.coffer.common.metadata.object.VersionDate;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -12,10 +13,10 @@ public record ByteRange(long offset, long length) {
      *
      * @param etag without quotes
      */
-    public static @Nullable ByteRange askedFor(Headers request, long size, String etag, long modifiedMillis)
+    public static @Nullable ByteRange askedFor(Headers request, long size, String etag, VersionDate modified)
             throws RequestException {
         String header = request.first("Range");
-        if (header == null || !ReadConditions.isRangeCurrent(request, etag, modifiedMillis)) {
+        if (header == null || !ReadConditions.isRangeCurrent(request, etag, modified)) {
             return null;
         }
         ByteRange range = switch (RequestedRange.parse(header).orElse(null)) {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.core.header;
 
+import io.coffer.common.metadata.object.VersionDate;
 import io.coffer.gateway.core.http.Headers;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -52,14 +53,14 @@ public record ReadConditions(
     }
 
     /** Whether {@code If-Range}, if there is one, names this version, so that the range is of what the client has. */
-    public static boolean isRangeCurrent(Headers headers, String etag, long modifiedMillis) {
+    public static boolean isRangeCurrent(Headers headers, String etag, VersionDate modified) {
         String validator = headers.first("If-Range");
         if (validator == null) {
             return true;
         }
         OptionalLong date = HttpDate.parse(validator);
         return date.isPresent()
-                ? date.getAsLong() == Math.floorDiv(modifiedMillis, MILLIS_PER_SECOND)
+                ? modified.identifies(date.getAsLong())
                 : EntityTags.parse(validator).matchesStrongly(etag);
     }
 
@@ -77,13 +78,12 @@ public record ReadConditions(
      * @param etag without quotes
      * @param nowMillis the gateway's time
      */
-    public Outcome check(String etag, long modifiedMillis, long nowMillis) {
-        long modified = Math.floorDiv(modifiedMillis, MILLIS_PER_SECOND);
+    public Outcome check(String etag, VersionDate modified, long nowMillis) {
         if (ifMatch != null) {
             if (!ifMatch.matchesStrongly(etag)) {
                 return new Outcome.Failed(prefix + "If-Match");
             }
-        } else if (ifUnmodifiedSince.isPresent() && modified > ifUnmodifiedSince.getAsLong()) {
+        } else if (ifUnmodifiedSince.isPresent() && !modified.isUnmodifiedSince(ifUnmodifiedSince.getAsLong())) {
             return new Outcome.Failed(prefix + "If-Unmodified-Since");
         }
         if (ifNoneMatch != null) {
@@ -91,8 +91,9 @@ public record ReadConditions(
                 return new Outcome.NotModified(prefix + "If-None-Match");
             }
         } else if (ifModifiedSince.isPresent()
-                && modified <= ifModifiedSince.getAsLong()
-                && ifModifiedSince.getAsLong() <= Math.max(modified, Math.floorDiv(nowMillis, MILLIS_PER_SECOND))) {
+                && !modified.isModifiedSince(ifModifiedSince.getAsLong())
+                && ifModifiedSince.getAsLong()
+                        <= Math.max(modified.seconds(), Math.floorDiv(nowMillis, MILLIS_PER_SECOND))) {
             return new Outcome.NotModified(prefix + "If-Modified-Since");
         }
         return Outcome.HOLDS;

@@ -81,7 +81,7 @@ public final class ObjectServer {
         if (terms.status() == Terms.OK) {
             response.addAll(found.validators());
             terms.caching().write(version.attributes().headers(), response);
-            switch (ReadConditions.of(request).check(version.etag(), version.modifiedMillis(), visit.nowMillis())) {
+            switch (ReadConditions.of(request).check(version.etag(), version.date(), visit.nowMillis())) {
                 case ReadConditions.Outcome.Holds() -> {}
                 case ReadConditions.Outcome.NotModified _ -> {
                     return S3Response.empty(NOT_MODIFIED, response.build());
@@ -90,7 +90,7 @@ public final class ObjectServer {
                     throw new RequestException(RequestError.PRECONDITION_FAILED).with("Condition", condition);
             }
             response.add("Accept-Ranges", "bytes");
-            part = ByteRange.askedFor(request, version.size(), version.etag(), version.modifiedMillis());
+            part = ByteRange.askedFor(request, version.size(), version.etag(), version.date());
         } else {
             terms.caching().write(Map.of(), response);
         }

@@ -154,7 +154,7 @@ final class ReportRows {
                                 version.key(),
                                 version.size(),
                                 version.attributes().tags(),
-                                version.modifiedMillis()),
+                                version.writtenMillis()),
                         LifecycleDay.REAL);
         return due == null ? "" : time(due.millis());
     }

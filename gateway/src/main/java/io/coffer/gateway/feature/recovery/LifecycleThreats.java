@@ -10,36 +10,51 @@ import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.recovery.RollbackOrder;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.ObjectService;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
 /** Finds and disables the lifecycle rules that would delete the keys of a rollback again. Thread-safe; blocks. */
-public final class LifecycleThreats {
+final class LifecycleThreats {
     private final BucketService buckets;
+    private final ObjectService objects;
 
-    public LifecycleThreats(BucketService buckets) {
+    LifecycleThreats(BucketService buckets, ObjectService objects) {
         this.buckets = buckets;
+        this.objects = objects;
     }
 
-    /** Returns the ids of the rules. */
-    public List<String> find(Bucket bucket, String prefix, boolean oneKey) throws RefusedException, RequestException {
+    /** Returns the ids of the rules. An undeletion spares those that cover none of the returning keys, because it restores the settings. */
+    List<String> find(Bucket bucket, RollbackOrder order) throws RefusedException, RequestException {
         BucketDocumentReply stored = buckets.stored(bucket, DocumentKind.LIFECYCLE);
-        return stored == null
-                ? List.of()
-                : LifecycleCodec.decode(stored.content()).rules().stream()
-                        .filter(rule -> deletes(rule, prefix, oneKey))
-                        .map(LifecycleRule::id)
-                        .toList();
+        List<String> ids = new ArrayList<>();
+        for (LifecycleRule rule : stored == null
+                ? List.<LifecycleRule>of()
+                : LifecycleCodec.decode(stored.content()).rules()) {
+            if (deletes(rule, order.prefix(), order.oneKey())
+                    && (!order.undeletes() || coversAnyKey(rule, bucket.at(order.momentMicros())))) {
+                ids.add(rule.id());
+            }
+        }
+        return ids;
     }
 
-    void disable(Bucket bucket, RollbackOrder order) throws RequestException {
+    private boolean coversAnyKey(LifecycleRule rule, Bucket past) throws RequestException {
+        return !objects.versions()
+                .list(past, Objects.requireNonNullElse(rule.filter().prefix(), ""), "", 0, 1)
+                .isEmpty();
+    }
+
+    void disable(Bucket bucket, RollbackOrder order) throws RefusedException, RequestException {
+        List<String> ids = find(bucket, order);
         buckets.change(bucket, DocumentKind.LIFECYCLE, stored -> {
             if (stored == null) {
                 return null;
             }
             LifecycleRules before = LifecycleCodec.decode(stored);
             List<LifecycleRule> rules = before.rules().stream()
-                    .map(rule -> deletes(rule, order.prefix(), order.oneKey()) ? rule.disabled() : rule)
+                    .map(rule -> ids.contains(rule.id()) ? rule.disabled() : rule)
                     .toList();
             return LifecycleCodec.encode(new LifecycleRules(rules, before.minimumVaries()));
         });

@@ -104,6 +104,7 @@ final class RollbackJob implements Step {
         if (outcome.equals(new Rollbacks.Outcome(rollback.state(), rollback.progress(), rollback.problem()))) {
             return false;
         }
+        windows.voidGrants(now.bucket(), rollback.order(), outcome.state() != Rollback.State.RUNNING);
         try {
             windows.change(new WindowCommand.NoteRollback(
                     bucket, rollback.id(), rollback.step(), outcome.state(), outcome.progress(), outcome.problem()));

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.recovery;
 
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.job.Job;
 import io.coffer.common.metadata.Query;
@@ -29,17 +30,25 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Finds the changes of rollbacks, and makes them a page at a time. Any step may be repeated, also by two gateways at once. Thread-safe; blocks. */
 public final class Rollbacks {
-    private static final int COPIES_PER_STEP = 100;
+    private static final int COPIES_PER_STEP = 250;
     private static final long COPIED_BYTES_PER_STEP = 256L << 20;
+
+    /** The objects that a step checks or copies side by side. */
+    private static final int THREADS = 16;
 
     private final RecoveryWindows windows;
     private final BucketService buckets;
     private final ObjectService objects;
     private final WorkRights rights;
     private final SealRenewals seals;
+    private final LostBytes losses;
 
     /** @param problem the reason why the rollback waits or has failed, which names no key; empty for none */
     record Outcome(State state, RollbackProgress progress, String problem) {
@@ -53,12 +62,14 @@ public final class Rollbacks {
             BucketService buckets,
             ObjectService objects,
             WorkRights rights,
-            SealRenewals seals) {
+            SealRenewals seals,
+            LostBytes losses) {
         this.windows = windows;
         this.buckets = buckets;
         this.objects = objects;
         this.rights = rights;
         this.seals = seals;
+        this.losses = losses;
     }
 
     public Job job(GatewayShare.Source share) {
@@ -71,6 +82,22 @@ public final class Rollbacks {
         return order.isInPlace()
                 ? windows.differences(bucket, order, key, below)
                 : pastObjects(bucket, order, key, Query.MAX_PAGE);
+    }
+
+    /** Whether a key has the order's name or prefix, either now or at its moment. */
+    public boolean matchesAnyKey(Bucket bucket, RollbackOrder order) throws RefusedException, RequestException {
+        return (bucket.state() == Bucket.State.ACTIVE && hasKey(bucket, order.prefix(), order.oneKey()))
+                || hasKey(windows.pastOf(bucket, order, order.prefix()), order.prefix(), order.oneKey());
+    }
+
+    private boolean hasKey(Bucket bucket, String prefix, boolean oneKey) throws RequestException {
+        return objects.versions().list(bucket, prefix, "", 0, 1).stream()
+                .anyMatch(version -> !oneKey || version.key().equals(prefix));
+    }
+
+    /** The ids of the lifecycle rules that an order would disable if it disabled any. */
+    public List<String> threats(Bucket bucket, RollbackOrder order) throws RefusedException, RequestException {
+        return new LifecycleThreats(buckets, objects).find(bucket, order);
     }
 
     private DifferencesPage pastObjects(Bucket bucket, RollbackOrder order, String after, int limit)
@@ -97,7 +124,7 @@ public final class Rollbacks {
         RollbackOrder order = rollback.order();
         RollbackProgress progress = rollback.progress();
         if (!order.isInPlace()) {
-            return copy(bucket, order, progress);
+            return copy(bucket, rollback);
         }
         if (bucket.state() == Bucket.State.DELETING) {
             return new Outcome(State.RUNNING, progress, "The deletion of the bucket has not ended yet.");
@@ -119,68 +146,90 @@ public final class Rollbacks {
                                 one.key(),
                                 null))
                         .toList());
-        return Outcome.of(
-                windows.rollBack(bucket, rollback, page.differences()).at(page.nextKey(), page.below()),
-                page.nextKey().isEmpty());
+        Set<KeyDifference> lost = lost(bucket, rollback, page.differences());
+        RollbackProgress after = windows.rollBack(
+                bucket,
+                rollback,
+                page.differences().stream().filter(one -> !lost.contains(one)).toList());
+        for (KeyDifference one : page.differences()) {
+            after = lost.contains(one) ? after.plusFailed(one.key()) : after;
+        }
+        return Outcome.of(after.at(page.nextKey(), page.below()), page.nextKey().isEmpty());
+    }
+
+    /** @param changes those of one partition */
+    private Set<KeyDifference> lost(Bucket bucket, Rollback rollback, List<KeyDifference> changes)
+            throws RefusedException, RequestException, IOException {
+        Set<KeyDifference> lost = ConcurrentHashMap.newKeySet();
+        if (!changes.isEmpty()) {
+            LostBytes.Search search = losses.begin(
+                    rollback,
+                    windows.pastOf(bucket, rollback.order(), changes.getFirst().key()));
+            sideBySide(changes, one -> {
+                if (search.isKnownLoss(one)) {
+                    lost.add(one);
+                }
+            });
+        }
+        return lost;
     }
 
     private RollbackProgress prepare(Bucket found, RollbackOrder order) throws RefusedException, RequestException {
         require(found, order, List.of());
         Bucket bucket = found.isLive() ? found : windows.change(new WindowCommand.UndeleteBucket(found.id()));
         if (order.disablesLifecycle()) {
-            new LifecycleThreats(buckets).disable(bucket, order);
+            new LifecycleThreats(buckets, objects).disable(bucket, order);
         }
         return RollbackProgress.readyAt(windows.history(bucket).rollbackMicros());
     }
 
-    private Outcome copy(Bucket bucket, RollbackOrder order, RollbackProgress before)
-            throws RefusedException, RequestException, IOException {
+    private Outcome copy(Bucket bucket, Rollback rollback) throws RefusedException, RequestException, IOException {
+        RollbackOrder order = rollback.order();
+        RollbackProgress progress = rollback.progress();
         Bucket target = buckets.find(new BucketId(order.into())).orElse(null);
         if (target == null) {
             return new Outcome(
-                    State.FAILED, before, "The bucket " + order.intoName() + " was deleted during the rollback.");
+                    State.FAILED, progress, "The bucket " + order.intoName() + " was deleted during the rollback.");
         }
         Bucket past = bucket.at(order.momentMicros());
-        DifferencesPage page = pastObjects(bucket, order, before.key(), COPIES_PER_STEP);
-        RollbackProgress progress = before;
-        for (KeyDifference one : page.differences()) {
-            if (progress.bytes() - before.bytes() >= COPIED_BYTES_PER_STEP) {
-                return Outcome.of(progress, false);
-            }
+        DifferencesPage page = pastObjects(bucket, order, progress.key(), COPIES_PER_STEP);
+        List<KeyDifference> taken = firstBytes(page.differences());
+        RollbackCopies copies = new RollbackCopies(objects, seals, losses.begin(rollback, past), order, past, target);
+        Map<KeyDifference, RollbackCopies.Result> results = new ConcurrentHashMap<>();
+        sideBySide(taken, one -> {
             ObjectVersion version = objects.lookup().require(past, one.key(), VersionSelector.LATEST);
-            Map<String, String> tags = version.attributes().tags();
-            require(
-                    bucket,
-                    order,
-                    List.of(
-                            new Need.Download(bucket),
-                            new Need.Read(bucket, "s3:GetObject", one.key(), tags),
-                            new Need.Write(target, "s3:PutObject", one.key(), tags)));
-            progress = copyObject(past, version, target, progress).at(one.key(), 0);
+            require(bucket, order, copies.needs(bucket, version));
+            results.put(one, copies.copy(one, version));
+        });
+        for (KeyDifference one : taken) {
+            progress = Objects.requireNonNull(results.get(one))
+                    .addTo(progress, one)
+                    .at(one.key(), 0);
         }
-        return Outcome.of(progress, page.nextKey().isEmpty());
+        return Outcome.of(
+                progress,
+                page.nextKey().isEmpty() && taken.size() == page.differences().size());
     }
 
-    /** Only an object that cannot be read by trying again counts as failed. */
-    private RollbackProgress copyObject(Bucket past, ObjectVersion version, Bucket target, RollbackProgress progress)
+    /** A step has work for every thread, and beyond that a bounded number of bytes. */
+    private static List<KeyDifference> firstBytes(List<KeyDifference> objects) {
+        int count = 0;
+        for (long bytes = 0; count < objects.size() && (count < THREADS || bytes < COPIED_BYTES_PER_STEP); count++) {
+            bytes += objects.get(count).size();
+        }
+        return objects.subList(0, count);
+    }
+
+    private static void sideBySide(List<KeyDifference> changes, Parallel.Action<KeyDifference, Exception> action)
             throws RefusedException, RequestException, IOException {
-        ObjectVersion there = objects.lookup().find(target, version.key(), VersionSelector.LATEST);
-        if (there != null) {
-            return there.etag().equals(version.etag())
-                    ? progress.plusChange(version.size())
-                    : progress.plusOvertaken(version.key());
-        }
-        if (version.provenance().absent()) {
-            return progress.plusFailed(version.key());
-        }
         try {
-            objects.duplicate(past, version, target, seals);
-            return progress.plusChange(version.size());
-        } catch (RequestException e) {
-            if (e.error() == RequestError.INVALID_OBJECT_STATE || e.error() == RequestError.OBJECT_LOST) {
-                return progress.plusFailed(version.key());
-            }
+            Parallel.forEach("rollback", THREADS, changes, action);
+        } catch (CancellationException e) {
+            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+        } catch (RefusedException | RequestException | IOException | RuntimeException e) {
             throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
         }
     }
 

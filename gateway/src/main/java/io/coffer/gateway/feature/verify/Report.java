@@ -95,6 +95,11 @@ public final class Report {
         return List.copyOf(affected);
     }
 
+    @Nullable
+    Affected lastAffected() {
+        return affected.isEmpty() ? null : affected.getLast();
+    }
+
     public List<DiskFinding> disks() {
         return List.copyOf(disks);
     }

@@ -75,6 +75,25 @@ public final class Verifier {
         return new Verifications(metadata, maps, this);
     }
 
+    /**
+     * @param run the probes with the same number share their verdicts on extents
+     * @param quick see {@link VerifyScope#quick}. Otherwise the objects in remote tiers are read too
+     */
+    public VersionProbe probe(long run, boolean quick) {
+        Cursor cursor = new Cursor(run, new VerifyScope("", "", quick, !quick), InBucket.start(""), null);
+        return new VersionProbe(() -> {
+            Report report = new Report();
+            Allowance allowance = new Allowance(ticker, budget);
+            return new VersionProbe.Page(
+                    subjects(cursor, new Disks(stores, maps.get()), allowance, report), allowance, report);
+        });
+    }
+
+    private SubjectCheck subjects(Cursor cursor, Disks disks, Allowance allowance, Report report) {
+        ExtentCheck extents = new ExtentCheck(lookups, disks, proven, cursor, report);
+        return new SubjectCheck(lookups, extents, remotes.page(cursor, extents, report), allowance, report);
+    }
+
     /** Takes a share of a background verification one page further. */
     ShareState advance(Verification run, int share, ShareState from) throws RequestException {
         Allowance allowance = new Allowance(ticker, new Budget(budget.time(), budget.steps() * run.parallel()));
@@ -118,9 +137,7 @@ public final class Verifier {
         Report report = new Report();
         Disks disks = new Disks(stores, maps.refresh());
         Allowance allowance = new Allowance(ticker, budget);
-        ExtentCheck extents = new ExtentCheck(lookups, disks, proven, cursor, report);
-        SubjectCheck subjects =
-                new SubjectCheck(lookups, extents, remotes.page(cursor, extents, report), allowance, report);
+        SubjectCheck subjects = subjects(cursor, disks, allowance, report);
         BucketWalk bucketWalk = new BucketWalk(metadata, scope.prefix(), subjects, allowance, report);
         DiskWalk diskWalk = new DiskWalk(lookups, disks, metadata.idClock().millis(), report);
 

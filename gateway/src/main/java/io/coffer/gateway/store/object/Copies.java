@@ -176,7 +176,7 @@ final class Copies {
     }
 
     /** See {@link ObjectService#duplicate}. */
-    void duplicate(Bucket from, ObjectVersion version, Bucket target, SealRenewals seals)
+    void duplicate(Bucket from, ObjectVersion version, Bucket target, boolean withDate, SealRenewals seals)
             throws RefusedException, RequestException, IOException {
         String key = version.key();
         ObjectAttributes attributes =
@@ -192,7 +192,8 @@ final class Copies {
                         attributes,
                         payload,
                         new WriteCondition(List.of(), List.of("*")),
-                        target.versioning());
+                        target.versioning(),
+                        withDate ? version.modifiedMillis() : 0);
         Partition source = MetadataService.partitionOf(metadata.newest(from), key);
         if (version.size() > 0
                 && copier.hasLayoutOf(from, target)

@@ -215,7 +215,7 @@ public final class MultipartUploads {
         boolean holds = current.deleteMarker()
                 ? condition.ifMatch().isEmpty()
                 : condition.ifMatch().contains(current.etag());
-        if (holds && current.modifiedMillis() > upload.initiatedMillis()) {
+        if (holds && current.writtenMillis() > upload.initiatedMillis()) {
             throw conflict(completion);
         }
     }

@@ -314,11 +314,11 @@ public final class ObjectService {
 
     /**
      * Copies a version of any size to its key in another bucket, without its lock and its ACL. The bytes keep their encryption, so no key is needed.
-     * PRECONDITION_FAILED if the key has an object there; WRONG_PARTITION after a split.
+     * It has the version's date if that is asked for. PRECONDITION_FAILED if the key has an object there; WRONG_PARTITION after a split.
      */
-    public void duplicate(Bucket from, ObjectVersion version, Bucket target, SealRenewals seals)
+    public void duplicate(Bucket from, ObjectVersion version, Bucket target, boolean withDate, SealRenewals seals)
             throws RefusedException, RequestException, IOException {
-        copies.duplicate(from, version, target, seals);
+        copies.duplicate(from, version, target, withDate, seals);
     }
 
     /** Copies a current version onto itself with other attributes, but its own tags and ACL, sharing its bytes. Returns false if it has changed meanwhile. */

@@ -6,6 +6,9 @@ import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.quota.Quota;
+import io.coffer.common.metadata.quota.QuotaCommand;
+import io.coffer.common.metadata.quota.QuotaQuery;
 import io.coffer.common.metadata.recovery.ActivityPage;
 import io.coffer.common.metadata.recovery.ActivitySteps;
 import io.coffer.common.metadata.recovery.BucketActivity;
@@ -29,9 +32,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Changes the recovery windows and views of buckets, which may be deleted, and reads their history. The caller has authorised the sender. Thread-safe; blocks. */
 public final class RecoveryWindows {
+    private static final Logger LOG = LoggerFactory.getLogger(RecoveryWindows.class);
+
     private final MetadataService metadata;
     private final BucketService buckets;
 
@@ -51,7 +58,7 @@ public final class RecoveryWindows {
     /** The history that all partitions have: the latest of their earliest moments and of their clocks, the first start of a rollback and of a deletion, and the sums. */
     public HistoryReply history(Bucket bucket) throws RefusedException, RequestException {
         return metadata.following(bucket, now -> {
-            HistoryReply all = new HistoryReply(0, 0, Long.MAX_VALUE, 0, 0, Long.MAX_VALUE, 0);
+            HistoryReply all = new HistoryReply(0, 0, Long.MAX_VALUE, 0, 0, Long.MAX_VALUE, 0, false);
             for (Partition partition : now.partitions()) {
                 HistoryReply one = history(now, partition);
                 all = new HistoryReply(
@@ -61,7 +68,8 @@ public final class RecoveryWindows {
                         all.keptVersions() + one.keptVersions(),
                         all.keptBytes() + one.keptBytes(),
                         Math.min(all.openUntilMicros(), one.openUntilMicros()),
-                        Math.max(all.lastClosedMicros(), one.lastClosedMicros()));
+                        Math.max(all.lastClosedMicros(), one.lastClosedMicros()),
+                        all.rollsBack() || one.rollsBack());
             }
             return all;
         });
@@ -69,6 +77,11 @@ public final class RecoveryWindows {
 
     private HistoryReply history(Bucket bucket, Partition partition) throws RefusedException, RequestException {
         return metadata.query(partition.group(), new HistoryQuery.GetHistory(MetadataService.ref(bucket, partition)));
+    }
+
+    /** The bucket at the moment to which an order takes a key. */
+    public Bucket pastOf(Bucket bucket, RollbackOrder order, String key) throws RefusedException, RequestException {
+        return metadata.following(bucket, now -> now.at(momentIn(now, MetadataService.partitionOf(now, key), order)));
     }
 
     private long momentIn(Bucket bucket, Partition partition, RollbackOrder order)
@@ -140,7 +153,8 @@ public final class RecoveryWindows {
                             order.prefix(),
                             order.oneKey(),
                             from,
-                            below));
+                            below,
+                            order.keepsDates()));
             boolean crosses = page.nextKey().isEmpty()
                     && !order.oneKey()
                     && partition.endKey().startsWith(order.prefix());
@@ -158,10 +172,45 @@ public final class RecoveryWindows {
             RolledBackReply reply = metadata.submitIn(
                     bucket,
                     partition,
-                    ref -> new RollBackKeys(ref, rollback.id(), moment, bucket.owner(), order.isOfOperator(), some));
+                    ref -> new RollBackKeys(
+                            ref,
+                            rollback.id(),
+                            moment,
+                            bucket.owner(),
+                            order.isOfOperator(),
+                            some,
+                            order.keepsDates()));
             progress.updateAndGet(before -> count(before, some, reply));
         });
         return Objects.requireNonNull(progress.get());
+    }
+
+    /**
+     * Voids the room that quotas had granted before an operator's rollback, which takes none and may have raised the use.
+     *
+     * @param atOnce whether the groups lose their room now, and not with the next survey of the quotas
+     */
+    public void voidGrants(Bucket bucket, RollbackOrder order, boolean atOnce)
+            throws RefusedException, RequestException {
+        if (!order.isInPlace() || !order.isOfOperator() || bucket.quotas().isEmpty()) {
+            return;
+        }
+        metadata.submit(new QuotaCommand.BeginEpochs(bucket.id()));
+        for (long id : atOnce ? bucket.quotas() : List.<Long>of()) {
+            Quota quota = metadata.query(new QuotaQuery.GetQuota(id)).first().orElse(null);
+            if (quota == null) {
+                continue;
+            }
+            try {
+                metadata.allowances().recall(quota);
+            } catch (RefusedException | RequestException e) {
+                // A group without any part in the rollback must not keep it from ending.
+                LOG.warn(
+                        "the room of quota {} is recalled later, because a metadata group has failed: {}",
+                        quota.name(),
+                        e.getMessage());
+            }
+        }
     }
 
     private static RollbackProgress count(

@@ -3,6 +3,7 @@ package io.coffer.gateway.core.header;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.metadata.object.VersionDate;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -26,7 +27,7 @@ class ConditionsTest {
     private static final String IN_THE_FUTURE = "Sun, 06 Nov 1994 08:49:48 GMT";
 
     private static Outcome check(String... headers) {
-        return ReadConditions.of(Headers.of(headers)).check("abc", MODIFIED_MILLIS, NOW_MILLIS);
+        return ReadConditions.of(Headers.of(headers)).check("abc", VersionDate.of(MODIFIED_MILLIS), NOW_MILLIS);
     }
 
     @ParameterizedTest
@@ -64,7 +65,8 @@ class ConditionsTest {
         assertThat(check("If-Modified-Since", IN_THE_FUTURE)).isEqualTo(Outcome.HOLDS);
         assertThat(check("If-Unmodified-Since", IN_THE_FUTURE)).isEqualTo(Outcome.HOLDS);
         // The object's own date counts, even if this gateway's clock is behind the one that set it.
-        assertThat(ReadConditions.of(Headers.of("If-Modified-Since", THEN)).check("abc", MODIFIED_MILLIS, 0))
+        assertThat(ReadConditions.of(Headers.of("If-Modified-Since", THEN))
+                        .check("abc", VersionDate.of(MODIFIED_MILLIS), 0))
                 .isEqualTo(new Outcome.NotModified("If-Modified-Since"));
     }
 
@@ -94,7 +96,8 @@ class ConditionsTest {
     void copySourcesHaveHeadersOfTheirOwn() {
         ReadConditions conditions =
                 ReadConditions.ofCopySource(Headers.of("If-Match", "x", "x-amz-copy-source-if-none-match", "\"abc\""));
-        assertThat(conditions.check("abc", 0, 0)).isEqualTo(new Outcome.NotModified("x-amz-copy-source-If-None-Match"));
+        assertThat(conditions.check("abc", VersionDate.of(0), 0))
+                .isEqualTo(new Outcome.NotModified("x-amz-copy-source-If-None-Match"));
     }
 
     @Test

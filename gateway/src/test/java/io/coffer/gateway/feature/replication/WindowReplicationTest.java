@@ -56,7 +56,7 @@ class WindowReplicationTest {
     }
 
     private RollbackProgress rollBack(long moment) throws Exception {
-        RollbackOrder order = new RollbackOrder(moment, "", false, 0, "", "", false, false);
+        RollbackOrder order = new RollbackOrder(moment, "", false, 0, "", "", false, false, false, false);
         Bucket bucket = windows.change(new WindowCommand.StartRollback(id, order));
         return windows.rollBack(
                 bucket,

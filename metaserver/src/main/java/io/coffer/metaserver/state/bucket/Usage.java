@@ -15,12 +15,12 @@ import java.util.Objects;
  * @param objects keys whose current version is an object
  * @param versions objects' versions, current ones included, delete markers not
  * @param uploads in progress
- * @param versionBytes the size of all versions
+ * @param versionBytes the size of all versions, without that of those whose bytes count for another one
  * @param uploadBytes the size of the parts of uploads in progress
  * @param surplusParts the parts of those uploads beyond the number that their bytes would fill at the least size of a
  *     part
  * @param keptVersions the removed versions and delete markers that a recovery window keeps
- * @param keptBytes their size, without that of versions whose bytes another version has taken over
+ * @param keptBytes their size, with the same exception
  */
 public record Usage(
         long objects,
@@ -92,6 +92,20 @@ public record Usage(
                 deleteMarkers,
                 uploads,
                 versionBytes + count * size,
+                uploadBytes,
+                surplusParts,
+                keptVersions,
+                keptBytes);
+    }
+
+    /** Bytes of a live version begin or cease to count for it. */
+    public Usage plusBytes(long bytes) {
+        return new Usage(
+                objects,
+                versions,
+                deleteMarkers,
+                uploads,
+                versionBytes + bytes,
                 uploadBytes,
                 surplusParts,
                 keptVersions,

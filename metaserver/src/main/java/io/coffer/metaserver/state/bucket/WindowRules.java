@@ -8,7 +8,9 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketReply;
+import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.metadata.recovery.Rollback;
 import io.coffer.common.metadata.recovery.RollbackOrder;
@@ -235,6 +237,12 @@ public final class WindowRules {
         }
         if (order.isInPlace()) {
             undelete();
+        }
+        if (order.blocksPublicAccess()) {
+            stored = stored.withSettings(stored.bucket()
+                    .settings()
+                    .with(new BucketSetting.PublicAccess(new PublicAccessBlock(true, true, true, true))));
+            BucketRules.put(tx, stored);
         }
         state = state.withRollback(new Rollback(
                 stamp.nowMicros(), order, Rollback.State.RUNNING, 0, endOfPatience(), RollbackProgress.NONE, ""));

@@ -14,6 +14,9 @@ import java.util.UUID;
 /** The tables and row keys of what versions and parts consist of. See {@code docs/internals/formats/metadata-rows.md}. */
 public final class ContentRows {
     public static final Table<ByteBuffer> INLINE = new Table<>(Family.INLINE, ScalarRows.BYTES);
+    /** The number of further references to an inline row; absent for none. */
+    public static final Table<Long> INLINE_SHARES = new Table<>(Family.RECLAIM, ScalarRows.NUMBER);
+
     public static final Table<StoredPart> PARTS =
             Table.ofMessages(Family.PARTS, RowMessages.PartRow.parser(), StoredPart::toRow, StoredPart::fromRow);
     public static final Table<StoredAssembly> ASSEMBLIES = Table.ofMessages(
@@ -37,7 +40,16 @@ public final class ContentRows {
     private static final byte[] VOLUME_FENCE = Keys.utf8("volume_fence");
     private static final byte[] SEAL_FENCE = Keys.utf8("seal_fence");
 
+    private static final byte INLINE_SHARES_PART = 0x44;
+
     private ContentRows() {}
+
+    public static byte[] inlineShares(long id) {
+        return ByteBuffer.allocate(1 + Long.BYTES)
+                .put(INLINE_SHARES_PART)
+                .putLong(id)
+                .array();
+    }
 
     public static byte[] extent(ExtentId extent) {
         return Keys.words(extent.high(), extent.low());

@@ -22,8 +22,8 @@ import io.coffer.common.metadata.upload.UploadsPage;
 import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.state.object.PastComparison;
 import io.coffer.metaserver.state.object.PastVersions;
-import io.coffer.metaserver.state.object.RollbackRules;
 import io.coffer.metaserver.state.object.VersionReader;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
@@ -139,7 +139,8 @@ public final class Listings {
                 if (isFull) {
                     return new DifferencesPage(found, key, walk.below());
                 }
-                KeyDifference difference = RollbackRules.compare(walk.past(), key, walk.version(), walk.isAtNewest());
+                KeyDifference difference =
+                        new PastComparison(walk.past(), key, q.keepsDates()).of(walk.version(), walk.isAtNewest());
                 if (difference != null) {
                     found.add(difference);
                 }

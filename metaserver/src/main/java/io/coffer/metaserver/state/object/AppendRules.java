@@ -58,6 +58,7 @@ final class AppendRules {
         StoredVersion version =
                 current == null ? first(scope, versions, c, added) : longer(scope, versions, c, current, added);
         versions.addAppended(version);
+        versions.nameHeir(c.key(), version.id());
         return new CompleteReply(
                 version.id(),
                 version.nullVersion(),

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCondition;
+import io.coffer.common.metadata.object.VersionDate;
 import io.coffer.common.metadata.object.WriteCondition;
 import java.util.List;
 import java.util.Objects;
@@ -59,12 +60,14 @@ public final class Conditions {
         if (version == null) {
             return condition.ifMatch().isEmpty() && condition.modifiedSinceSeconds() == NO_CONDITION;
         }
-        long modified = version.modifiedMillis() / MILLIS_PER_SECOND;
+        VersionDate date =
+                new VersionDate(version.modifiedMillis(), version.provenance().restoration());
         return (condition.ifMatch().isEmpty() || contains(condition.ifMatch(), version))
                 && !contains(condition.ifNoneMatch(), version)
-                && (condition.modifiedSinceSeconds() == NO_CONDITION || modified > condition.modifiedSinceSeconds())
+                && (condition.modifiedSinceSeconds() == NO_CONDITION
+                        || date.isModifiedSince(condition.modifiedSinceSeconds()))
                 && (condition.unmodifiedSinceSeconds() == NO_CONDITION
-                        || modified <= condition.unmodifiedSinceSeconds());
+                        || date.isUnmodifiedSince(condition.unmodifiedSinceSeconds()));
     }
 
     /**

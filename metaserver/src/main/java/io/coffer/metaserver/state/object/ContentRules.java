@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.UploadId;
@@ -13,6 +14,7 @@ import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
@@ -34,12 +36,13 @@ import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Tracks the content of versions and parts from commit to release.
  *
  * <p>Invariants: an extent's row counts the runs of versions, parts and retired content that lie in it. An inline row belongs to
- * exactly one of those. An assembly counts the live and retired versions that consist of it, and its parts live as long as it does.
+ * one of those, and to as many more as its shares count. An assembly counts the live and retired versions that consist of it, and its parts live as long as it does.
  * A run that names a replaced, temporarily replicated extent is counted by the coded extent.
  */
 public final class ContentRules {
@@ -171,11 +174,34 @@ public final class ContentRules {
         switch (content) {
             case Content.Assembly assembly -> countAssembly(scope.tx(), assembly.upload(), 1);
             case Content.Chain chain -> ChainRules.count(scope.tx(), chain, 1);
+            case Content.Runs runs
+            when sharesInline(scope, runs) ->
+                runs.runs().forEach(run -> countShares(scope.tx(), (StoredRun.InlineRow) run, 1));
             case Content.Runs runs -> {
                 return shareRuns(scope, runs, 0, runs.length());
             }
         }
         return content;
+    }
+
+    /** Elsewhere the bytes are copied. A recovery window would keep each copy, and a rollback must fit on full disks. */
+    private static boolean sharesInline(PartitionScope scope, Content.Runs runs) {
+        return scope.partition().settings().window().isOn()
+                && Content.isInline(runs)
+                && ClusterVersionRules.hasReached(scope.tx(), KnownVersions.RELEASE_0_5);
+    }
+
+    /** Changes the number of further references to an inline row, and deletes the row with its last reference. */
+    private static void countShares(Transaction tx, StoredRun.InlineRow inline, int change) {
+        byte[] row = ContentRows.inlineShares(inline.id());
+        long shares = Objects.requireNonNullElse(tx.get(ContentRows.INLINE_SHARES, row), 0L) + change;
+        if (shares < 0) {
+            tx.delete(ContentRows.INLINE, Keys.number(inline.id()));
+        } else if (shares == 0) {
+            tx.delete(ContentRows.INLINE_SHARES, row);
+        } else {
+            tx.put(ContentRows.INLINE_SHARES, row, shares);
+        }
     }
 
     private static Content.Runs shareRuns(PartitionScope scope, Content content, long offset, long length)
@@ -226,7 +252,7 @@ public final class ContentRules {
     /** Gives up a removed version's content: inline bytes at once, since no reader comes back for them; the rest later. */
     public static void retire(PartitionScope scope, String key, StoredVersion version) {
         if (Content.isInline(version.content())) {
-            deleteInline(scope.tx(), version.content());
+            releaseInline(scope.tx(), version.content());
             return;
         }
         retire(
@@ -239,7 +265,7 @@ public final class ContentRules {
     /** Releases a part's content. Parts are never read before they are assembled. */
     public static void retirePart(PartitionScope scope, Content.Runs content) {
         if (Content.isInline(content)) {
-            deleteInline(scope.tx(), content);
+            releaseInline(scope.tx(), content);
         } else {
             retire(
                     scope,
@@ -282,11 +308,11 @@ public final class ContentRules {
         }
     }
 
-    private static void deleteInline(Transaction tx, Content content) {
+    private static void releaseInline(Transaction tx, Content content) {
         if (content instanceof Content.Runs(List<StoredRun> runs)) {
             for (StoredRun run : runs) {
                 if (run instanceof StoredRun.InlineRow row) {
-                    tx.delete(ContentRows.INLINE, Keys.number(row.id()));
+                    countShares(tx, row, -1);
                 }
             }
         }
@@ -298,7 +324,7 @@ public final class ContentRules {
      * @param haveMoved whether the runs have moved to other copies of their bytes
      */
     public void release(Transaction tx, Content.Runs content, boolean haveMoved, long nowMillis) {
-        deleteInline(tx, content);
+        releaseInline(tx, content);
         for (StoredRun run : content.runs()) {
             if (run instanceof StoredRun.InExtent(ExtentSlice slice)) {
                 release(tx, slice, haveMoved, nowMillis);

@@ -1,9 +1,11 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.QueueClock;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
@@ -11,6 +13,7 @@ import io.coffer.metaserver.store.Transaction;
 import io.coffer.proto.metadata.RecoveryMessages;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Records the changes that one command makes to a key under a recovery window. They all have the command's time, so no view shows a part of them. */
 final class KeyHistory {
@@ -27,6 +30,9 @@ final class KeyHistory {
 
     /** The sequence of the version whose bytes another one takes over; 0 for none. */
     private long handedOn;
+
+    /** Null until that version is kept. */
+    private @Nullable VersionPlace handedOnPlace;
 
     /** The tick of an entry of the journal that names no kept version yet; 0 for none. */
     private long openEntry;
@@ -49,12 +55,19 @@ final class KeyHistory {
         handedOn = sequence;
     }
 
+    /** Links the version that was handed on to its heir, unless it has stayed live. */
+    void nameHeir(VersionPlace heir) {
+        if (handedOnPlace != null && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_5)) {
+            new SharedBytes(scope).join(handedOnPlace, heir);
+        }
+    }
+
     /** Returns a new version with the time of its arrival. */
     StoredVersion arrive(StoredVersion version) {
         if (!version.deleteMarker()) {
             count(activity -> activity.plusWrite(version.size()));
         }
-        return version.withMark(new HistoryMark(nowMicros, version.mark().original(), false));
+        return version.withMark(HistoryMark.of(nowMicros, version.mark().original()));
     }
 
     /** Notes that a version ceases to be the newest. Only the first such change of a command can be seen. */
@@ -69,11 +82,16 @@ final class KeyHistory {
 
     /** Keeps a removed version with its references. */
     void keep(StoredVersion removed) {
-        StoredVersion kept =
-                removed.sequence() == handedOn ? removed.withMark(removed.mark().asHandedOn()) : removed;
+        VersionPlace place = new VersionPlace(key, removed.sequence(), nowMicros);
+        StoredVersion kept = removed.mark().hasSharers() ? new SharedBytes(scope).keep(place, removed) : removed;
+        if (removed.sequence() == handedOn) {
+            kept = kept.withMark(kept.mark().asHandedOn());
+            handedOnPlace = place;
+        }
+        long bytes = kept.countedBytes();
         tx.put(HistoryRows.KEPT, HistoryRows.kept(scope.bucket(), keyBytes, kept.sequence(), nowMicros), kept);
         SealFences.moved(tx, kept.content());
-        scope.count(key, usage -> usage.plusKept(1, kept.keptBytes()));
+        scope.count(key, usage -> usage.plusKept(1, bytes));
         enter(openEntry != 0 ? openEntry : scope.stamp().tick(), kept.sequence());
         openEntry = 0;
         countLoss(removed);

@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.object;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.change.ObjectChange;
@@ -17,6 +18,7 @@ import io.coffer.metaserver.state.content.MoveQueue;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,13 @@ public final class KeyVersions {
     void handOn(long sequence) {
         if (history != null) {
             history.handOn(sequence);
+        }
+    }
+
+    /** Names that new version, once it is stored and the other one is removed. */
+    void nameHeir(String heirKey, VersionId heir) {
+        if (history != null) {
+            history.nameHeir(VersionPlace.live(heirKey, heir.sequence()));
         }
     }
 
@@ -182,6 +191,7 @@ public final class KeyVersions {
                 current = null;
             } else {
                 removeOtherNull();
+                current = current == null ? null : refreshed(current);
             }
         }
         if (current != null) {
@@ -336,7 +346,7 @@ public final class KeyVersions {
 
     private void removeCurrent(StoredVersion current) {
         tx.delete(ObjectRows.OBJECTS, reader.objectRow());
-        scope.count(key, usage -> usage.plusObject(current.size(), -1));
+        scope.count(key, usage -> usage.plusObject(current.countedBytes(), -1));
         retire(current);
     }
 
@@ -349,10 +359,18 @@ public final class KeyVersions {
         }
     }
 
-    private void removeOther(StoredVersion version) {
+    private void removeOther(StoredVersion found) {
+        StoredVersion version = refreshed(found);
         deleteOther(version);
-        scope.count(key, usage -> usage.plusVersion(version.deleteMarker(), version.size(), -1));
+        scope.count(key, usage -> usage.plusVersion(version.deleteMarker(), version.countedBytes(), -1));
         retire(version);
+    }
+
+    /** The removal of a version changes the rows of those that share its bytes. */
+    private StoredVersion refreshed(StoredVersion version) {
+        return version.mark().hasSharers()
+                ? Objects.requireNonNull(find(new VersionSelector.Exact(version.id())))
+                : version;
     }
 
     private void retire(StoredVersion version) {
@@ -362,6 +380,9 @@ public final class KeyVersions {
                     ObjectRows.foreignId(reader.objectRow(), version.id().foreign()));
         }
         if (history == null) {
+            if (version.mark().hasSharers()) {
+                new SharedBytes(scope).leave(version);
+            }
             ContentRules.retire(scope, key, version);
         } else {
             history.keep(version);

@@ -8,7 +8,9 @@ import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectCommand.PutObject;
 import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.Restoration;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.Stamp;
@@ -92,7 +94,12 @@ public final class ObjectRules {
                 c.checksum(),
                 LockRules.ofNew(scope, c.attributes()),
                 content);
+        if (c.dateMillis() != 0) {
+            version = version.withProvenance(
+                    Provenance.NONE.restored(new Restoration(version.sequence(), c.dateMillis(), false, false)));
+        }
         versions.add(version, ObjectChange.Kind.OBJECT_PUT);
+        versions.nameHeir(c.key(), version.id());
         return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
     }
 

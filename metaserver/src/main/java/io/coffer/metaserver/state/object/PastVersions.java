@@ -28,6 +28,10 @@ public final class PastVersions {
         this.live = new VersionReader(reader, bucket, key);
     }
 
+    long momentMicros() {
+        return momentMicros;
+    }
+
     /** The newest version of that moment, which may be a delete marker. */
     public @Nullable StoredVersion newest() {
         Long sequence = reader.first(

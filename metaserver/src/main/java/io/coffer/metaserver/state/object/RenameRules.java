@@ -43,6 +43,7 @@ final class RenameRules {
         KeyVersions sources = new KeyVersions(scope, c.source());
         sources.handOn(source.sequence());
         deleteSource(scope, sources, c);
+        sources.nameHeir(c.key(), reply.version());
         remember(scope, c.token(), reply, null);
         return reply;
     }

@@ -9,6 +9,7 @@ import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.Restoration;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.metaserver.state.bucket.PartitionScope;
@@ -53,6 +54,7 @@ final class ReplicaMerge {
                 .withLock(newHold ? lock.withHold(true) : lock);
         StoredVersion after = own.withAttributes(merged)
                 .withProvenance(own.provenance()
+                        .restored(later(own, given.provenance().restoration()))
                         .with(new Provenance.Stamps(
                                 newTags ? told.tags() : was.tags(),
                                 newHold ? told.hold() : was.hold(),
@@ -73,6 +75,14 @@ final class ReplicaMerge {
         } else if (!after.equals(own)) {
             versions.store(after);
         }
+    }
+
+    /** A version takes the time of a later rollback, but never another date. */
+    private static @Nullable Restoration later(StoredVersion own, @Nullable Restoration told) {
+        Restoration known = own.provenance().restoration();
+        return told == null || (known != null && known.micros() >= told.micros())
+                ? known
+                : new Restoration(told.micros(), own.modifiedMillis(), told.sharesSecond(), false);
     }
 
     /**

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.Restoration;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.replica.FindSeen;
@@ -142,6 +143,8 @@ public final class ReplicaRules {
                 Math.max(Math.max(given.version().sequence(), stamps.tags()), Math.max(stamps.hold(), stamps.acl()));
         EventHold eventHold = given.attributes().lock().eventHold();
         latest = Math.max(latest, eventHold == null ? 0 : eventHold.stamp());
+        Restoration restoration = given.provenance().restoration();
+        latest = Math.max(latest, restoration == null ? 0 : restoration.micros());
         if (latest / MICROS_PER_MILLI > scope.stamp().nowMillis() + MAX_AHEAD.toMillis()) {
             throw new RefusedException(
                     Refusal.INVALID_ARGUMENT, "The version is dated more than a day ahead of this cluster's clock.");

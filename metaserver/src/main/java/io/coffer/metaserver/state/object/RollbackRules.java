@@ -1,11 +1,14 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.Restoration;
+import io.coffer.common.metadata.object.VersionDate;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.recovery.BucketActivity;
@@ -16,6 +19,7 @@ import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
@@ -23,65 +27,41 @@ import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rolls keys back. Deleted versions return with their ids. If the current object still differs then, it is replaced or deleted as by a client. A rollback
- * thus destroys nothing, and appears in the history and in the change log.
+ * Rolls keys back. Deleted versions return with their ids, and later delete markers that alone hide the object are removed. If the current object still
+ * differs then, it is replaced or deleted as by a client. A rollback thus destroys nothing, and appears in the history and in the change log.
  */
 public final class RollbackRules {
+    /** A version below more markers is copied. */
+    private static final int MAX_REMOVED_MARKERS = 100;
+
     private final PartitionScope scope;
     private final RollBackKeys command;
     private final String key;
     private final PastVersions past;
-    private final KeyVersions versions;
+    private final PastComparison comparison;
+
+    /** The newest version of the moment. */
+    private final @Nullable StoredVersion wanted;
+
+    /** The newest version before this change. */
+    private final @Nullable StoredVersion found;
+
+    /** Before cluster version 8, copies get no locks and join no list of {@link SharedBytes}. */
+    private final boolean isExact;
 
     private RollbackRules(PartitionScope scope, RollBackKeys command, String key) {
         this.scope = scope;
         this.command = command;
         this.key = key;
         this.past = new PastVersions(scope.tx(), scope.bucket(), Keys.utf8(key), command.momentMicros());
-        this.versions = new KeyVersions(scope, key);
-    }
-
-    /**
-     * Compares a version of the past with the present; null if a rollback has nothing to do for it.
-     *
-     * @param then null if the key had no version
-     */
-    public static @Nullable KeyDifference compare(
-            PastVersions past, String key, @Nullable StoredVersion then, boolean wasNewest) {
-        KeyDifference ofObject = wasNewest ? compareObjects(past, key, then) : null;
-        return ofObject == null && then != null && isMissing(past, then, wasNewest)
-                ? new KeyDifference(key, KeyDifference.Kind.MISSING_VERSION, then.sequence(), then.size())
-                : ofObject;
-    }
-
-    private static @Nullable KeyDifference compareObjects(PastVersions past, String key, @Nullable StoredVersion then) {
-        StoredVersion now = past.today(VersionSelector.LATEST);
-        if (now != null && past.wasInOldStore(now)) {
-            return null;
-        }
-        if (then == null || then.deleteMarker()) {
-            return now == null || now.deleteMarker()
-                    ? null
-                    : new KeyDifference(key, KeyDifference.Kind.ADDED, then == null ? 0 : then.sequence(), now.size());
-        }
-        if (now == null || now.deleteMarker()) {
-            return new KeyDifference(key, KeyDifference.Kind.MISSING, then.sequence(), then.size());
-        }
-        return now.identity() == then.identity()
-                ? null
-                : new KeyDifference(key, KeyDifference.Kind.CHANGED, then.sequence(), then.size());
-    }
-
-    /** A null version has no id to preserve, so the newest one returns by a new write. */
-    private static boolean isMissing(PastVersions past, StoredVersion then, boolean wasNewest) {
-        if (wasNewest && then.nullVersion()) {
-            return false;
-        }
-        StoredVersion same = past.today(new VersionSelector.Exact(then.id()));
-        return same == null || same.identity() != then.identity();
+        this.comparison = new PastComparison(past, key, command.keepsDates());
+        this.wanted = past.newest();
+        this.found = new KeyVersions(scope, key).newest();
+        this.isExact = ClusterVersionRules.hasReached(scope.tx(), KnownVersions.RELEASE_0_5);
     }
 
     public static Reply apply(Transaction tx, Stamp stamp, RollBackKeys c) throws RefusedException {
@@ -103,11 +83,10 @@ public final class RollbackRules {
             scope.checkKey(difference.key());
             RollbackRules rules = new RollbackRules(scope, c, difference.key());
             boolean isOvertaken = rules.isWrittenSince(beganMicros);
-            StoredVersion newest = rules.past.newest();
+            boolean concernsObject = rules.concernsObject(difference);
             // A version that cannot have its id back still becomes the current object.
-            boolean isBack = newest == null || succeeds(tx, () -> rules.bringBack(difference.sequence(), newest));
-            boolean isCurrent = isOvertaken
-                    || succeeds(tx, () -> new RollbackRules(scope, c, difference.key()).makeCurrent(newest));
+            boolean isBack = succeeds(tx, () -> rules.bringBack(difference.sequence()));
+            boolean isCurrent = isOvertaken || !concernsObject || succeeds(tx, rules::makeCurrent);
             if (!isBack || !isCurrent) {
                 failed.add(i);
             } else if (isOvertaken && difference.kind() != KeyDifference.Kind.MISSING_VERSION) {
@@ -134,77 +113,168 @@ public final class RollbackRules {
     }
 
     private boolean isWrittenSince(long micros) {
-        StoredVersion newest = versions.newest();
-        return newest != null
-                && newest.mark().arrivedMicros() > micros
-                && newest.mark().original() == 0;
+        return found != null
+                && found.mark().arrivedMicros() > micros
+                && found.mark().original() == 0;
+    }
+
+    /** The return of an older version must not restore an object that the sender has left out because its bytes are lost. */
+    private boolean concernsObject(KeyDifference difference) {
+        return !isExact
+                || wanted == null
+                || wanted.deleteMarker()
+                || difference.sequence() == wanted.sequence()
+                || comparison.ofObjects(wanted) == null;
     }
 
     /** Puts a deleted version back into its place. A replica that has taken its id goes into the history. */
-    private void bringBack(long sequence, StoredVersion newest) throws RefusedException {
+    private void bringBack(long sequence) throws RefusedException {
         StoredVersion then = sequence <= 0 ? null : past.find(sequence);
-        if (then == null || !isMissing(past, then, sequence == newest.sequence())) {
+        if (wanted == null || then == null || !comparison.isMissing(then, sequence == wanted.sequence())) {
             return;
         }
-        removeIfPresent(new VersionSelector.Exact(then.id()));
+        KeyVersions versions = new KeyVersions(scope, key);
+        removeIfPresent(versions, new VersionSelector.Exact(then.id()));
         if (!then.id().foreign().isEmpty()) {
-            removeIfPresent(new VersionSelector.Foreign(then.id().foreign()));
+            removeIfPresent(versions, new VersionSelector.Foreign(then.id().foreign()));
         }
 
         // Without its receipts, replication sends it again.
         Provenance provenance = then.provenance().arrivedAt(then.provenance().arrivedMillis());
+        if (command.keepsDates() && !then.deleteMarker()) {
+            provenance = provenance.restored(restoration(then, versions.nextSequence(), false));
+        }
         versions.insert(share(then)
                 .withId(sequence, then.nullVersion() && versions.find(VersionSelector.NULL) == null)
                 .withProvenance(provenance));
+        countOnce(then, sequence);
     }
 
-    private void removeIfPresent(VersionSelector selector) throws RefusedException {
+    private static void removeIfPresent(KeyVersions versions, VersionSelector selector) throws RefusedException {
         StoredVersion version = versions.find(selector);
         if (version != null) {
             versions.remove(version, false);
         }
     }
 
-    private void makeCurrent(@Nullable StoredVersion then) throws RefusedException {
-        if (compareObjects(past, key, then) == null) {
+    private void makeCurrent() throws RefusedException {
+        if (comparison.ofObjects(wanted) == null && !undoesUncovering()) {
+            return;
+        }
+        KeyVersions versions = new KeyVersions(scope, key);
+        if (wanted != null && !wanted.deleteMarker() && command.keepsDates() && uncover(versions, wanted)) {
             return;
         }
         Versioning versioning = scope.partition().settings().versioning();
         // While versioning is suspended, a null version would replace one that the rollback has to preserve.
         boolean isNull = versioning == Versioning.UNVERSIONED
-                || versioning == Versioning.SUSPENDED && (then == null || then.nullVersion());
+                || versioning == Versioning.SUSPENDED && (wanted == null || wanted.nullVersion());
         StoredVersion replaced = isNull ? versions.find(VersionSelector.NULL) : null;
         if (replaced != null && replaced.provenance().absent()) {
             throw new RefusedException(
                     Refusal.SOURCE_CHANGED, "the window could not keep the bytes of an adopted version");
         }
-        if (then != null && !then.deleteMarker()) {
-            versions.add(
-                    share(then)
-                            .withId(versions.nextSequence(), isNull)
-                            .withProvenance(Provenance.NONE)
-                            .withAttributes(
-                                    LockRules.ofNew(scope, then.attributes().withLock(VersionLock.NONE))),
-                    ObjectChange.Kind.OBJECT_COPIED);
+        if (wanted != null && !wanted.deleteMarker()) {
+            addCopy(versions, wanted, isNull);
         } else if (versioning == Versioning.UNVERSIONED) {
             DeleteRules.deleteCurrent(scope, versions, versioning, command.owner(), false);
         } else {
-            StoredVersion marker = versions.newMarker(isNull, command.owner());
-            versions.add(marker.withMark(new HistoryMark(0, marker.sequence(), false)), ObjectChange.Kind.MARKER_ADDED);
+            addMarker(versions, isNull);
         }
     }
 
-    /** Returns a version with its own references to the same bytes, which no longer count for the kept version. */
+    /** A destination may have got a copy of an uncovered version, which the returning marker is too old to hide. The key then needs a new one too. */
+    private boolean undoesUncovering() {
+        Restoration restoration = found == null ? null : found.provenance().restoration();
+        return restoration != null && restoration.wasHidden() && wanted != null && wanted.deleteMarker();
+    }
+
+    /** Removes the delete markers above a version, unless something else hides it too. Returns whether it is the current object then. */
+    private boolean uncover(KeyVersions versions, StoredVersion then) throws RefusedException {
+        VersionReader reader = new VersionReader(scope.tx(), scope.bucket(), Keys.utf8(key));
+        List<StoredVersion> markers = new ArrayList<>();
+        StoredVersion below = versions.newest();
+        while (below != null && below.deleteMarker() && markers.size() < MAX_REMOVED_MARKERS) {
+            markers.add(below);
+            below = reader.newestOtherBefore(below.sequence());
+        }
+        if (below == null
+                || below.deleteMarker()
+                || below.sequence() < then.sequence()
+                || !comparison.isSame(below, then)) {
+            return false;
+        }
+        long micros = versions.nextSequence();
+        for (StoredVersion marker : markers) {
+            versions.remove(marker, false);
+        }
+        // Wherever the version was made, this bucket has to tell the destinations of its markers.
+        Provenance provenance = below.provenance().absent()
+                ? below.provenance()
+                : below.provenance().asOwn();
+        versions.replace(
+                below.withProvenance(provenance.restored(restoration(then, micros, true))),
+                ObjectChange.Kind.OBJECT_COPIED);
+        return true;
+    }
+
+    private void addCopy(KeyVersions versions, StoredVersion then, boolean isNull) throws RefusedException {
+        StoredVersion shared = share(then);
+        long sequence = versions.nextSequence();
+        versions.add(
+                shared.withId(sequence, isNull)
+                        .withProvenance(Provenance.NONE.restored(
+                                command.keepsDates() ? restoration(then, sequence, false) : null))
+                        .withAttributes(
+                                isExact
+                                        ? then.attributes()
+                                        : LockRules.ofNew(
+                                                scope, then.attributes().withLock(VersionLock.NONE))),
+                ObjectChange.Kind.OBJECT_COPIED);
+        countOnce(then, sequence);
+    }
+
+    private void addMarker(KeyVersions versions, boolean isNull) throws RefusedException {
+        StoredVersion marker = versions.newMarker(isNull, command.owner());
+        if (undoesUncovering() && wanted != null && wanted.provenance().source() == Provenance.Source.EXPIRATION) {
+            marker = marker.withProvenance(Provenance.of(Provenance.Source.EXPIRATION, ""));
+        }
+        versions.add(marker.withMark(HistoryMark.of(0, marker.sequence())), ObjectChange.Kind.MARKER_ADDED);
+    }
+
+    /** Content that was written after the moment can have the version's second only if the moment has it too. Restored content can have any. */
+    private Restoration restoration(StoredVersion then, long micros, boolean wasHidden) {
+        VersionDate date =
+                new VersionDate(then.modifiedMillis(), then.provenance().restoration());
+        boolean sharesSecond = !date.identifies(date.seconds())
+                || date.seconds() >= TimeUnit.MICROSECONDS.toSeconds(command.momentMicros())
+                || (found != null
+                        && !found.deleteMarker()
+                        && TimeUnit.MILLISECONDS.toSeconds(found.modifiedMillis()) == date.seconds());
+        return new Restoration(micros, date.millis(), sharesSecond, wasHidden);
+    }
+
+    /** Returns a version with its own references to the same bytes. */
     private StoredVersion share(StoredVersion then) throws RefusedException {
-        byte[] row = past.keptRow(then.sequence());
+        byte[] row = isExact ? null : past.keptRow(then.sequence());
         StoredVersion kept = row == null ? null : scope.tx().get(HistoryRows.KEPT, row);
         if (row != null && kept != null) {
             scope.tx().put(HistoryRows.KEPT, row, kept.withMark(kept.mark().asHandedOn()));
-            scope.count(key, usage -> usage.plusKept(0, -kept.keptBytes()));
+            scope.count(key, usage -> usage.plusKept(0, -kept.countedBytes()));
         }
         SealFences.moved(scope.tx(), then.content());
         Revisits.noteMove(scope, key, key);
         return then.withContent(then.deleteMarker() ? Content.EMPTY : ContentRules.share(scope, then.sharedContent()))
-                .withMark(new HistoryMark(0, then.identity(), false));
+                .withMark(HistoryMark.of(0, then.identity()));
+    }
+
+    private void countOnce(StoredVersion then, long heir) {
+        if (isExact) {
+            byte[] row = past.keptRow(then.sequence());
+            new SharedBytes(scope)
+                    .join(
+                            new VersionPlace(key, then.sequence(), row == null ? 0 : HistoryRows.microsOf(row)),
+                            VersionPlace.live(key, heir));
+        }
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A version of an object, or a delete marker, as it is stored under its key.
  *
- * @param sequence the version id; in microseconds since 1970, so that it is the time of modification as well
+ * @param sequence the version id; in microseconds since 1970, so that it is the date as well, unless a rollback has restored an earlier one
  * @param parts number of parts it was assembled from; 0 when it was not
  */
 public record StoredVersion(
@@ -41,7 +41,6 @@ public record StoredVersion(
         Content content,
         Provenance provenance,
         HistoryMark mark) {
-    private static final long MICROS_PER_MILLI = 1000;
     private static final String STORAGE_CLASS = "x-amz-storage-class";
     private static final int MD5_BYTES = 16;
     private static final int MD5_DIGITS = 2 * MD5_BYTES;
@@ -211,8 +210,8 @@ public record StoredVersion(
         return mark.arrivedMicros() != 0 ? mark.arrivedMicros() : sequence;
     }
 
-    /** The bytes for which it counts while a recovery window keeps it. */
-    public long keptBytes() {
+    /** The bytes for which it counts in the usage. */
+    public long countedBytes() {
         return mark.handedOn() ? 0 : size;
     }
 
@@ -221,7 +220,7 @@ public record StoredVersion(
     }
 
     public long modifiedMillis() {
-        return sequence / MICROS_PER_MILLI;
+        return provenance.dateMillis(sequence);
     }
 
     /** As reads see it. */
@@ -262,6 +261,12 @@ public record StoredVersion(
                 .setArrivedMicros(mark.arrivedMicros())
                 .setOriginal(mark.original())
                 .setHandedOn(mark.handedOn());
+        if (mark.previous() != null) {
+            row.setPreviousSharer(mark.previous().toRow());
+        }
+        if (mark.next() != null) {
+            row.setNextSharer(mark.next().toRow());
+        }
         String base = baseEtag(etag, parts);
         if (base != null) {
             row.setEtag(PackedFields.hex(base));
@@ -305,7 +310,12 @@ public record StoredVersion(
                 attributes,
                 content,
                 row.hasProvenance() ? Provenance.fromMessage(row.getProvenance()) : Provenance.NONE,
-                HistoryMark.of(row.getArrivedMicros(), row.getOriginal(), row.getHandedOn()));
+                HistoryMark.of(
+                        row.getArrivedMicros(),
+                        row.getOriginal(),
+                        row.getHandedOn(),
+                        row.hasPreviousSharer() ? VersionPlace.fromRow(row.getPreviousSharer()) : null,
+                        row.hasNextSharer() ? VersionPlace.fromRow(row.getNextSharer()) : null));
     }
 
     /** The hexadecimal part of an ETag as S3 makes them; null for any other. */

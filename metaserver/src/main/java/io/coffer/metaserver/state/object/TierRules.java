@@ -108,6 +108,10 @@ public final class TierRules {
                 versions.replace(
                         version.withAttributes(change.to().onto(version.attributes(), change.name())),
                         ObjectChange.Kind.CLASS_SET);
+                new SharedBytes(scope)
+                        .changeClass(
+                                VersionPlace.live(change.key(), version.sequence()),
+                                attributes -> change.to().onto(attributes, change.name()));
                 isChanged = true;
             }
             if (isChanged) {

@@ -12,6 +12,7 @@ import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.HistoryRows;
+import io.coffer.metaserver.state.object.SharedBytes;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Rows;
@@ -112,7 +113,8 @@ public final class HistoryExpiry {
                 throw new InvariantViolation("kept version " + entry.getKept() + " is missing");
             }
             tx.delete(HistoryRows.KEPT, row);
-            scope.count(entry.getKey(), usage -> usage.plusKept(-1, -kept.keptBytes()));
+            scope.count(entry.getKey(), usage -> usage.plusKept(-1, -kept.countedBytes()));
+            new SharedBytes(scope).leave(kept);
             ContentRules.retire(scope, entry.getKey(), kept);
         }
     }

@@ -3,6 +3,7 @@ package io.coffer.metaserver.state.recovery;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.recovery.ActivityPage;
 import io.coffer.common.metadata.recovery.ActivitySteps;
 import io.coffer.common.metadata.recovery.BucketActivity;
@@ -30,7 +31,10 @@ public final class HistoryQueries {
 
     public static Reply answer(Reader reader, HistoryQuery<?> query, Steps steps) throws RefusedException {
         return switch (query) {
-            case HistoryQuery.GetHistory q -> describe(reader, Partitions.requireOpenOrClosed(reader, q.partition()));
+            case HistoryQuery.GetHistory(PartitionRef ref) ->
+                describe(
+                        reader,
+                        ref.epoch() == 0 ? Partitions.find(reader, ref) : Partitions.requireOpenOrClosed(reader, ref));
             case HistoryQuery.FindDifferences q -> Listings.differences(reader, q, steps);
             case HistoryQuery.ListKept q -> KeptListing.page(reader, q);
             case HistoryQuery.ReadActivity q -> activity(reader, q);
@@ -47,7 +51,8 @@ public final class HistoryQueries {
                 usage.keptVersions(),
                 usage.keptBytes(),
                 partition.closed() ? partition.uploadsAfter() - 1 : Long.MAX_VALUE,
-                partition.uploadsAfter());
+                partition.uploadsAfter(),
+                partition.settings().window().rollback() != 0);
     }
 
     private static Reply activity(Reader reader, HistoryQuery.ReadActivity q) throws RefusedException {

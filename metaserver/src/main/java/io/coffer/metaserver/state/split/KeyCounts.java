@@ -51,14 +51,14 @@ final class KeyCounts implements AutoCloseable {
     Usage count(String key) {
         Usage usage = Usage.NONE;
         for (; key.equals(keyAt(objects, false)); objects.next(), passed++) {
-            usage = usage.plusObject(objects.value().size(), 1);
+            usage = usage.plusObject(objects.value().countedBytes(), 1);
         }
         for (; key.equals(keyAt(versions, true)); versions.next(), passed++) {
             StoredVersion version = versions.value();
-            usage = usage.plusVersion(version.deleteMarker(), version.size(), 1);
+            usage = usage.plusVersion(version.deleteMarker(), version.countedBytes(), 1);
         }
         for (; key.equals(keyAt(kept, true)); kept.next(), passed++) {
-            usage = usage.plusKept(1, kept.value().keptBytes());
+            usage = usage.plusKept(1, kept.value().countedBytes());
         }
         for (; key.equals(keyAt(uploads, true)); uploads.next(), passed++) {
             StoredUpload upload = uploads.value();

@@ -198,7 +198,8 @@ final class HistoryRulesTest {
 
         assertThat(windowed.rollBack(moment, differences).overtaken()).containsExactly(0);
         windowed.beginRollback();
-        assertThat(refusal(() -> group.tell(new RollBackKeys(PARTITION, former, moment, OWNER, false, differences))))
+        assertThat(refusal(() ->
+                        group.tell(new RollBackKeys(PARTITION, former, moment, OWNER, false, differences, false))))
                 .isEqualTo(Refusal.PRECONDITION_FAILED);
         assertThat(group.body("key")).isEqualTo("newer");
     }
@@ -243,7 +244,7 @@ final class HistoryRulesTest {
                         false)));
         group.tell(TestValues.changeVersion(PARTITION, "key", VersionSelector.NULL, new VersionChange.LegalHold(true)));
 
-        group.tell(new RollBackKeys(PARTITION, 1, moment, OWNER, false, windowed.differences(moment, "")));
+        group.tell(new RollBackKeys(PARTITION, 1, moment, OWNER, false, windowed.differences(moment, ""), false));
 
         assertThat(group.body("key")).isEqualTo("good");
         assertThat(TestGroup.text(group.get("key", VersionSelector.NULL, new Window.Range(0, 4))

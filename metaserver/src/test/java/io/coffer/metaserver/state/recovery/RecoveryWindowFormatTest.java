@@ -113,7 +113,8 @@ final class RecoveryWindowFormatTest {
                         2,
                         TestGroup.OWNER,
                         true,
-                        List.of(new KeyDifference("k", KeyDifference.Kind.CHANGED, 3, 4))));
+                        List.of(new KeyDifference("k", KeyDifference.Kind.CHANGED, 3, 4)),
+                        false));
 
         assertThat(commands.map(command -> HexFormat.of()
                                 .formatHex(MetadataCodec.encode(command).toByteArray()))
@@ -139,7 +140,7 @@ final class RecoveryWindowFormatTest {
                 .withChange(new WindowState.SettingChange("cors", 10))
                 .withRollback(new Rollback(
                         1,
-                        new RollbackOrder(2, "p", true, 3, "n", "a", true, false),
+                        new RollbackOrder(2, "p", true, 3, "n", "a", true, false, false, false),
                         Rollback.State.FAILED,
                         4,
                         5,
@@ -163,7 +164,7 @@ final class RecoveryWindowFormatTest {
             group.tell(new WindowCommand.SetWindow(id, 1000));
             group.tell(new BucketCommand.SetBucketDocument(id, DocumentKind.LIFECYCLE, ByteBuffer.allocate(0)));
             WindowCommand start = new WindowCommand.StartRollback(
-                    id, new RollbackOrder(1000 * group.nowMillis(), "p", true, 0, "", "a", true, false));
+                    id, new RollbackOrder(1000 * group.nowMillis(), "p", true, 0, "", "a", true, false, false, false));
             long rollback = group.tell(start).bucket().window().rollback();
             WindowCommand note = new WindowCommand.NoteRollback(
                     id,

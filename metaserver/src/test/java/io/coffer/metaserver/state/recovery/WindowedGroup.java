@@ -67,7 +67,8 @@ public final class WindowedGroup {
         List<KeyDifference> all = new ArrayList<>();
         DifferencesPage page = new DifferencesPage(all, "", 0);
         do {
-            page = group.ask(new HistoryQuery.FindDifferences(at(moment), prefix, false, page.nextKey(), page.below()));
+            page = group.ask(
+                    new HistoryQuery.FindDifferences(at(moment), prefix, false, page.nextKey(), page.below(), false));
             all.addAll(page.differences());
         } while (!page.nextKey().isEmpty());
         return all;
@@ -80,6 +81,6 @@ public final class WindowedGroup {
     }
 
     RolledBackReply rollBack(long moment, List<KeyDifference> differences) throws RefusedException {
-        return group.tell(new RollBackKeys(PARTITION, window.rollback(), moment, OWNER, false, differences));
+        return group.tell(new RollBackKeys(PARTITION, window.rollback(), moment, OWNER, false, differences, false));
     }
 }

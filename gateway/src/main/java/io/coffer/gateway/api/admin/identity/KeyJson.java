@@ -22,7 +22,10 @@ final class KeyJson {
             @Meaning("It is never shown again.") String secretKey,
 
             @Meaning("Confirms the requested purpose, which releases before 0.4 ignore.") @Nullable
-            String purpose) {
+            String purpose,
+
+            @Meaning("Names the buckets of the purpose that do not exist.") @Nullable
+            String warning) {
         @Override
         public String toString() {
             return "CreatedKey[" + accessKey + "]";

@@ -11,6 +11,7 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -29,6 +30,7 @@ final class KeyOperations {
     private final NamedEntities entities;
     private final AdminScopeCheck reach;
     private final InstantSource clock;
+    private final MetadataService metadata;
 
     KeyOperations(AdminParts parts, AdminScopeCheck reach) {
         this.keys = parts.identities().keys();
@@ -37,6 +39,7 @@ final class KeyOperations {
         this.entities = new NamedEntities(parts, reach);
         this.reach = reach;
         this.clock = parts.clock();
+        this.metadata = parts.metadata();
     }
 
     KeyJson.CreatedKey create(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -63,11 +66,13 @@ final class KeyOperations {
         KeyJson.CreatedKey made;
         if (plain && named.areOfEarlierRelease(request)) {
             AccountKeys.NewKey key = earlier.createKey(account.id(), wanted.description());
-            made = new KeyJson.CreatedKey(key.accessKey(), key.secretKey(), null);
+            made = new KeyJson.CreatedKey(key.accessKey(), key.secretKey(), null, null);
         } else {
-            made = created(
-                    keys.create(request.caller(), account.id(), user, wanted),
-                    request.has("purpose") ? request.required("purpose") : null);
+            String purpose = request.has("purpose") ? request.required("purpose") : null;
+            String warning = purpose == null
+                    ? null
+                    : KeyBuckets.read(request, account, metadata).warning();
+            made = created(keys.create(request.caller(), account.id(), user, wanted), purpose, warning);
         }
         request.note("accessKey", made.accessKey());
         return made;
@@ -114,6 +119,7 @@ final class KeyOperations {
                         owned.key(),
                         "",
                         Times.duration("overlap", request.optional("overlap"), Duration.ZERO)),
+                null,
                 null);
     }
 
@@ -166,7 +172,7 @@ final class KeyOperations {
         return request.has("purpose") || request.has("buckets");
     }
 
-    private static String policy(AdminRequest request, Account account) throws AdminException {
+    private String policy(AdminRequest request, Account account) throws AdminException, RequestException {
         if (!hasPurpose(request)) {
             return request.document("policy");
         }
@@ -174,7 +180,7 @@ final class KeyOperations {
             throw AdminException.invalid("give either a policy, or a purpose with buckets");
         }
         return KeyPurpose.read(request, "purpose", List.of(KeyPurpose.values()))
-                .policy(request.names("buckets"), account.tenant());
+                .policy(KeyBuckets.read(request, account, metadata).targets());
     }
 
     private static void notePolicy(AdminRequest request, String policy) {
@@ -184,8 +190,9 @@ final class KeyOperations {
         }
     }
 
-    private static KeyJson.CreatedKey created(AccessKeys.Issued issued, @Nullable String purpose) {
-        return new KeyJson.CreatedKey(issued.key().accessKey(), issued.secret(), purpose);
+    private static KeyJson.CreatedKey created(
+            AccessKeys.Issued issued, @Nullable String purpose, @Nullable String warning) {
+        return new KeyJson.CreatedKey(issued.key().accessKey(), issued.secret(), purpose, warning);
     }
 
     private static void refuseOwn(AdminRequest request, OwnedKey owned, String what) throws AdminException {

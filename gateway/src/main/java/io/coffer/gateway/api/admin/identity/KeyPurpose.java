@@ -1,14 +1,15 @@
 package io.coffer.gateway.api.admin.identity;
 
-import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.core.policy.Resource;
+import io.coffer.gateway.core.policy.ViewFacts;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ public enum KeyPurpose {
     RCLONE(Actions.READ, Actions.HISTORY, Actions.UPLOAD, "DeleteObject");
 
     private static final int MAX_BUCKETS = 50;
+    private static final String ON_VIEW = "/Condition/StringEquals";
 
     /** No character of these names has a meaning in a policy or a shell. */
     private static final Pattern BUCKET = Pattern.compile("([A-Za-z0-9][\\w.-]{0,63}:)?[A-Za-z0-9-][\\w.-]{0,62}");
@@ -83,41 +85,67 @@ public enum KeyPurpose {
         return name;
     }
 
-    /** @param tenant that of the key's account, whose buckets a policy names without it */
-    String policy(List<String> buckets, String tenant) throws AdminException {
+    /**
+     * A bucket of a key, as its policy names it.
+     *
+     * @param view the only view of the bucket that the key may use; empty for the bucket with all its views
+     */
+    record Target(String bucket, String view) {
+        String label() {
+            return view.isEmpty() ? bucket : view;
+        }
+    }
+
+    static void checkCount(List<String> buckets) throws AdminException {
         if (buckets.isEmpty() || buckets.size() > MAX_BUCKETS) {
             throw AdminException.invalid("a purpose needs 1 to " + MAX_BUCKETS + " buckets");
         }
-        Set<String> names = new TreeSet<>();
-        for (String bucket : buckets) {
-            BucketName name = BucketName.parse(checkedBucket(bucket));
-            names.add(name.tenant().equals(tenant) ? name.name() : name.toString());
-        }
-        return document(List.copyOf(names)).toString();
+    }
+
+    String policy(List<Target> targets) {
+        return document(targets.stream()
+                        .distinct()
+                        .sorted(Comparator.comparing(Target::view).thenComparing(Target::bucket))
+                        .toList())
+                .toString();
     }
 
     /** The purpose that has exactly this policy, for its {@link #buckets}. */
     static Optional<KeyPurpose> of(JsonNode policy) {
-        List<String> buckets = buckets(policy);
+        List<Target> targets = targets(policy);
         return Stream.of(values())
-                .filter(one -> one.document(buckets).equals(policy))
+                .filter(one -> !targets.isEmpty() && one.document(targets).equals(policy))
                 .findFirst();
     }
 
     static List<String> buckets(JsonNode policy) {
-        return policy.at("/Statement/0/Resource")
+        return targets(policy).stream().map(Target::label).toList();
+    }
+
+    private static List<Target> targets(JsonNode policy) {
+        return policy.path("Statement")
                 .valueStream()
-                .map(arn -> arn.asString("").replace(Resource.S3_PREFIX, ""))
-                .filter(BUCKET.asMatchPredicate())
+                .flatMap(statement -> statement
+                        .path("Resource")
+                        .valueStream()
+                        .map(arn -> arn.asString("").replace(Resource.S3_PREFIX, ""))
+                        .filter(BUCKET.asMatchPredicate())
+                        .map(bucket -> new Target(
+                                bucket,
+                                statement.at(ON_VIEW).path(ViewFacts.NAME).asString(""))))
                 .toList();
     }
 
-    private JsonNode document(List<String> buckets) {
+    /** @param targets the buckets, and then the views */
+    private JsonNode document(List<Target> targets) {
         ObjectNode policy = JsonNodeFactory.instance.objectNode().put("Version", "2012-10-17");
-        ArrayNode resources = allow(policy, "s3:", actions)
-                .put("Sid", text().replace("-", ""))
-                .putArray("Resource");
-        buckets.forEach(name -> resources.add(Resource.S3_PREFIX + name).add(Resource.S3_PREFIX + name + "/*"));
+        Map<String, ArrayNode> byView = new HashMap<>();
+        for (Target target : targets) {
+            byView.computeIfAbsent(
+                            target.view(), view -> statement(policy, view).putArray("Resource"))
+                    .add(Resource.S3_PREFIX + target.bucket())
+                    .add(Resource.S3_PREFIX + target.bucket() + "/*");
+        }
         // Buckets with SSE-KMS would otherwise refuse the key.
         allow(policy, "kms:", this == READ ? "Decrypt" : "Decrypt GenerateDataKey")
                 .put("Resource", "*")
@@ -127,6 +155,16 @@ public enum KeyPurpose {
             allow(policy, "s3:", "ListAllMyBuckets").put("Resource", "*");
         }
         return policy;
+    }
+
+    private ObjectNode statement(ObjectNode policy, String view) {
+        ObjectNode statement = allow(policy, "s3:", actions);
+        if (view.isEmpty()) {
+            statement.put("Sid", text().replace("-", ""));
+        } else {
+            statement.withObject(ON_VIEW).put(ViewFacts.NAME, view);
+        }
+        return statement;
     }
 
     private static ObjectNode allow(ObjectNode policy, String service, String actions) {

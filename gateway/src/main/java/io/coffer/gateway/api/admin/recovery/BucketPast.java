@@ -22,8 +22,13 @@ record BucketPast(WindowsReply reply, HistoryReply history, long nowMicros) {
         return reply.windows().getFirst().state();
     }
 
+    /** Whether the bucket is deleted, or being deleted. */
+    boolean isDeleted() {
+        return bucket().state() != Bucket.State.ACTIVE;
+    }
+
     boolean hasWindow() {
-        return bucket().window().lengthMillis() > 0 && history.earliestMicros() != Long.MAX_VALUE;
+        return bucket().window().lengthMillis() > 0 && history.hasWindow();
     }
 
     /** The lock clock moves only with commands, so its present time is an estimate. */

@@ -1,18 +1,17 @@
 package io.coffer.gateway.api.admin.recovery;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
-import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.recovery.DifferencesPage;
 import io.coffer.common.metadata.recovery.KeyDifference;
 import io.coffer.common.metadata.recovery.KeyDifference.Kind;
 import io.coffer.common.metadata.recovery.Rollback;
 import io.coffer.common.metadata.recovery.RollbackOrder;
 import io.coffer.common.metadata.recovery.WindowCommand;
-import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.meter.RequestClass;
@@ -30,7 +29,7 @@ import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.feature.recovery.LifecycleThreats;
+import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.recovery.Rollbacks;
 import io.coffer.gateway.store.object.RecoveryWindows;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +37,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Plans, starts, shows and cancels rollbacks. Thread-safe. */
 final class RollbackOperations {
@@ -53,6 +53,7 @@ final class RollbackOperations {
     private final PlanTokens tokens;
     private final RecoverableBuckets buckets;
     private final RecoveryWindows windows;
+    private final SuspectSettings suspects;
 
     /** An order that has passed all checks. */
     private record Checked(BucketPast past, RollbackOrder order, List<String> disabledRules) {}
@@ -63,6 +64,7 @@ final class RollbackOperations {
             Rollbacks rollbacks,
             AccessCheck access,
             NewBuckets defaults,
+            DeliveryAccess delivery,
             Sealer sealer) {
         this.tokens = new PlanTokens(sealer);
         this.parts = parts;
@@ -72,10 +74,11 @@ final class RollbackOperations {
         this.defaults = defaults;
         this.buckets = new RecoverableBuckets(parts, reach);
         this.windows = new RecoveryWindows(parts.metadata(), parts.buckets());
+        this.suspects = new SuspectSettings(windows, delivery, parts.resources());
     }
 
     RollbackPlan plan(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Checked checked = read(request);
+        Checked checked = request.flag("undelete") ? readUndeletion(request) : read(request);
         Bucket bucket = checked.past().bucket();
         RollbackOrder order = checked.order();
 
@@ -108,32 +111,22 @@ final class RollbackOperations {
                 counts.getOrDefault(Kind.MISSING_VERSION, 0L),
                 bytes,
                 examples,
-                checked.past().state().changedSince(order.momentMicros()),
+                SuspectSettings.changed(checked.past(), order.momentMicros()),
                 checked.disabledRules(),
+                order.blocksPublicAccess(),
+                order.keepsDates(),
                 checked.past().warning(),
                 tokens.after(page));
     }
 
     RollbackStatus start(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Checked checked = read(request);
-        request.note("disabledRules", String.join(", ", checked.disabledRules()));
-        return start(request, checked.past(), checked.order());
+        return start(request, read(request));
     }
 
     RollbackStatus undelete(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        BucketPast past = buckets.pastOf(buckets.deleted(request));
-        if (past.bucket().state() == Bucket.State.ACTIVE) {
-            throw new AdminException(
-                    409,
-                    "BucketNotDeleted",
-                    "the bucket exists; 'coffer admin bucket rollback' brings its objects back");
-        }
-        long moment = Math.min(past.history().openUntilMicros(), past.history().clockMicros());
-        RollbackOrder order = new RollbackOrder(
-                moment, "", false, 0, "", rights(request, past.bucket()).author(), false, true);
-        check(request, past, order);
-        request.note("to", Times.moment(moment));
-        return start(request, past, order);
+        Checked checked = readUndeletion(request);
+        request.note("to", Times.moment(checked.order().momentMicros()));
+        return start(request, checked);
     }
 
     RollbackStatus show(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -153,7 +146,9 @@ final class RollbackOperations {
         if (running.order().momentMicros() < buckets.pastOf(bucket).earliestMicros()) {
             request.check().protect(Act.GIVE_UP_DATA, bucket, running.id());
         }
-        return status(request, windows.change(new WindowCommand.CancelRollback(bucket.id(), running.id())));
+        Bucket stopped = windows.change(new WindowCommand.CancelRollback(bucket.id(), running.id()));
+        windows.voidGrants(stopped, running.order(), true);
+        return status(request, stopped);
     }
 
     private Checked read(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -170,26 +165,67 @@ final class RollbackOperations {
             throw AdminException.invalid("a key or prefix has at most " + MAX_KEY_BYTES + " bytes of valid UTF-8");
         }
         BucketPast past = buckets.pastOf(buckets.at(request, moment));
-        boolean distrustsRules = !request.flag("keepLifecycle") && into.isEmpty() && hasSuspectRules(past, moment);
-        List<String> rules =
-                distrustsRules ? new LifecycleThreats(parts.buckets()).find(past.bucket(), prefix, oneKey) : List.of();
-        RollbackOrder order = new RollbackOrder(
-                moment, prefix, oneKey, 0, into, rights(request, past.bucket()).author(), !rules.isEmpty(), false);
-        check(request, past, order);
-        return new Checked(past, order, rules);
+        Checked checked = guarded(
+                request, past, new RollbackOrder(moment, prefix, oneKey, 0, into, "", false, false, false, false));
+        if (!prefix.isEmpty()
+                && request.optional("after").isEmpty()
+                && !rollbacks.matchesAnyKey(past.bucket(), checked.order())) {
+            throw unmatched(oneKey);
+        }
+        return checked;
     }
 
-    /** A rule deletes some time after it was added, so the moment before the losses is later than the change that has caused them. */
-    private boolean hasSuspectRules(BucketPast past, long moment) throws RefusedException, RequestException {
-        if (past.state().changedSince(moment).contains(WindowState.SettingChange.LIFECYCLE)) {
-            return true;
+    private Checked readUndeletion(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        if (Stream.of("to", "prefix", "key", "into").anyMatch(request::has) && request.flag("undelete")) {
+            throw AdminException.invalid("an undeletion takes neither 'to', 'prefix', 'key' nor 'into'");
         }
-        long from = BucketActivity.minuteOf(moment);
-        long to = BucketActivity.minuteOf(past.latestMicros()) + 1;
-        return from < to
-                && past.state().changedSince(past.earliestMicros()).contains(WindowState.SettingChange.LIFECYCLE)
-                && windows.activity(past.bucket(), from, to, to - from).stream()
-                        .anyMatch(one -> one.actor().equals(BucketActivity.LIFECYCLE) && one.lastLossMicros() > moment);
+        BucketPast past = buckets.pastOf(buckets.deleted(request));
+        if (!past.isDeleted()) {
+            throw new AdminException(
+                    409,
+                    "BucketNotDeleted",
+                    "the bucket exists; 'coffer admin bucket rollback' brings its objects back");
+        }
+        long moment = Math.min(past.history().openUntilMicros(), past.history().clockMicros());
+        return guarded(request, past, new RollbackOrder(moment, "", false, 0, "", "", false, true, false, false));
+    }
+
+    /** Checks the scope of an order, and completes it with its author and its guards. */
+    private Checked guarded(AdminRequest request, BucketPast past, RollbackOrder scope)
+            throws AdminException, RefusedException, RequestException {
+        check(request, past, scope);
+        long moment = scope.momentMicros();
+        RollbackRights rights = rights(request, past.bucket());
+        // The permission to undelete does not include that to change rules. The plan still names their change.
+        boolean distrustsRules = scope.isInPlace()
+                && !request.flag("keepLifecycle")
+                && (!past.isDeleted() || rights.mayDisableRules())
+                && suspects.includeRules(past, moment);
+        List<String> rules = distrustsRules ? rollbacks.threats(past.bucket(), scope) : List.of();
+        if (!rules.isEmpty()) {
+            rights.requireDisablingRules();
+        }
+        boolean isUpgraded = parts.metadata().hasReached(KnownVersions.RELEASE_0_5);
+        boolean blocks = scope.isInPlace() && !request.flag("keepPublic") && suspects.mayPublish(past, moment);
+        if (blocks && !isUpgraded) {
+            throw new AdminException(
+                    409,
+                    "BucketWouldBePublic",
+                    "the bucket may return public through settings that were changed shortly before its deletion."
+                            + " Run 'coffer admin upgrade finish', so that it can return with public access blocked, or give --keep-public");
+        }
+        RollbackOrder order = new RollbackOrder(
+                moment,
+                scope.prefix(),
+                scope.oneKey(),
+                0,
+                scope.intoName(),
+                rights.author(),
+                !rules.isEmpty(),
+                scope.undeletes(),
+                isUpgraded && !request.flag("newDates"),
+                blocks);
+        return new Checked(past, order, rules);
     }
 
     private void check(AdminRequest request, BucketPast past, RollbackOrder order)
@@ -223,9 +259,12 @@ final class RollbackOperations {
                 .isPresent();
     }
 
-    private RollbackStatus start(AdminRequest request, BucketPast past, RollbackOrder order)
+    private RollbackStatus start(AdminRequest request, Checked checked)
             throws AdminException, RefusedException, RequestException {
+        BucketPast past = checked.past();
+        RollbackOrder order = checked.order();
         Bucket bucket = past.bucket();
+        request.note("disabledRules", String.join(", ", checked.disabledRules()));
         request.note("exactName", RecoverableBuckets.exactName(bucket));
         if (past.state().running() != null) {
             throw running();
@@ -286,6 +325,15 @@ final class RollbackOperations {
 
     private RollbackRights rights(AdminRequest request, Bucket bucket) throws AdminException, RequestException {
         return new RollbackRights(parts, reach, access, request, bucket);
+    }
+
+    private static AdminException unmatched(boolean oneKey) {
+        return new AdminException(
+                404,
+                "NoSuchKey",
+                oneKey
+                        ? "the bucket has no such key, and had none at that moment: check its spelling, or give a folder as a prefix"
+                        : "no key begins with this prefix, and none did at that moment: check its spelling, and leave out the bucket's name and a leading slash");
     }
 
     private static AdminException running() {

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class RollbackRights {
     private static final String LIST = "s3:ListBucket";
     private static final String PUT = "s3:PutObject";
+    private static final String PUT_RULES = "s3:PutLifecycleConfiguration";
 
     private final AdminParts parts;
     private final AccessCheck access;
@@ -78,6 +79,14 @@ final class RollbackRights {
         return allows(own, LIST, prefix) && (!hasVersions() || allows(own, "s3:ListBucketVersions", prefix));
     }
 
+    boolean mayDisableRules() throws RequestException {
+        return allows(acting, PUT_RULES, "");
+    }
+
+    void requireDisablingRules() throws AdminException, RequestException {
+        check(mayDisableRules(), PUT_RULES, bucket);
+    }
+
     private boolean hasVersions() {
         return bucket.versioning() != Versioning.UNVERSIONED;
     }
@@ -88,9 +97,6 @@ final class RollbackRights {
         requireOnKeys("s3:GetObject", bucket, order);
         if (hasVersions()) {
             requireOnKeys("s3:GetObjectVersion", bucket, order);
-        }
-        if (order.disablesLifecycle()) {
-            check(allows(acting, "s3:PutLifecycleConfiguration", ""), "s3:PutLifecycleConfiguration", bucket);
         }
         if (!order.isInPlace()) {
             requireCopy(order);

@@ -14,6 +14,7 @@ import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.recovery.Rollbacks;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** The routes for rollbacks, and their answers. */
 public final class RollbackRoutes {
     private static final Access ROLLING_BACK = Access.FULL.orOwn("admin:RollBackBucket");
+
+    private static final String KEEPS_DATES =
+            "Whether restored objects have their earlier dates. False with newDates, and until the upgrade to 0.5.0 is finished.";
 
     record PlannedChange(
             String key,
@@ -58,11 +62,18 @@ public final class RollbackRoutes {
             @Meaning("Empty for a caller who may not list the keys.")
             List<PlannedChange> examples,
 
-            @Meaning("The settings that were changed after the moment. They are not rolled back.")
+            @Meaning(
+                    "The settings that were changed after the moment, and for a deleted bucket also within a window's length before it. They are not rolled back.")
             List<String> changedSettings,
 
             @Meaning("The lifecycle rules that are disabled first.")
             List<String> disabledRules,
+
+            @Meaning(
+                    "Whether a deleted bucket returns with public access blocked, because such a change may have made it public.")
+            boolean blocksPublicAccess,
+
+            @Meaning(KEEPS_DATES) boolean keepsDates,
 
             @Meaning("Empty unless a wrong clock has misdated changes.")
             String warning,
@@ -96,14 +107,26 @@ public final class RollbackRoutes {
             @Meaning("The first of them, for a caller who may list them.")
             List<String> overtakenKeys,
 
-            @Meaning("The changes that could not be made.") long failed,
+            @Meaning("The changes that could not be made, because their bytes cannot be read or a lock forbids them.")
+            long failed,
+
             List<String> failedKeys,
 
             @Meaning("A rollback to this moment undoes this one. Empty for a new bucket, and before the first change.")
             String undoTo,
 
             @Meaning("The reason why it waits or has failed.")
-            String problem) {
+            String problem,
+
+            @Meaning(KEEPS_DATES) boolean keepsDates,
+
+            @Meaning("Whether it disables lifecycle rules.") boolean disablesLifecycle,
+
+            @Meaning("Whether it has blocked the bucket's public access.")
+            boolean blocksPublicAccess,
+
+            @Meaning("The part of its result that it has not checked; empty if it has restored no bytes.")
+            String warning) {
         static RollbackStatus of(Bucket bucket, Rollback rollback, boolean withKeys) {
             RollbackOrder order = rollback.order();
             RollbackProgress done = rollback.progress();
@@ -123,7 +146,13 @@ public final class RollbackRoutes {
                     done.failed().count(),
                     withKeys ? done.failed().examples() : List.of(),
                     done.undoMicros() == 0 ? "" : Times.moment(done.undoMicros()),
-                    rollback.problem());
+                    rollback.problem(),
+                    order.keepsDates(),
+                    order.disablesLifecycle(),
+                    order.blocksPublicAccess(),
+                    done.bytes() == 0
+                            ? ""
+                            : "The rollback has left out bytes that are known to be lost, but has not checked the others by reading them.");
         }
     }
 
@@ -135,16 +164,23 @@ public final class RollbackRoutes {
             Rollbacks rollbacks,
             AccessCheck access,
             NewBuckets defaults,
+            DeliveryAccess delivery,
             Sealer sealer) {
-        RollbackOperations operations = new RollbackOperations(parts, reach, rollbacks, access, defaults, sealer);
-        Field[] order = {
-            Field.name("to", "The moment, in RFC 3339.").needed(),
-            Field.name("prefix", "Only the keys that begin with this prefix."),
+        RollbackOperations operations =
+                new RollbackOperations(parts, reach, rollbacks, access, defaults, delivery, sealer);
+        Field[] scope = {
+            Field.name(
+                    "prefix",
+                    "Only the keys that begin with this prefix. 404 NoSuchKey if none does, now or at the moment."),
             Field.name("key", "Only this key."),
             Field.name(
                     "into",
-                    "The name of a new bucket for the objects of the moment. The bucket itself then stays as it is."),
-            Field.flag("keepLifecycle", "Disables no lifecycle rule, even if the rules were changed after the moment.")
+                    "The name of a new bucket for the objects of the moment. The bucket itself then stays as it is.")
+        };
+        Field[] choices = {
+            Field.flag("keepLifecycle", "Disables no lifecycle rule, even if the rules were changed after the moment."),
+            Field.flag("keepPublic", "Lets a deleted bucket return as public as it was at its deletion."),
+            Field.flag("newDates", "Gives overwritten and hidden objects the date of the rollback.")
         };
         return List.of(
                 Route.route(
@@ -153,7 +189,10 @@ public final class RollbackRoutes {
                                 ROLLING_BACK,
                                 "Counts the changes of a rollback. A large bucket takes several calls, whose counts add up.")
                         .changingNothing()
-                        .body(order)
+                        .body(Field.name("to", "The moment, in RFC 3339. Only an undeletion has none."))
+                        .body(Field.flag("undelete", "Plans the undeletion of the bucket."))
+                        .body(scope)
+                        .body(choices)
                         .body(Field.text("after", "The field next of the previous answer."))
                         .answers(RollbackPlan.class, operations::plan),
                 Route.route(
@@ -161,7 +200,9 @@ public final class RollbackRoutes {
                                 "POST buckets/{bucket}/rollback",
                                 ROLLING_BACK,
                                 "Starts a rollback. 409 RollbackRunning if the bucket has one.")
-                        .body(order)
+                        .body(Field.name("to", "The moment, in RFC 3339.").needed())
+                        .body(scope)
+                        .body(choices)
                         .answers(RollbackStatus.class, operations::start),
                 Route.route(
                                 "GetRollback",
@@ -180,6 +221,7 @@ public final class RollbackRoutes {
                                 "POST buckets/{bucket}/undelete",
                                 ROLLING_BACK,
                                 "Brings a deleted bucket back with its settings, and starts a rollback to the moment before its deletion.")
+                        .body(choices)
                         .answers(RollbackStatus.class, operations::undelete));
     }
 

@@ -68,8 +68,7 @@ public final class CopySources {
         request.notes().copies(new RequestNotes.Source(bucket, name, version.size()));
         request.notes().hasSize(version.size());
         permit.check(version);
-        switch (ReadConditions.ofCopySource(headers)
-                .check(version.etag(), version.modifiedMillis(), request.nowMillis())) {
+        switch (ReadConditions.ofCopySource(headers).check(version.etag(), version.date(), request.nowMillis())) {
             case ReadConditions.Outcome.Holds() -> {}
             case ReadConditions.Outcome.NotModified(String condition) -> throw WriteConditions.failed(condition);
             case ReadConditions.Outcome.Failed(String condition) -> throw WriteConditions.failed(condition);

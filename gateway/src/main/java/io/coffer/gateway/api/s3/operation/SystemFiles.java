@@ -6,6 +6,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.object.VersionDate;
 import io.coffer.gateway.access.grants.Owners;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
@@ -154,7 +155,7 @@ public final class SystemFiles {
         Headers.Builder headers = new Headers.Builder()
                 .add("Last-Modified", HttpDate.format(now / MILLIS_PER_SECOND))
                 .add("ETag", '"' + etag + '"');
-        switch (ReadConditions.of(request.headers()).check(etag, now, now)) {
+        switch (ReadConditions.of(request.headers()).check(etag, VersionDate.of(now), now)) {
             case ReadConditions.Outcome.Holds() -> {}
             case ReadConditions.Outcome.NotModified _ -> {
                 return S3Response.empty(NOT_MODIFIED, headers.build());
@@ -163,7 +164,7 @@ public final class SystemFiles {
                 throw new RequestException(RequestError.PRECONDITION_FAILED).with("Condition", condition);
         }
         headers.add("Content-Type", "application/xml").add("Accept-Ranges", "bytes");
-        ByteRange range = ByteRange.askedFor(request.headers(), document.remaining(), etag, now);
+        ByteRange range = ByteRange.askedFor(request.headers(), document.remaining(), etag, VersionDate.of(now));
         ByteBuffer body = document;
         if (range != null) {
             headers.add("Content-Range", range.contentRange(document.remaining()));

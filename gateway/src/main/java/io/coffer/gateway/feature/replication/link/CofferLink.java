@@ -8,6 +8,7 @@ import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.Restoration;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.ReplicationDestination;
@@ -102,23 +103,46 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
     public List<ReplicaCommand.VersionReceipt> send(ObjectVersion version, Pace pace)
             throws IOException, RequestException {
         ReplicaRequest head = head(version);
-        if (!destination.isOwed(version)) {
+        Restoration restoration = version.provenance().restoration();
+        if (version.latest() && restoration != null && restoration.wasHidden()) {
+            uncover(version, head, restoration, pace);
+        }
+        if (destination.isOwed(version)) {
+            create(version, head, pace);
+        } else if (!version.deleteMarker()) {
             // An offer would create a delete marker, which has no attributes to change.
-            if (!version.deleteMarker()) {
-                call(head, 0, InputStream::nullInputStream, pace);
-            }
-        } else if (version.parts() > 0 || version.size() > Piece.BYTES) {
-            sendParts(version, head, pace);
-        } else {
-            boolean isNew = version.provenance().source() != Provenance.Source.COFFER
-                    && destination.receipt(version) == null
-                    && version.provenance().revision() == 0;
-            boolean asksFirst = version.deleteMarker() || version.size() > Lanes.SMALL_BYTES || !isNew;
-            if (!asksFirst || !call(head, 0, InputStream::nullInputStream, pace).getPresent()) {
-                sendRange(version, head.toBuilder().setStep(ReplicaRequest.Step.WHOLE), 0, version.size(), pace);
-            }
+            call(head, 0, InputStream::nullInputStream, pace);
         }
         return List.of(destination.receiptFor(version, null, ""));
+    }
+
+    /** A destination that keeps the delete markers above the version gets a copy on top of them, whose id is the time of the rollback. */
+    private void uncover(ObjectVersion version, ReplicaRequest head, Restoration restoration, Pace pace)
+            throws IOException, RequestException {
+        if (!call(head.toBuilder().setUncovers(true).build(), 0, InputStream::nullInputStream, pace)
+                .getUncovered()) {
+            ReplicaRequest.Builder ofCopy = head.toBuilder();
+            ofCopy.getVersionBuilder()
+                    .setVersion(restoration.micros())
+                    .setNullVersion(false)
+                    .getProvenanceBuilder()
+                    .clearForeignId();
+            create(version, ofCopy.build(), pace);
+        }
+    }
+
+    private void create(ObjectVersion version, ReplicaRequest head, Pace pace) throws IOException, RequestException {
+        if (version.parts() > 0 || version.size() > Piece.BYTES) {
+            sendParts(version, head, pace);
+            return;
+        }
+        boolean isNew = version.provenance().source() != Provenance.Source.COFFER
+                && destination.receipt(version) == null
+                && version.provenance().revision() == 0;
+        boolean asksFirst = version.deleteMarker() || version.size() > Lanes.SMALL_BYTES || !isNew;
+        if (!asksFirst || !call(head, 0, InputStream::nullInputStream, pace).getPresent()) {
+            sendRange(version, head.toBuilder().setStep(ReplicaRequest.Step.WHOLE), 0, version.size(), pace);
+        }
     }
 
     /** The storage class belongs to a site, so a replica has that of its rule. */

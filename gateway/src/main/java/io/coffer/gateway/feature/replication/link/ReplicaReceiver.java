@@ -12,6 +12,7 @@ import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.Restoration;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.ObjectPart;
@@ -113,7 +114,15 @@ public record ReplicaReceiver(Site site, boolean ofPair) {
                                                 site.objects().replicas().storable(given.attributes()))
                                         .withAcl(grants ? acl : null)),
                 Provenance.of(Provenance.Source.COFFER, given.provenance().foreignId())
+                        .restored(storable(given.provenance().restoration()))
                         .with(new Provenance.Stamps(stamps.tags(), stamps.hold(), grants ? stamps.acl() : 0)));
+    }
+
+    /** Until the cluster's upgrade is finished, a restored version arrives with the date of its id. */
+    private @Nullable Restoration storable(@Nullable Restoration told) throws RequestException {
+        return told == null || !site.metadata().hasReached(KnownVersions.RELEASE_0_5)
+                ? null
+                : new Restoration(told.micros(), told.dateMillis(), told.sharesSecond(), false);
     }
 
     private ReplicaAnswer step(
@@ -125,6 +134,11 @@ public record ReplicaReceiver(Site site, boolean ofPair) {
                 ReplicaAnswer.newBuilder().setPresent(true).setEventHolds(true);
         if (version.deleteMarker() && head.getStep() != ReplicaRequest.Step.OFFER) {
             throw ReplicaFrame.malformed();
+        }
+        if (head.getUncovers()) {
+            frame.requireEnd();
+            return answer.setUncovered(new HiddenReplicas(site, bucket, sender, ofPair).uncover(version))
+                    .build();
         }
         switch (head.getStep()) {
             case OFFER, OFFER_PARTS -> {

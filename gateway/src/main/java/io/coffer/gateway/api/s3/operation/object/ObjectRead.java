@@ -145,7 +145,7 @@ final class ObjectRead {
         replication.write(bucket, found, response);
         AppendableObjects.write(found, request.switches(), response);
         if (version instanceof VersionSelector.Latest) {
-            expiry.ofObject(bucket, key, found.size(), found.attributes().tags(), found.modifiedMillis(), response);
+            expiry.ofObject(bucket, key, found.size(), found.attributes().tags(), found.writtenMillis(), response);
         }
         boolean partial = (range != null || part > 0) && length > 0;
         if (partial) {
@@ -171,7 +171,7 @@ final class ObjectRead {
     private record Checked(ObjectReply reply, @Nullable DataKeys keys, boolean modified) {
         boolean isRangeCurrent(Headers headers) {
             return ReadConditions.isRangeCurrent(
-                    headers, reply.version().etag(), reply.version().modifiedMillis());
+                    headers, reply.version().etag(), reply.version().date());
         }
     }
 
@@ -183,7 +183,7 @@ final class ObjectRead {
         request.notes().reads(found);
         DataKeys keys = encryption.ofRead(request, found, CustomerKey.Place.TARGET);
         ReadConditions conditions = ReadConditions.of(request.headers());
-        return switch (conditions.check(found.etag(), found.modifiedMillis(), request.nowMillis())) {
+        return switch (conditions.check(found.etag(), found.date(), request.nowMillis())) {
             case ReadConditions.Outcome.Holds() -> new Checked(reply, keys, true);
             case ReadConditions.Outcome.NotModified _ -> new Checked(reply, keys, false);
             case ReadConditions.Outcome.Failed(String condition) ->
