@@ -59,6 +59,8 @@ export function Outcome({ status, onUndo }: { status: Status; onUndo: (order: Or
           [t.started, <Time key="started" at={status.started} />],
         ]}
       />
+      {status.blocksPublicAccess && <Alert color="yellow">{t.blockedPublicAccess}</Alert>}
+      {!running && status.warning && <Text c="dimmed">{t.unread}</Text>}
       {status.state !== "done" && <Text c="dimmed">{running ? t.runsOnServer : t.unfinished}</Text>}
     </Stack>
   );

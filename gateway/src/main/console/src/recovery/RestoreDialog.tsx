@@ -1,8 +1,9 @@
-import { Alert, Paper, Stack, Text, TextInput } from "@mantine/core";
+import { Alert, Checkbox, Paper, Stack, Text, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useNavigate } from "react-router";
+import { admin } from "../api/admin";
+import { formerName } from "../buckets/useBucket";
 import { recoveryAddress } from "../buckets/useBuckets";
 import { bytes, exactTime } from "../language/format";
 import { shell } from "../ui/Command";
@@ -10,7 +11,8 @@ import { Dialog, FormDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
 import { Facts } from "../ui/values";
 import { Keys, Outcome } from "./Outcome";
-import { type Order, type Plan, planOf, scopeOf, startRollback, useRollback } from "./rollback";
+import { about } from "./queries";
+import { type Order, type Plan, scopeOf, startRollback, usePlan, useRollback } from "./rollback";
 import { t } from "./texts";
 
 const TYPING_MILLIS = 400;
@@ -60,15 +62,10 @@ function ProgressDialog(props: { bucket: string; onUndo: (order: Order) => void;
 function PlanDialog({ bucket, order: given, undoes, onStarted, onClose }: Props & { onStarted: (plan: Plan) => void }) {
   const [typed, setTyped] = useState(given);
   const [order] = useDebouncedValue(typed, TYPING_MILLIS);
-  const query = useQuery({
-    queryKey: ["rollback-plan", bucket, order],
-    queryFn: ({ signal }) => planOf(bucket, order, signal),
-    staleTime: "static",
-    gcTime: 0,
-  });
+  const query = usePlan(bucket, order);
   const plan = typed === order ? query.data : undefined;
   const asksScope = given.key === undefined && given.prefix === undefined;
-  const { to, prefix, key, into } = typed;
+  const { to, prefix, key, into, newDates, keepPublic } = typed;
   return (
     <FormDialog
       title={undoes ? t.undoRestore : t.restore}
@@ -83,6 +80,8 @@ function PlanDialog({ bucket, order: given, undoes, onStarted, onClose }: Props 
         prefix && ["--prefix", prefix],
         key && ["--key", key],
         into && ["--into", into],
+        newDates && "--new-dates",
+        keepPublic && "--keep-public",
       )}
       onSubmit={async () => plan && startRollback(plan.exactName, order).then(() => onStarted(plan))}
       onDone={() => {}}
@@ -110,10 +109,49 @@ function PlanDialog({ bucket, order: given, undoes, onStarted, onClose }: Props 
           onChange={(event) => setTyped({ ...typed, into: event.target.value.trim() || undefined })}
         />
       )}
+      <Checkbox
+        label={t.newDates}
+        description={t.newDatesHint}
+        checked={!!newDates}
+        onChange={(event) => setTyped({ ...typed, newDates: event.target.checked })}
+      />
       <Loaded query={{ data: plan, error: query.error, refetch: query.refetch }}>
         {(shown) => <Changes plan={shown} copies={!!into} />}
       </Loaded>
+      <KeepPublic
+        plan={plan}
+        checked={!!keepPublic}
+        onChange={(checked) => setTyped({ ...typed, keepPublic: checked })}
+      />
     </FormDialog>
+  );
+}
+
+/** Shows the plan of an undeletion before it starts. */
+export function UndeleteDialog({ bucket, onClose }: { bucket: string; onClose: () => void }) {
+  const [keepPublic, setKeepPublic] = useState(false);
+  const query = usePlan(bucket, { undelete: true, keepPublic });
+  return (
+    <FormDialog
+      title={t.undelete}
+      submit={t.undelete}
+      size="lg"
+      disabled={!query.data}
+      command={shell("coffer admin bucket undelete", bucket, keepPublic && "--keep-public")}
+      onSubmit={() => admin.POST("/v1/buckets/{bucket}/undelete", { ...about(bucket), body: { keepPublic } })}
+      onClose={onClose}
+    >
+      <Text>{t.undeleteText(formerName(bucket))}</Text>
+      <Loaded query={query}>{(plan) => <Changes plan={plan} copies={false} />}</Loaded>
+      <KeepPublic plan={query.data} checked={keepPublic} onChange={setKeepPublic} />
+    </FormDialog>
+  );
+}
+
+function KeepPublic(props: { plan?: Plan; checked: boolean; onChange: (checked: boolean) => void }) {
+  if (!props.checked && !props.plan?.blocksPublicAccess) return null;
+  return (
+    <Checkbox label={t.keepPublic} checked={props.checked} onChange={(event) => props.onChange(event.target.checked)} />
   );
 }
 
@@ -147,8 +185,11 @@ function Changes({ plan, copies }: { plan: Plan; copies: boolean }) {
       </Paper>
       {plan.disabledRules.length > 0 && <Alert color="yellow">{t.disabledRules(plan.disabledRules.join(", "))}</Alert>}
       {plan.changedSettings.length > 0 && (
-        <Alert color="yellow">{t.changedSettings(plan.changedSettings.join(", "))}</Alert>
+        <Alert color="yellow">
+          {(plan.undeletes ? t.changedBeforeDeletion : t.changedSettings)(plan.changedSettings.join(", "))}
+        </Alert>
       )}
+      {plan.blocksPublicAccess && <Alert color="yellow">{t.blocksPublicAccess}</Alert>}
     </>
   );
 }

@@ -1,20 +1,18 @@
 import { Alert, Button, Group, Text } from "@mantine/core";
 import { Navigate } from "react-router";
-import { admin } from "../api/admin";
 import { isRefusal } from "../api/http";
-import { formerName, isDeleted, useBucket, withoutTenant } from "../buckets/useBucket";
+import { isDeleted, useBucket, withoutTenant } from "../buckets/useBucket";
 import { recoveryAddress, useDeletedBuckets } from "../buckets/useBuckets";
 import { exactTime } from "../language/format";
 import { useSession } from "../session/useSession";
-import { shell } from "../ui/Command";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { useDialog } from "../ui/Dialog";
 import { Failure } from "../ui/Failure";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { useParameter } from "../ui/useParameter";
 import { Outcome } from "./Outcome";
-import { about, type RecoveryWindow, useMay, useWindow } from "./queries";
-import { RestoreDialog } from "./RestoreDialog";
+import { type RecoveryWindow, useMay, useWindow } from "./queries";
+import { RestoreDialog, UndeleteDialog } from "./RestoreDialog";
 import { useRollback } from "./rollback";
 import { Timeline } from "./Timeline";
 import { t } from "./texts";
@@ -58,18 +56,7 @@ export default function Recovery({ listed }: { listed: boolean }) {
 
 function Deletion({ window: { bucket, deleted, nextLengthFrom } }: { window: RecoveryWindow }) {
   const [dialog, open] = useDialog();
-  const ask = () =>
-    open((close) => (
-      <FormDialog
-        title={t.undelete}
-        submit={t.undelete}
-        command={shell("coffer admin bucket undelete", bucket)}
-        onSubmit={() => admin.POST("/v1/buckets/{bucket}/undelete", about(bucket))}
-        onClose={close}
-      >
-        <Text>{t.undeleteText(formerName(bucket))}</Text>
-      </FormDialog>
-    ));
+  const ask = () => open((close) => <UndeleteDialog bucket={bucket} onClose={close} />);
   return (
     <Alert color="yellow" role="status" py="xs">
       <Group gap="xs">

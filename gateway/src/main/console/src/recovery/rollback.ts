@@ -16,7 +16,12 @@ export interface Order {
   prefix?: string;
   key?: string;
   into?: string;
+  newDates?: boolean;
+  keepPublic?: boolean;
 }
+
+/** An undeletion finds its moment by itself. */
+export type Undeletion = { undelete: true; keepPublic?: boolean };
 
 const ROLLBACK = "/v1/buckets/{bucket}/rollback";
 const POLL_MILLIS = 1000;
@@ -28,7 +33,7 @@ export const scopeOf = ({ key, prefix }: Order) =>
 export const undoOf = ({ undoTo: to, key, prefix }: Status): Order => (key ? { to, key } : { to, prefix });
 
 /** The server counts a large bucket in several parts. */
-export async function planOf(bucket: string, order: Order, signal: AbortSignal): Promise<Plan> {
+async function planOf(bucket: string, order: Order | Undeletion, signal: AbortSignal): Promise<Plan> {
   const part = (after?: string) =>
     answer(admin.POST("/v1/buckets/{bucket}/rollback/plan", { ...about(bucket), body: { ...order, after }, signal }));
   const plan = await part();
@@ -40,6 +45,14 @@ export async function planOf(bucket: string, order: Order, signal: AbortSignal):
   }
   return plan;
 }
+
+export const usePlan = (bucket: string, order: Order | Undeletion) =>
+  useQuery({
+    queryKey: ["rollback-plan", bucket, order],
+    queryFn: ({ signal }) => planOf(bucket, order, signal),
+    staleTime: "static",
+    gcTime: 0,
+  });
 
 export async function startRollback(bucket: string, body: Order) {
   queries.setQueryData(["rollback", bucket], await answer(admin.POST(ROLLBACK, { ...about(bucket), body })));

@@ -91,6 +91,17 @@ export const de: typeof en = {
     `Diese Lebenszyklusregeln werden zuerst deaktiviert, weil sie die Dateien erneut löschen könnten: ${rules}.`,
   changedSettings: (settings) =>
     `Diese Einstellungen wurden nach dem Zeitpunkt geändert und werden nicht wiederhergestellt. Prüfen Sie sie: ${settings}.`,
+  changedBeforeDeletion: (settings) =>
+    `Diese Einstellungen wurden kurz vor dem Löschen geändert und werden nicht wiederhergestellt. Prüfen Sie sie: ${settings}.`,
+  blocksPublicAccess:
+    "Der öffentliche Zugriff wird gesperrt, weil eine dieser Änderungen den Bucket öffentlich gemacht haben könnte.",
+  blockedPublicAccess:
+    "Der öffentliche Zugriff wurde gesperrt. Prüfen Sie Richtlinie und ACL des Buckets, bevor Sie ihn wieder erlauben.",
+  keepPublic: "Den Bucket wieder öffentlich machen",
+  newDates: "Den Dateien ein neues Datum geben",
+  newDatesHint:
+    "Nur für Programme, die den Bucket anhand des Datums spiegeln. Andere brauchen womöglich das frühere Datum.",
+  unread: "Als verloren bekannte Dateien wurden ausgelassen. Die übrigen wurden nicht durch Lesen geprüft.",
   lastRestore: "Letzte Wiederherstellung",
   started: "Begonnen",
   running: "Läuft",

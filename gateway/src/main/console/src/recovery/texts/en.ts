@@ -86,6 +86,14 @@ export const en = {
     `These lifecycle rules are disabled first, because they could delete the files again: ${rules}.`,
   changedSettings: (settings: string) =>
     `These settings were changed after that moment and are not restored, so check them: ${settings}.`,
+  changedBeforeDeletion: (settings: string) =>
+    `These settings were changed shortly before the deletion and are not restored, so check them: ${settings}.`,
+  blocksPublicAccess: "Public access is blocked, because one of these changes may have made the bucket public.",
+  blockedPublicAccess: "Public access was blocked. Check the bucket's policy and ACL before you allow it again.",
+  keepPublic: "Let the bucket be public again",
+  newDates: "Give the files new dates",
+  newDatesHint: "Only for programs that mirror the bucket by dates. Others may rely on the earlier dates.",
+  unread: "Files that are known to be lost were left out. The others were not checked by reading them.",
   lastRestore: "Last restore",
   started: "Started",
   running: "Running",

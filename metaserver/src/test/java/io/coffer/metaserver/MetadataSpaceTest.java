@@ -9,23 +9,35 @@ import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.Command;
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.recovery.HistoryReply;
+import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.machine.TestGroup;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class MetadataSpaceTest {
+final class MetadataSpaceTest implements SpaceClaim.State {
     private static final long GIB = 1L << 30;
     private static final Command<?> WRITE = Servers.put("key", "etag", WriteCondition.NONE);
     private static final Command<?> DELETE = new UploadCommand.AbortUpload(
             new PartitionRef(new BucketId(1), new PartitionId(1), 1), "key", new UploadId(1, 1));
+    private static final Command<?> EXPIRY = new ReclaimCommand.ReleaseParts(1);
 
+    private HistoryReply history = new HistoryReply(Long.MAX_VALUE, 0, 0, 0, 0, 0, 0, false);
     private final ManualTime time = new ManualTime(0);
     private final long reserve = MetadataSpace.reserveBytes(100 * GIB);
     private long free = 50 * GIB;
@@ -65,11 +77,50 @@ final class MetadataSpaceTest {
         assertThat(space.isTight()).isTrue();
         assertTaken(DELETE);
         becomes(reserve / 4);
-        assertTaken(DELETE);
+        assertTaken(EXPIRY);
         assertThat(space.hasRoom()).isTrue();
         becomes(reserve / 4 - 1);
-        assertRefused(DELETE);
+        assertRefused(EXPIRY);
         assertThat(space.hasRoom()).isFalse();
+    }
+
+    @Test
+    void clientsCannotUseUpTheRoomOfRecoveryNorRecoveryThatOfTheExpiry() {
+        Command<?> marker = TestGroup.delete("key", null, Versioning.ENABLED);
+        Command<?> deletion = TestGroup.delete("key", null, Versioning.UNVERSIONED);
+        becomes(reserve - 1);
+        List.of(marker, deletion, rollback(false)).forEach(this::assertTaken);
+
+        becomes(reserve / 2);
+        List.of(marker, rollback(false)).forEach(this::assertRefused);
+        List.of(deletion, rollback(true)).forEach(this::assertTaken);
+
+        becomes(reserve / 4);
+        List.of(deletion, rollback(true)).forEach(this::assertRefused);
+        assertTaken(EXPIRY);
+    }
+
+    @Test
+    void deletionsUnderAWindowGetNoReserveUnlessAnUndeletionWaitsForThem() {
+        Command<?> purge =
+                new ObjectCommand.PurgePartition(TestGroup.BUCKET, new PartitionId(1), ByteBuffer.allocate(0), 1, 0);
+        becomes(reserve - 1);
+        assertTaken(purge);
+
+        history = new HistoryReply(1, 0, 0, 0, 0, 0, 0, false);
+        List.of(purge, TestGroup.delete("key", null, Versioning.UNVERSIONED)).forEach(this::assertRefused);
+        history = new HistoryReply(1, 0, 0, 0, 0, 0, 0, true);
+        assertTaken(purge);
+    }
+
+    private static Command<?> rollback(boolean ofOperator) {
+        return new RollBackKeys(TestGroup.PARTITION, 1, 1, TestGroup.OWNER, ofOperator, List.of(), true);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the commands of these tests ask for nothing else
+    public <R extends Reply> R answer(Query<R> query) {
+        return (R) history;
     }
 
     @Test
@@ -121,11 +172,11 @@ final class MetadataSpaceTest {
     }
 
     private void assertTaken(Command<?> command) {
-        assertThatCode(() -> space.requireRoomFor(command, null)).doesNotThrowAnyException();
+        assertThatCode(() -> space.requireRoomFor(command, this)).doesNotThrowAnyException();
     }
 
     private void assertRefused(Command<?> command) {
-        assertThatThrownBy(() -> space.requireRoomFor(command, null))
+        assertThatThrownBy(() -> space.requireRoomFor(command, this))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.NO_SPACE));
     }

@@ -287,16 +287,23 @@ final class Checks {
         for (Bucket bucket : counted()) {
             long markers =
                     observed.in(bucket).filter(seen -> seen.listed().isMarker()).count();
-            List<Long> expected =
-                    List.of(observed.bytesIn(bucket), observed.in(bucket).count() - markers, markers, 0L);
+            List<Long> expected = List.of(observed.in(bucket).count() - markers, markers, 0L);
             Waits.untilNone(Promise.USAGE.words, () -> {
                 JsonNode usage = store.list("usage?prefix=" + bucket.name).getFirst();
-                List<Long> counted = Stream.of("bytes", "versions", "deleteMarkers", "uploads")
+                List<Long> counted = Stream.of("versions", "deleteMarkers", "uploads")
                         .map(field -> usage.path(field).asLong())
                         .toList();
-                return counted.equals(expected) ? "" : usage + " instead of " + expected;
+                return counted.equals(expected)
+                                && fits(bucket, usage.path("bytes").asLong(), observed.bytesIn(bucket))
+                        ? ""
+                        : usage + " instead of " + expected + " and " + observed.bytesIn(bucket) + " bytes";
             });
         }
+    }
+
+    /** A rollback's copy and its original count once, until a transition parts them. */
+    private boolean fits(Bucket bucket, long counted, long listed) {
+        return counted <= listed && counted >= listed - scene.rollbacks.sharedBytes(bucket);
     }
 
     /** The count is exact until the view of the empty bucket is deleted. Renames, appends and rollbacks take bytes over, so these have only a bound. */
@@ -325,14 +332,11 @@ final class Checks {
                     .sum();
             Waits.untilNone(Promise.USAGE.words, () -> {
                 List<JsonNode> rows = store.list("usage/report?by=bucket&from=1h&bucket=" + bucket.name);
-                return rows.stream()
-                                        .mapToLong(
-                                                row -> row.path("storedBytes").asLong()
-                                                        - row.path("keptBytes").asLong())
-                                        .sum()
-                                == bytes
-                        ? ""
-                        : rows + " instead of " + bytes + " bytes";
+                long recorded = rows.stream()
+                        .mapToLong(row -> row.path("storedBytes").asLong()
+                                - row.path("keptBytes").asLong())
+                        .sum();
+                return fits(bucket, recorded, bytes) ? "" : rows + " instead of " + bytes + " bytes";
             });
         }
     }
@@ -348,9 +352,13 @@ final class Checks {
             } while (!window.path("keptVersions")
                     .equals(store.get(bucket.route("window")).path("keptVersions")));
             JsonNode before = quotas.put(bucket, quota);
-            long used = observed.bytesIn(bucket) + window.path("keptBytes").asLong();
-            if (quota.has("bytes") && quota.path("usedBytes").asLong() != used) {
-                scene.report(Finding.of(Promise.QUOTAS, bucket + " has " + used + " bytes, and the quota " + quota));
+            long used = quota.path("usedBytes").asLong();
+            if (quota.has("bytes")
+                    && !fits(bucket, used - window.path("keptBytes").asLong(), observed.bytesIn(bucket))) {
+                scene.report(Finding.of(
+                        Promise.QUOTAS,
+                        bucket + " has " + observed.bytesIn(bucket) + " bytes, the window " + window + " and the quota "
+                                + quota));
             }
             // Versions and uploads count as both objects and entries, and no upload has parts now.
             long markers =
@@ -368,7 +376,7 @@ final class Checks {
             if (quota.has("bytes")
                     && before != null
                     && before.path("bytes").equals(quota.path("bytes"))
-                    && used
+                    && used - scene.rollbacks.sharedBytes(bucket)
                             > Math.max(
                                     quota.path("bytes").asLong(),
                                     before.path("usedBytes").asLong())) {

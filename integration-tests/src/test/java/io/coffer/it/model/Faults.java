@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The faults of processes and disks, at the store and at its remote. One happens at a time, and each ends without a loss. */
 final class Faults {
+    private static final long LEFT_ON_FULL_DISKS = 90L << 20;
+
     private final Scene scene;
     private final Deck<Fault> deck;
     private Random random = new Random(0);
@@ -122,6 +124,37 @@ final class Faults {
         disk.cut();
         last(6);
         plugIn(host, disk);
+    }
+
+    /** Runs some work while every disk of the store has less room than the reserve of the metadata, as after clients have filled it. */
+    void withFullDisks(Runnable work) throws IOException {
+        List<Path> files = new ArrayList<>();
+        try {
+            for (Host host : scene.store.hosts) {
+                for (LoopFileSystem disk : host.disks) {
+                    files.add(disk.leave(LEFT_ON_FULL_DISKS));
+                }
+            }
+            // While the store has room, this request fails for lack of its source.
+            Waits.until(
+                    "the store refuses writes",
+                    () -> scene.store
+                                    .send(
+                                            "PUT",
+                                            "/plain/absent?renameObject",
+                                            "",
+                                            "x-amz-rename-source",
+                                            "/plain/missing")
+                                    .status()
+                            == 507);
+            work.run();
+            scene.journal.count("rollbacks on full disks", true);
+        } finally {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
+        scene.model.noteShortage();
     }
 
     /** Runs a check while one disk of the store is away. In a cluster its host goes with it, and the first one may have the only metadata. */

@@ -77,7 +77,7 @@ final class ModelRun {
             playRound(round == backupRound);
             scene.views.markPresent();
             if (round % 2 == 1) {
-                scene.rollbacks.play(setup, checks, round % 4 == 3);
+                scene.rollbacks.play(setup, checks, faults, round % 4 == 3);
             }
             scene.views.deleteOldest();
             scene.moves.proceed(random, checks::afterMove);
@@ -101,6 +101,7 @@ final class ModelRun {
         playRound(false);
         scene.views.markPresent();
         new Thief(scene).raid(random, checks, faults);
+        new LostChunks(scene).play(random);
         if (Suite.isThorough() || scene.store.isCluster()) {
             new Guards(scene).play(random, faults);
         }

@@ -1,12 +1,18 @@
 package io.coffer.it.model;
 
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Rolls prefixes back while the clients rest, and makes the same changes in the model. */
@@ -15,6 +21,9 @@ final class Rollbacks {
 
     /** For the serial of each copy that a rollback has written, that of the version which a client wrote. */
     private final Map<Long, Long> originals = new HashMap<>();
+
+    /** The serials of the versions above which a rollback has removed delete markers. */
+    private final Set<Long> uncovered = new HashSet<>();
 
     private record Order(Moment moment, String time, String prefix) {
         List<Key> keys() {
@@ -29,23 +38,28 @@ final class Rollbacks {
     }
 
     /** Takes a part of each bucket to an earlier moment. The last moment must be the present. */
-    void play(Random random, Checks checks, boolean undoes) {
+    void play(Random random, Checks checks, Faults faults, boolean undoes) throws IOException {
         List<Order> orders = scene.model.recoverable().stream()
                 .flatMap(bucket -> anyOrder(random, bucket).stream())
                 .toList();
-        List<Order> undoing = run("rollback", orders, checks);
+        List<Order> undoing = run("rollback", orders, checks, undoes ? null : faults);
         if (undoes) {
-            run("undoing of a rollback", undoing, checks);
+            run(
+                    "undoing of a rollback",
+                    undoing.stream().filter(this::isFollowedExactly).toList(),
+                    checks,
+                    null);
         }
     }
 
-    private static Optional<Order> anyOrder(Random random, Bucket bucket) {
+    private Optional<Order> anyOrder(Random random, Bucket bucket) {
         List<Order> orders = bucket.moments.stream()
                 .limit(bucket.moments.size() - 1L)
                 .filter(moment -> moment.isCertain)
                 .flatMap(moment -> Stream.of("", "c0/", "c1/", "c2/")
                         .map(prefix -> new Order(moment, moment.time.toString(), prefix)))
                 .filter(order -> order.keys().stream().allMatch(key -> agreesWithTwin(key, order.moment.of(key))))
+                .filter(this::isFollowedExactly)
                 .toList();
         return orders.isEmpty() ? Optional.empty() : Optional.of(Choice.any(random, orders));
     }
@@ -59,23 +73,90 @@ final class Rollbacks {
                                 && other.lock().equals(version.lock())));
     }
 
-    /** Returns the orders that undo these. */
-    private List<Order> run(String action, List<Order> orders, Checks checks) {
-        for (Order order : orders) {
-            scene.journal.note("operator: " + action + " " + order);
-            start(order.moment.bucket, order.time, order.prefix);
+    /**
+     * Whether the prefix matches a key, and the other site can remove the same markers. Otherwise that site gets a copy, to which later changes of tags
+     * apply for an uncertain time.
+     */
+    private boolean isFollowedExactly(Order order) {
+        return order.keys().stream()
+                        .anyMatch(key ->
+                                !key.versions.isEmpty() || !order.moment.of(key).isEmpty())
+                && order.keys().stream()
+                        .allMatch(key -> key.twin().stream()
+                                .allMatch(twin -> hidden(key, order.moment.of(key)).stream()
+                                        .allMatch(version -> twin.versions.stream()
+                                                .filter(other -> other.serial() > version.serial())
+                                                .allMatch(other ->
+                                                        other.isMarker() && !twin.written.contains(other.serial())))));
+    }
+
+    /** The object of a moment, or its copy, if only delete markers hide it once it has returned. */
+    private Optional<Version> hidden(Key key, List<Version> then) {
+        return then.stream()
+                .findFirst()
+                .filter(wanted -> !wanted.isMarker())
+                .flatMap(wanted -> Stream.concat(key.versions.stream(), Stream.of(wanted))
+                        .filter(version -> !version.isMarker())
+                        .max(Comparator.comparingLong(Version::serial))
+                        .filter(version -> original(version) == original(wanted)
+                                && key.versions.stream().anyMatch(marker -> marker.serial() > version.serial())));
+    }
+
+    /**
+     * Returns the orders that undo these.
+     *
+     * @param faults null unless the store's rollbacks are to run on full disks
+     */
+    private List<Order> run(String action, List<Order> orders, Checks checks, @Nullable Faults faults)
+            throws IOException {
+        Map<Order, JsonNode> results = new HashMap<>();
+        for (Site site : List.of(scene.store, scene.remote)) {
+            List<Order> here = orders.stream()
+                    .filter(order -> order.moment.bucket.site == site)
+                    .toList();
+            Runnable rollbacks = () -> {
+                for (Order order : here) {
+                    scene.journal.note("operator: " + action + " " + order);
+                    start(order.moment.bucket, order.time, order.prefix);
+                }
+                here.forEach(order -> results.put(order, awaitEnd(order.moment.bucket)));
+            };
+            if (faults != null && site == scene.store) {
+                faults.withFullDisks(rollbacks);
+            } else {
+                rollbacks.run();
+            }
         }
         List<Order> undoing = new ArrayList<>();
         for (Order order : orders) {
-            Bucket bucket = order.moment.bucket;
-            JsonNode status = awaitEnd(bucket);
+            JsonNode status = Objects.requireNonNull(results.get(order));
             scene.journal.count(action, status.path("changes").asLong() > 0);
             order.keys().forEach(key -> expect(key, order.moment.of(key)));
-            undoing.add(
-                    new Order(bucket.moments.getLast(), status.path("undoTo").asString(), order.prefix));
+            undoing.add(new Order(
+                    order.moment.bucket.moments.getLast(), status.path("undoTo").asString(), order.prefix));
         }
         checks.afterRollback();
+        orders.forEach(order -> compareWithView(order.moment, order.keys()));
+        scene.journal.requireNoFailure();
         return undoing;
+    }
+
+    /** The model has checked the bytes, the tags and the locks. An earlier copy that is still current may have got others since. */
+    void compareWithView(Moment moment, List<Key> keys) {
+        CurrentObjects.differences(
+                        moment.bucket.site,
+                        moment.bucket.name,
+                        moment.view,
+                        keys.stream().map(key -> key.name).toList())
+                .forEach(difference -> scene.report(Finding.of(Promise.RECOVERY, difference)));
+    }
+
+    /** The most bytes of a bucket's versions that count for another version. */
+    long sharedBytes(Bucket bucket) {
+        return Version.bytesOf(bucket.keys.stream()
+                .filter(_ -> bucket.is(Bucket.Trait.VERSIONED))
+                .flatMap(key -> key.versions.stream())
+                .filter(version -> originals.containsValue(original(version))));
     }
 
     void start(Bucket bucket, String time, String prefix) {
@@ -99,29 +180,56 @@ final class Rollbacks {
         return status;
     }
 
-    /** Deleted versions return to their places. If the object still differs, it is overwritten or deleted. The steps have the order of their events. */
+    /** Deleted versions return to their places. If the object still differs, it is uncovered, overwritten or deleted. The steps have the order of their events. */
     private void expect(Key key, List<Version> then) {
+        boolean wasUncovered = key.current()
+                .filter(version -> uncovered.contains(version.serial()))
+                .isPresent();
+        Optional<Version> hidden = hidden(key, then);
         then.stream().limit(1).forEach(version -> bringBack(key, version));
         Optional<Version> wanted = then.stream().findFirst().filter(version -> !version.isMarker());
-        if (!wanted.map(this::original).equals(key.current().map(this::original))) {
+        if (hidden.isPresent()) {
+            uncover(key, hidden.get());
+        } else if (!wanted.map(this::original).equals(key.current().map(this::original))
+                || (wasUncovered && !then.isEmpty() && wanted.isEmpty())) {
             enter(wanted.isPresent() ? new Change().add(key, copyOf(wanted.get())) : new Change().delete(key));
         }
         then.forEach(version -> bringBack(key, version));
     }
 
+    /** The version becomes this site's own, so the other site gets it even if it has deleted it. */
+    private void uncover(Key key, Version version) {
+        for (Key atSite : Stream.concat(Stream.of(key), key.twin().stream()).toList()) {
+            atSite.versions.stream()
+                    .filter(marker -> marker.serial() > version.serial())
+                    .forEach(marker -> enter(new Change().remove(atSite, marker)));
+        }
+        key.events.add("created " + version.body().length());
+        key.written.add(version.serial());
+        noteResent(key, version);
+        enter(new Change().bringBack(key, version));
+        uncovered.add(version.serial());
+        scene.journal.count("removal of delete markers", true);
+    }
+
+    private static void noteResent(Key key, Version version) {
+        key.twin()
+                .filter(twin -> key.written.contains(version.serial())
+                        && version.in(twin.versions).isEmpty())
+                .ifPresent(twin -> twin.resent.add(version.serial()));
+    }
+
     private void bringBack(Key key, Version version) {
         if (key.bucket.is(Bucket.Trait.VERSIONED) && version.in(key.versions).isEmpty()) {
-            key.twin()
-                    .filter(twin -> key.written.contains(version.serial())
-                            && version.in(twin.versions).isEmpty())
-                    .ifPresent(twin -> twin.resent.add(version.serial()));
+            noteResent(key, version);
+            uncovered.remove(version.serial());
             enter(new Change().bringBack(key, version));
             scene.journal.count("return of a deleted version", true);
         }
     }
 
     private Version copyOf(Version version) {
-        Version copy = Version.of(version.body(), version.encryption(), version.tag(), Lock.NONE);
+        Version copy = Version.of(version.body(), version.encryption(), version.tag(), version.lock());
         originals.put(copy.serial(), original(version));
         return copy;
     }

@@ -104,6 +104,7 @@ final class Thief {
 
     private void requireRolledBack(Moment moment) {
         scene.rollbacks.awaitEnd(moment.bucket);
+        scene.rollbacks.compareWithView(moment, moment.bucket.keys);
         Observation observed = Observation.of(List.of(moment.bucket), false);
         for (Key key : observed.keys()) {
             List<Seen> seen = observed.of(key);

@@ -1,9 +1,11 @@
 package io.coffer.it.replication;
 
 import static io.coffer.it.replication.ReplicationSetup.ODD_KEY;
+import static io.coffer.it.replication.ReplicationSetup.PATIENCE;
 import static io.coffer.it.replication.ReplicationSetup.admin;
 import static io.coffer.it.replication.ReplicationSetup.awaitState;
 import static io.coffer.it.replication.ReplicationSetup.bytes;
+import static io.coffer.it.replication.ReplicationSetup.command;
 import static io.coffer.it.replication.ReplicationSetup.findings;
 import static io.coffer.it.replication.ReplicationSetup.lockable;
 import static io.coffer.it.replication.ReplicationSetup.multipart;
@@ -20,6 +22,7 @@ import static io.coffer.it.replication.ReplicationSetup.versioned;
 import static io.coffer.it.replication.ReplicationSetup.versions;
 import static io.coffer.it.store.S3Assertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.it.store.RawRequest;
 import io.coffer.it.store.RawResponse;
@@ -35,6 +38,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import tools.jackson.databind.JsonNode;
 
 /** Buckets of one store replicate to each other over the network, as those of two clusters do. */
 @ExtendWith(StoreExtension.class)
@@ -102,6 +106,46 @@ class PostReplicaIT {
         assertThat(findings(store, source)).isEmpty();
         assertThat(store.request("GET", "/" + copy + "?uploads").send().elements("Key"))
                 .isEmpty();
+    }
+
+    @Test
+    void aRollbackRemovesMarkersOnlyWithThePermissionAndOtherwiseSendsACopy(Store store) throws Exception {
+        String source = versioned(store);
+        String trusting = versioned(store);
+        String guarded = versioned(store);
+        String documented = """
+                {"Version":"2012-10-17","Statement":[{"Effect":"Allow","Resource":"*","Action":
+                ["s3:GetBucketVersioning","s3:ReplicateObject","s3:PutObject","s3:ReplicateDelete","s3:DeleteObject"]}]}""";
+        JsonNode key = admin(store, "POST", "keys", Map.of("account", store.accountId(), "policy", documented));
+        try (Store limited = new Store(
+                store.endpoint(),
+                store.adminEndpoint(),
+                key.path("accessKey").asString(),
+                key.path("secretKey").asString())) {
+            replicate(store, source, remote(store, limited) + "/" + guarded);
+        }
+        replicate(store, source, remote(store, store) + "/" + trusting);
+        admin(store, "PUT", "buckets/" + source + "/window", Map.of("length", "1m"));
+        multipart(store, source, "k", CUSTOMER, 2, PART, 1000);
+        RawResponse original = get(store, "/" + source + "/k", CUSTOMER);
+        String moment = admin(store, "GET", "buckets/" + source + "/window", Map.of())
+                .path("latest")
+                .asString();
+        store.s3().deleteObject(delete -> delete.bucket(source).key("k"));
+        await().atMost(PATIENCE)
+                .until(() -> versions(store, guarded).size()
+                                + versions(store, trusting).size()
+                        == 4);
+
+        command(store, 0, "bucket rollback " + source + " --yes --to " + moment);
+        await().atMost(PATIENCE)
+                .until(() -> versions(store, guarded).size() == 3
+                        && versions(store, trusting).size() == 1);
+        for (String bucket : List.of(source, trusting, guarded)) {
+            RawResponse restored = get(store, "/" + bucket + "/k", CUSTOMER);
+            assertThat(Arrays.equals(restored.body(), original.body())).isTrue();
+            assertThat(restored.header("last-modified")).isEqualTo(original.header("last-modified"));
+        }
     }
 
     @Test

@@ -203,6 +203,15 @@ final class GroupMembershipTest {
     }
 
     @Test
+    void aMemberWithoutRoomLeadsUnlessAMajorityHasSome() throws Exception {
+        tight.addAll(NODES.subList(1, 3));
+        for (int run = 0; run < 3; run++) {
+            membership.run();
+        }
+        assertThat(heirs).containsExactly(NODES.get(1));
+    }
+
+    @Test
     void itStaysWhereNobodyHasRoom() throws Exception {
         tight.addAll(NODES);
         membership.run();

@@ -323,6 +323,10 @@ public final class RowInvariants {
         assertThat(assemblies).isEqualTo(assemblyUses);
         Map<Long, Long> inline = new HashMap<>();
         each(ContentRows.INLINE, (row, bytes) -> inline.put(Keys.numberOf(row), 1L));
+        each(
+                ContentRows.INLINE_SHARES,
+                new byte[] {0x44},
+                (row, shares) -> inline.merge(ByteBuffer.wrap(row).getLong(1), shares, Long::sum));
         assertThat(inline).isEqualTo(inlineUses);
     }
 

@@ -26,9 +26,13 @@ final class RollbackOptions {
     boolean dryRun;
 
     void addTo(Map<String, Object> order) {
-        order.put("newDates", newDates);
-        order.put("keepLifecycle", keepLifecycle);
-        order.put("keepPublic", keepPublic);
+        // A gateway of release 0.4.0 does not know all of them.
+        Map.of("newDates", newDates, "keepLifecycle", keepLifecycle, "keepPublic", keepPublic)
+                .forEach((name, isGiven) -> {
+                    if (isGiven) {
+                        order.put(name, true);
+                    }
+                });
     }
 
     /** Warns if the store cannot keep the dates yet. */

@@ -43,6 +43,28 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     }
 
     @Test
+    void anUndeletionShowsItsPlanAndNeedsNoAnswerFromAScript() {
+        answers.put(
+                "POST /v1/buckets/b/rollback/plan",
+                "{'exactName':'b~1','to':'%s','undeletes':true,'keepsDates':true,'blocksPublicAccess':true,'changedSettings':['policy']}"
+                        .formatted(THEN)
+                        .replace('\'', '"'));
+        answers.put(
+                "POST /v1/buckets/b~1/undelete",
+                "{\"state\":\"done\",\"keepsDates\":true,\"restoredBytes\":1,\"warning\":\"Unread.\"}");
+        assertThat(run("bucket", "undelete", "b", "--dry-run")).isZero();
+        assertThat(out.toString())
+                .contains("--keep-public", "shortly before the deletion and are not rolled back: policy");
+        assertThat(requests).hasSize(1);
+
+        assertThat(run("bucket", "undelete", "b", "--keep-public")).isZero();
+        assertThat(requests.getLast())
+                .startsWith("POST /v1/buckets/b~1/undelete")
+                .contains("\"keepPublic\":true");
+        assertThat(out.toString()).contains("--new-dates", "Unread. 'coffer admin verify");
+    }
+
+    @Test
     void leftKeysFailTheCommandAndTheUndoIsQuoted() {
         answers.put(
                 "GET /v1/buckets/b/rollback",

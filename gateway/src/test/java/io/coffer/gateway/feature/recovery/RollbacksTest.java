@@ -132,6 +132,7 @@ final class RollbacksTest extends RecoveryFixture {
 
     @Test
     void laterLifecycleRulesAreDisabledWhereTheyCoverTheKeys() throws Exception {
+        put("old", "p/1");
         String then = moment();
         String rule =
                 "<Rule><ID>ID_</ID><Filter><Prefix>ID_</Prefix></Filter><Status>Enabled</Status><Expiration><Days>1</Days></Expiration></Rule>";
@@ -153,7 +154,7 @@ final class RollbacksTest extends RecoveryFixture {
 
     @Test
     void aNewBucketGetsAllPagesWithTheirEncryption() throws Exception {
-        IntStream.range(0, 120).forEach(i -> put("x".repeat(i), "k" + i));
+        IntStream.range(0, 270).forEach(i -> put("x".repeat(i), "k" + i));
         List.of("a", "z")
                 .forEach(key -> lab.ok("PUT", "/data/" + key, "secret", "x-amz-server-side-encryption", "aws:kms"));
         List<String> before = contents("data");
@@ -161,7 +162,7 @@ final class RollbacksTest extends RecoveryFixture {
         gateways.metadata.splits().cut("data", "k5");
         purge();
         assertThat(values(complete(lab, rollback(then, "'into':'copy'")), "changes", "undoTo"))
-                .containsExactly("122", "");
+                .containsExactly("272", "");
         assertThat(contents("copy")).isEqualTo(before);
         assertThat(List.of("a", "z"))
                 .map(key -> lab.ok("HEAD", "/copy/" + key, "").headers().first("x-amz-server-side-encryption"))

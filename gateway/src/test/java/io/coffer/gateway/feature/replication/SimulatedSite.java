@@ -183,8 +183,12 @@ final class SimulatedSite implements AutoCloseable {
     }
 
     void finishUpgrade() {
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        groups.tell(GROUP, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+        raiseTo(KnownVersions.RELEASE_0_4);
+    }
+
+    void raiseTo(int version) {
+        groups.tell(new ClusterCommand.RaiseClusterVersion(version));
+        groups.tell(GROUP, new RaiseGroupVersion(version));
     }
 
     private void live() {

@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -11,7 +12,9 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.recovery.Rollback;
 import io.coffer.common.metadata.recovery.RollbackOrder;
 import io.coffer.common.metadata.recovery.RollbackProgress;
 import io.coffer.common.metadata.recovery.WindowCommand;
@@ -26,6 +29,8 @@ import io.coffer.gateway.store.object.RecoveryWindows;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -47,7 +52,8 @@ class WindowReplicationTest {
     private final BucketId id = source.bucket().id();
 
     WindowReplicationTest() throws Exception {
-        source.finishUpgrade();
+        source.raiseTo(KnownVersions.RELEASE_0_5);
+        destination.raiseTo(KnownVersions.RELEASE_0_5);
         windows.change(new WindowCommand.SetWindow(id, Duration.ofDays(1).toMillis()));
     }
 
@@ -56,12 +62,13 @@ class WindowReplicationTest {
     }
 
     private RollbackProgress rollBack(long moment) throws Exception {
-        RollbackOrder order = new RollbackOrder(moment, "", false, 0, "", "", false, false, false, false);
+        RollbackOrder order = new RollbackOrder(moment, "", false, 0, "", "", false, false, true, false);
         Bucket bucket = windows.change(new WindowCommand.StartRollback(id, order));
-        return windows.rollBack(
-                bucket,
-                windows.state(id).windows().getFirst().state().running(),
-                windows.differences(bucket, order, "", 0).differences());
+        Rollback running = windows.state(id).windows().getFirst().state().running();
+        RollbackProgress progress = windows.rollBack(
+                bucket, running, windows.differences(bucket, order, "", 0).differences());
+        windows.change(new WindowCommand.CancelRollback(id, running.id()));
+        return progress;
     }
 
     private void deleteByForce() throws Exception {
@@ -74,9 +81,61 @@ class WindowReplicationTest {
         buckets.delete(bucket);
     }
 
+    /** Returns the content of the destination's newest version, which is empty for a delete marker. */
     private String replicate() throws Exception {
+        time.advance(Duration.ofSeconds(1));
         source.takeTurn(destination, Peer.local(destination.site(), destination.bucket()), -1);
-        return destination.read(destination.versions().values().iterator().next());
+        ObjectVersion newest = newest(destination);
+        return newest.deleteMarker() ? "" : destination.read(newest);
+    }
+
+    private static ObjectVersion newest(SimulatedSite site) throws Exception {
+        return site.versions().values().iterator().next();
+    }
+
+    /** Returns the moment before an object was hidden at both sites. */
+    private long hide() throws Exception {
+        source.replicateTo(List.of(destination), 1);
+        source.put("k", "good");
+        replicate();
+        long moment = moment();
+        source.delete("k", null);
+        assertThat(replicate()).isEmpty();
+        return moment;
+    }
+
+    @Test
+    void aDestinationRemovesTheMarkersThatARollbackHasRemovedAndFollowsTheUndoing() throws Exception {
+        long moment = hide();
+        long hidden = moment();
+        rollBack(moment);
+        assertThat(replicate()).isEqualTo("good");
+        assertThat(destination.versions().keySet())
+                .hasSize(1)
+                .isEqualTo(source.versions().keySet());
+
+        rollBack(hidden);
+        assertThat(replicate()).isEmpty();
+        assertThat(destination.versions().keySet()).isEqualTo(source.versions().keySet());
+    }
+
+    @Test
+    void aDestinationThatKeepsItsMarkersGetsACopyWithTheDateAndTheLaterTags() throws Exception {
+        long moment = hide();
+        destination.delete("k", null);
+        long hidden = moment();
+        time.advance(Duration.ofSeconds(1));
+        rollBack(moment);
+        assertThat(replicate()).isEqualTo("good");
+        source.change(newest(source), new VersionChange.Tags(Map.of("a", "b")));
+        replicate();
+
+        assertThat(destination.versions()).hasSize(4);
+        assertThat(newest(destination))
+                .returns(newest(source).modifiedMillis(), ObjectVersion::modifiedMillis)
+                .returns(Map.of("a", "b"), copy -> copy.attributes().tags());
+        rollBack(hidden);
+        assertThat(replicate()).isEmpty();
     }
 
     @Test
@@ -91,6 +150,7 @@ class WindowReplicationTest {
 
         assertThat(replicate()).isEqualTo("good");
         assertThat(destination.versions().keySet()).isEqualTo(source.versions().keySet());
+        assertThat(newest(destination).modifiedMillis()).isEqualTo(TimeUnit.MICROSECONDS.toMillis(moment));
     }
 
     @Test

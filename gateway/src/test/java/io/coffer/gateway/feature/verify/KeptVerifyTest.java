@@ -8,6 +8,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.id.VersionId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Versioning;
@@ -28,6 +29,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,6 +131,21 @@ class KeptVerifyTest extends ShelvedObjects {
         group.splits().cut("bucket", "m");
 
         assertThat(verify(verifier.begin(EVERYTHING))).containsExactly("bucket/a kept", "bucket/z kept");
+    }
+
+    @Test
+    void aProbeTellsLostBytesFromThoseOnDisksThatDoNotAnswer() throws Exception {
+        ExtentSlice lost = extent(copies, 10);
+        IntStream.range(0, copies.members().size()).forEach(index -> remove(lost, index));
+        VersionId gone = put("lost", lost);
+        VersionId degraded = put("degraded", damaged());
+        VersionProbe probe = verifier.probe(1, true);
+        assertThat(probe.probe(bucket, "lost", gone, 10)).isEqualTo(VersionProbe.Finding.LOST);
+        assertThat(probe.probe(bucket, "degraded", degraded, 10)).isEqualTo(VersionProbe.Finding.READABLE);
+
+        copies.members().forEach(member -> store.refusing.put(member.disk(), ChunkError.UNAVAILABLE));
+        assertThat(verifier.probe(2, true).probe(bucket, "degraded", degraded, 10))
+                .isEqualTo(VersionProbe.Finding.AWAY);
     }
 
     @Test

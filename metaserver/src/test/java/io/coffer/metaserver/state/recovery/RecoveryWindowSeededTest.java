@@ -7,6 +7,7 @@ import static io.coffer.metaserver.machine.TestGroup.PARTITION;
 import static io.coffer.metaserver.machine.TestGroup.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.Command;
@@ -79,9 +80,10 @@ final class RecoveryWindowSeededTest {
 
     @Test
     void aViewAnswersAsItsBucketDid() {
-        Seeds.simulate("RecoveryWindowSeededTest", 15, seed -> {
+        Seeds.simulate("RecoveryWindowSeededTest", 40, seed -> {
             try (TestGroup group = TestGroup.bucket(directory.resolve(Long.toString(seed)))) {
-                new Run(group, new Random(seed)).run(Math.floorMod(seed, 3));
+                new Run(group, new Random(seed), seed % 4 == 0 ? KnownVersions.RELEASE_0_4 : KnownVersions.RELEASE_0_5)
+                        .run(Math.floorMod(seed, 3));
             }
         });
     }
@@ -102,9 +104,9 @@ final class RecoveryWindowSeededTest {
         final List<Past> pasts = new ArrayList<>();
         long elapsed;
 
-        Run(TestGroup group, Random random) throws RefusedException {
+        Run(TestGroup group, Random random, int version) throws RefusedException {
             this.group = group;
-            this.windowed = new WindowedGroup(group);
+            this.windowed = new WindowedGroup(group, version);
             this.random = random;
         }
 
@@ -124,7 +126,7 @@ final class RecoveryWindowSeededTest {
                 switch (random.nextInt(30)) {
                     case 0, 1 -> pass(random.nextLong(WINDOW / 3));
                     case 2 -> group.setAhead(random.nextLong(10 * WINDOW));
-                    case 3 -> rollBack(any(pasts), any(List.of("", "a", "a/")));
+                    case 3, 4, 5 -> rollBack(any(pasts), any(List.of("", "a", "a/")));
                     default -> change();
                 }
                 Past past = any(pasts);
@@ -132,6 +134,7 @@ final class RecoveryWindowSeededTest {
                 if (i % 20 == 0) {
                     try (Snapshot rows = group.snapshot()) {
                         RowInvariants.check(rows);
+                        SharedBytesInvariants.check(rows, PARTITION);
                     }
                 }
             }
@@ -169,6 +172,8 @@ final class RecoveryWindowSeededTest {
         }
 
         void change() throws RefusedException {
+            group.pass(1);
+            elapsed++;
             String key = any(KEYS);
             Payload payload = random.nextBoolean()
                     ? new Payload.Extents(List.of(group.extent(Long.BYTES)))
@@ -270,6 +275,9 @@ final class RecoveryWindowSeededTest {
                 assertThat(after.get(key))
                         .isEqualTo((key.startsWith(prefix) ? past.answers().bytes() : before).get(key));
             }
+            if (windowed.keepsDates) {
+                assertThat(dates(answers(PARTITION), prefix)).isEqualTo(dates(past.answers(), prefix));
+            }
             for (ObjectReply then : past.answers().versions()) {
                 ObjectVersion version = then.version();
                 if (version.key().startsWith(prefix) && !version.nullVersion()) {
@@ -282,6 +290,19 @@ final class RecoveryWindowSeededTest {
                     .isEqualTo(before);
         }
 
+        static List<String> dates(Answers answers, String prefix) {
+            return answers.objects().stream()
+                    .map(entry -> ((Entry.Item<ObjectVersion>) entry).value())
+                    .filter(object -> object.key().startsWith(prefix))
+                    .map(object -> object.key() + " " + object.modifiedMillis())
+                    .toList();
+        }
+
+        /** A later rollback changes the provenance of a version that it uncovers. */
+        static ObjectVersion asClientsSee(ObjectVersion version) {
+            return version.with(version.owner(), version.attributes(), Provenance.NONE);
+        }
+
         Answers answers(PartitionRef ref) throws RefusedException {
             List<ObjectReply> versions = new ArrayList<>();
             for (ObjectVersion version : versions(ref)) {
@@ -290,7 +311,8 @@ final class RecoveryWindowSeededTest {
                 assertThat(group.ask(new ObjectQuery.ReadRuns(ref, version.key(), version.version(), 0, Long.MAX_VALUE))
                                 .runs())
                         .isEqualTo(found.runs());
-                versions.add(found);
+                versions.add(
+                        new ObjectReply(asClientsSee(found.version()), found.offset(), found.length(), found.runs()));
             }
             Map<String, List<DataRun>> bytes = new HashMap<>();
             for (String key : KEYS) {
@@ -314,7 +336,11 @@ final class RecoveryWindowSeededTest {
             for (String after = ""; page.truncated(); after = page.entries().isEmpty() ? after : page.last()) {
                 page = group.ask(new ObjectQuery.ListObjects(
                         ref, "", delimiter, after, random.nextInt(1, 5), false, page.resume()));
-                all.addAll(page.entries());
+                page.entries()
+                        .forEach(entry -> all.add(
+                                entry instanceof Entry.Item<ObjectVersion>(ObjectVersion object)
+                                        ? new Entry.Item<>(asClientsSee(object))
+                                        : entry));
             }
             return all;
         }

@@ -30,10 +30,17 @@ public final class WindowedGroup {
     private Versioning versioning = Versioning.UNVERSIONED;
     private RecoveryWindow window = RecoveryWindow.NONE;
     private long revision;
+    boolean keepsDates;
 
     public WindowedGroup(TestGroup group) throws RefusedException {
+        this(group, KnownVersions.RELEASE_0_4);
+    }
+
+    /** Its rollbacks keep the dates if the version allows that. */
+    WindowedGroup(TestGroup group, int version) throws RefusedException {
         this.group = group;
-        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+        this.keepsDates = version >= KnownVersions.RELEASE_0_5;
+        group.tell(new RaiseGroupVersion(version));
     }
 
     public static PartitionRef at(long moment) {
@@ -67,8 +74,8 @@ public final class WindowedGroup {
         List<KeyDifference> all = new ArrayList<>();
         DifferencesPage page = new DifferencesPage(all, "", 0);
         do {
-            page = group.ask(
-                    new HistoryQuery.FindDifferences(at(moment), prefix, false, page.nextKey(), page.below(), false));
+            page = group.ask(new HistoryQuery.FindDifferences(
+                    at(moment), prefix, false, page.nextKey(), page.below(), keepsDates));
             all.addAll(page.differences());
         } while (!page.nextKey().isEmpty());
         return all;
@@ -81,6 +88,7 @@ public final class WindowedGroup {
     }
 
     RolledBackReply rollBack(long moment, List<KeyDifference> differences) throws RefusedException {
-        return group.tell(new RollBackKeys(PARTITION, window.rollback(), moment, OWNER, false, differences, false));
+        return group.tell(
+                new RollBackKeys(PARTITION, window.rollback(), moment, OWNER, false, differences, keepsDates));
     }
 }

@@ -78,7 +78,11 @@ final class RollbackOperations {
     }
 
     RollbackPlan plan(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Checked checked = request.flag("undelete") ? readUndeletion(request) : read(request);
+        boolean undeletes = request.flag("undelete");
+        if (undeletes && Stream.of("to", "prefix", "key", "into").anyMatch(request::has)) {
+            throw AdminException.invalid("an undeletion takes neither 'to', 'prefix', 'key' nor 'into'");
+        }
+        Checked checked = undeletes ? readUndeletion(request) : read(request);
         Bucket bucket = checked.past().bucket();
         RollbackOrder order = checked.order();
 
@@ -167,18 +171,13 @@ final class RollbackOperations {
         BucketPast past = buckets.pastOf(buckets.at(request, moment));
         Checked checked = guarded(
                 request, past, new RollbackOrder(moment, prefix, oneKey, 0, into, "", false, false, false, false));
-        if (!prefix.isEmpty()
-                && request.optional("after").isEmpty()
-                && !rollbacks.matchesAnyKey(past.bucket(), checked.order())) {
+        if (!prefix.isEmpty() && !rollbacks.matchesAnyKey(past.bucket(), checked.order())) {
             throw unmatched(oneKey);
         }
         return checked;
     }
 
     private Checked readUndeletion(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        if (Stream.of("to", "prefix", "key", "into").anyMatch(request::has) && request.flag("undelete")) {
-            throw AdminException.invalid("an undeletion takes neither 'to', 'prefix', 'key' nor 'into'");
-        }
         BucketPast past = buckets.pastOf(buckets.deleted(request));
         if (!past.isDeleted()) {
             throw new AdminException(

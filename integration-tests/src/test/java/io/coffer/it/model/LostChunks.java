@@ -1,0 +1,138 @@
+package io.coffer.it.model;
+
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.it.LoopFileSystem;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Destroys every chunk of two old versions, and rolls their bucket back. It is no bucket of the model, whose faults lose nothing. */
+final class LostChunks {
+    private static final String BUCKET = "damaged";
+    private static final List<String> LOST = List.of("deleted-lost", "replaced-lost");
+    private static final List<String> WHOLE = List.of("deleted-whole", "replaced-whole");
+
+    /** No client writes a chunk of about this length. */
+    private static final int LOST_BYTES = 3_456_789;
+
+    /** The layout of a record, from docs/internals/formats/segment.md. */
+    private static final int PAGE = 4096;
+
+    private static final ByteBuffer MAGIC = StandardCharsets.US_ASCII.encode("COFRRECD");
+    private static final int DATA_OFFSET = 108;
+    private static final int DATA_LENGTH = 112;
+
+    private final Scene scene;
+    private final Site store;
+
+    LostChunks(Scene scene) {
+        this.scene = scene;
+        this.store = scene.store;
+    }
+
+    void play(Random random) throws IOException {
+        store.s3("PUT", "/" + BUCKET, "", "x-coffer-protection", "replica-3");
+        store.admin("PUT", route("window"), Map.of("length", "1d"));
+        LOST.forEach(key -> put(key, random, LOST_BYTES));
+        WHOLE.forEach(key -> put(key, random, 100_000));
+        String moment = store.get(route("window")).path("latest").asString();
+        store.admin("POST", route("views"), Map.of("name", "undamaged", "at", moment));
+        for (List<String> keys : List.of(LOST, WHOLE)) {
+            store.s3("DELETE", "/" + BUCKET + "/" + keys.getFirst(), "");
+            store.s3("PUT", "/" + BUCKET + "/" + keys.getLast(), "later");
+        }
+        assertThat(destroyChunks()).as("the destroyed chunks").isGreaterThanOrEqualTo(2 * LOST.size());
+        store.pages("verify", Map.of("bucket", BUCKET));
+
+        rollBack(Map.of("to", moment, "into", "rescued"), "rescued");
+        rollBack(Map.of("to", moment), BUCKET);
+        assertThat(store.s3("GET", "/" + BUCKET + "/" + LOST.getLast(), "").text())
+                .isEqualTo("later");
+        scene.journal.requireNoFailure();
+    }
+
+    private void put(String key, Random random, int length) {
+        byte[] bytes = new byte[length];
+        random.nextBytes(bytes);
+        assertThat(Site.insist(key, () -> store.send("PUT", "/" + BUCKET + "/" + key, bytes, List.of()))
+                        .status())
+                .isEqualTo(200);
+    }
+
+    private void rollBack(Map<String, String> order, String result) {
+        store.admin("POST", route("rollback"), order);
+        Waits.until(
+                "the rollback ends",
+                () -> !store.get(route("rollback")).path("state").asString().equals("running"));
+        JsonNode status = store.get(route("rollback"));
+        if (!status.path("state").asString().equals("done")
+                || !status.path("failedKeys")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .toList()
+                        .equals(LOST)) {
+            scene.report(Finding.of(Promise.RECOVERY, LOST + " are lost, but the rollback is " + status));
+        }
+        CurrentObjects.differences(store, result, "undamaged", WHOLE)
+                .forEach(difference -> scene.report(Finding.of(Promise.RECOVERY, difference)));
+        for (String key : WHOLE) {
+            assertThat(store.s3("GET", "/" + result + "/" + key, "").body())
+                    .isEqualTo(store.s3("GET", "/undamaged/" + key, "").body());
+        }
+        scene.journal.count("rollback over lost chunks", true);
+    }
+
+    private int destroyChunks() throws IOException {
+        List<Path> segments = new ArrayList<>();
+        for (Host host : store.hosts) {
+            for (LoopFileSystem disk : host.disks) {
+                try (Stream<Path> folders = Files.find(disk.root(), 3, (path, _) -> path.endsWith("segments"))) {
+                    for (Path folder : folders.toList()) {
+                        try (Stream<Path> files = Files.list(folder)) {
+                            files.filter(file -> file.toString().endsWith(".seg"))
+                                    .forEach(segments::add);
+                        }
+                    }
+                }
+            }
+        }
+        int count = 0;
+        for (Path segment : segments) {
+            count += destroyChunks(segment);
+        }
+        return count;
+    }
+
+    /** Encryption makes a chunk a little longer than its object. */
+    private static int destroyChunks(Path segment) throws IOException {
+        int count = 0;
+        try (FileChannel file = FileChannel.open(segment, READ, WRITE)) {
+            ByteBuffer header = ByteBuffer.allocate(DATA_LENGTH + Long.BYTES);
+            for (long at = 0; file.read(header.clear(), at) == header.capacity(); at += PAGE) {
+                long surplus = header.getLong(DATA_LENGTH) - LOST_BYTES;
+                if (header.slice(0, MAGIC.remaining()).equals(MAGIC) && surplus >= 0 && surplus < PAGE) {
+                    file.write(ByteBuffer.allocate(PAGE), at + header.getInt(DATA_OFFSET));
+                    file.force(false);
+                    count++;
+                }
+            }
+        }
+        return count;
+    }
+
+    private static String route(String part) {
+        return "buckets/" + BUCKET + "/" + part;
+    }
+}
