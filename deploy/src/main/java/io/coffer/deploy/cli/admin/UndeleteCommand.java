@@ -61,7 +61,7 @@ final class UndeleteCommand implements Callable<Integer> {
         try {
             return RollbackPlan.ask(buckets.admin, client, bucket, question);
         } catch (AdminFailure e) {
-            if (options.dryRun || !e.code().equals("ValidationError")) {
+            if (options.dryRun || !e.code().equals("InvalidArgument")) {
                 throw e;
             }
             buckets.admin.warn(

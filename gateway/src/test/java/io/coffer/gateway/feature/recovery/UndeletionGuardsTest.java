@@ -43,7 +43,7 @@ final class UndeletionGuardsTest extends RecoveryFixture {
                 .containsExactly("true", "2", "lifecycle", "a", "false");
         assertThat(values(call(lab, PLAN.replace("}", ",'keepLifecycle':true}")), "disabledRules"))
                 .containsExactly("");
-        refused(lab, PLAN.replace("}", ",'prefix':'a'}"), "ValidationError");
+        refused(lab, PLAN.replace("}", ",'prefix':'a'}"), "InvalidArgument");
         assertThat(values(complete(lab, "POST buckets/data/undelete"), "disablesLifecycle"))
                 .containsExactly("true");
         moment();

@@ -147,7 +147,7 @@ final class WindowsAndViewsTest extends RecoveryFixture {
         assertThat(other.send("GET", "/then/a", "").status()).isEqualTo(403);
         assertThat(call(lab, "GET views").findValuesAsString("isPublic")).containsExactly("false");
         assertThat(contents("then")).containsExactly("a=leaked");
-        complete(lab, "POST buckets/data/undelete");
+        complete(lab, "POST buckets/data/undelete {'keepPublic':true}");
         other.ok("GET", "/then/a", "");
     }
 
