@@ -34,7 +34,9 @@ enum SpaceClaim {
     GROWTH(100),
     /** The changes of clients that a full store still takes, although they add a little. */
     CHANGE(60),
-    /** An operator's rollback, and the deletions that free space. */
+    /** The deletions that may free space. */
+    DELETION(45),
+    /** An operator's rollback. */
     RECOVERY(30),
     /** The expiry of history, the cluster's own figures and an operator's commands. They are few, and a full store must start. */
     UPKEEP(25);
@@ -69,7 +71,7 @@ enum SpaceClaim {
     private static SpaceClaim ofOthers(Command<?> command, State state)
             throws RefusedException, MetadataUnavailableException {
         return switch (command) {
-            case UploadCommand.AbortUpload _ -> RECOVERY;
+            case UploadCommand.AbortUpload _ -> DELETION;
             case UploadCommand<?> _,
                     PartitionCommand.OpenPartition _,
                     RenewSeals _,
@@ -117,7 +119,7 @@ enum SpaceClaim {
             case ObjectCommand.PurgePartition c -> {
                 HistoryReply history = history(new PartitionRef(c.bucket(), c.partition(), 0), state);
                 // An undeletion waits for the end of the deletion.
-                yield history.hasWindow() && !history.rollsBack() ? GROWTH : RECOVERY;
+                yield history.rollsBack() ? RECOVERY : history.hasWindow() ? GROWTH : DELETION;
             }
         };
     }
@@ -128,7 +130,7 @@ enum SpaceClaim {
             return GROWTH;
         }
         return versioning == Versioning.UNVERSIONED || targets.stream().allMatch(target -> target.version() != null)
-                ? RECOVERY
+                ? DELETION
                 : CHANGE;
     }
 

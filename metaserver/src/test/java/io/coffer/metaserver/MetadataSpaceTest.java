@@ -95,8 +95,12 @@ final class MetadataSpaceTest implements SpaceClaim.State {
         List.of(marker, rollback(false)).forEach(this::assertRefused);
         List.of(deletion, rollback(true)).forEach(this::assertTaken);
 
+        becomes(reserve / 3);
+        assertRefused(deletion);
+        assertTaken(rollback(true));
+
         becomes(reserve / 4);
-        List.of(deletion, rollback(true)).forEach(this::assertRefused);
+        assertRefused(rollback(true));
         assertTaken(EXPIRY);
     }
 

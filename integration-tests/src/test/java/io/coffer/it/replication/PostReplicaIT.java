@@ -116,7 +116,7 @@ class PostReplicaIT {
         String documented = """
                 {"Version":"2012-10-17","Statement":[{"Effect":"Allow","Resource":"*","Action":
                 ["s3:GetBucketVersioning","s3:ReplicateObject","s3:PutObject","s3:ReplicateDelete","s3:DeleteObject"]}]}""";
-        JsonNode key = admin(store, "POST", "keys", Map.of("account", store.accountId(), "policy", documented));
+        JsonNode key = admin(store, "POST", "keys", Map.of("account", "root", "policy", documented));
         try (Store limited = new Store(
                 store.endpoint(),
                 store.adminEndpoint(),

@@ -17,7 +17,8 @@ public record ReadConditions(
         @Nullable EntityTags ifMatch,
         @Nullable EntityTags ifNoneMatch,
         OptionalLong ifModifiedSince,
-        OptionalLong ifUnmodifiedSince) {
+        OptionalLong ifUnmodifiedSince,
+        boolean isOfRange) {
 
     private static final String COPY_SOURCE = "x-amz-copy-source-";
     private static final long MILLIS_PER_SECOND = 1000;
@@ -49,7 +50,8 @@ public record ReadConditions(
                 tags(headers, prefix + "If-Match"),
                 tags(headers, prefix + "If-None-Match"),
                 date(headers, prefix + "If-Modified-Since"),
-                date(headers, prefix + "If-Unmodified-Since"));
+                date(headers, prefix + "If-Unmodified-Since"),
+                headers.contains(prefix + "Range"));
     }
 
     /** Whether {@code If-Range}, if there is one, names this version, so that the range is of what the client has. */
@@ -83,7 +85,7 @@ public record ReadConditions(
             if (!ifMatch.matchesStrongly(etag)) {
                 return new Outcome.Failed(prefix + "If-Match");
             }
-        } else if (ifUnmodifiedSince.isPresent() && !modified.isUnmodifiedSince(ifUnmodifiedSince.getAsLong())) {
+        } else if (ifUnmodifiedSince.isPresent() && !isUnmodified(modified, ifUnmodifiedSince.getAsLong())) {
             return new Outcome.Failed(prefix + "If-Unmodified-Since");
         }
         if (ifNoneMatch != null) {
@@ -97,5 +99,10 @@ public record ReadConditions(
             return new Outcome.NotModified(prefix + "If-Modified-Since");
         }
         return Outcome.HOLDS;
+    }
+
+    /** A range is joined to bytes that the client has, so its date must be certain. */
+    private boolean isUnmodified(VersionDate modified, long since) {
+        return isOfRange ? !modified.isModifiedSince(since) : modified.isUnmodifiedSince(since);
     }
 }

@@ -23,14 +23,18 @@ public final class LostBytes {
     /** A rollback waits so long for disks that do not answer, as during a restart. It then leaves out all that needs them. */
     static final Duration PATIENCE = Duration.ofSeconds(40);
 
+    /** After so long without such disks, it waits again. */
+    private static final Duration CALM = Duration.ofMinutes(5);
+
     private final Verifier verifier;
     private final InstantSource clock;
     private final RandomGenerator random;
 
-    /** The time at which a step began to wait. */
-    private final Map<Step, Long> waits = Caches.ofEntries(1000);
+    /** By the id of the rollback. */
+    private final Map<Long, Outage> outages = Caches.ofEntries(1000);
 
-    private record Step(long rollback, String key) {}
+    /** The first and the last time at which bytes were out of reach. */
+    private record Outage(long firstMillis, long lastMillis) {}
 
     public LostBytes(Verifier verifier, InstantSource clock, RandomGenerator random) {
         this.verifier = verifier;
@@ -90,11 +94,13 @@ public final class LostBytes {
             return true;
         }
 
-        /** After the first failed key nothing waits, or a dead host would hold up every step. */
+        /** It waits once for each outage, or a dead host would hold up every step. */
         private boolean isPatient() {
-            Step step = new Step(rollback.id(), rollback.progress().key());
-            return rollback.progress().failed().count() == 0
-                    && clock.millis() - waits.computeIfAbsent(step, _ -> clock.millis()) < PATIENCE.toMillis();
+            long now = clock.millis();
+            Outage known = outages.get(rollback.id());
+            long first = known == null || now - known.lastMillis() > CALM.toMillis() ? now : known.firstMillis();
+            outages.put(rollback.id(), new Outage(first, now));
+            return now - first < PATIENCE.toMillis();
         }
     }
 }

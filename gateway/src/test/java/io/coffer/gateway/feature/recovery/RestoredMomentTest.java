@@ -94,6 +94,7 @@ final class RestoredMomentTest extends RecoveryFixture {
         assertThat(date("/data/a")).isEqualTo(both);
         assertThat(get("If-Modified-Since", both)).isEqualTo(200);
         assertThat(get("If-Range", both, "Range", "bytes=1-")).isEqualTo(200);
+        assertThat(get("If-Unmodified-Since", both, "Range", "bytes=1-")).isEqualTo(412);
     }
 
     @Test

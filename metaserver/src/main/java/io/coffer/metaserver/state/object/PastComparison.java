@@ -45,10 +45,11 @@ public record PastComparison(PastVersions past, String key, boolean withDates) {
 
     boolean isSame(StoredVersion now, StoredVersion then) {
         Restoration restoration = now.provenance().restoration();
+        boolean wasRedated = restoration != null
+                && restoration.micros() > past.momentMicros()
+                && (restoration.wasHidden() || now.sequence() != then.sequence());
         return now.identity() == then.identity()
-                && (withDates
-                        ? now.modifiedMillis() == then.modifiedMillis()
-                        : restoration == null || restoration.micros() <= past.momentMicros());
+                && (withDates ? now.modifiedMillis() == then.modifiedMillis() : !wasRedated);
     }
 
     /** A null version has no id to preserve, so the newest one returns by a new write. */

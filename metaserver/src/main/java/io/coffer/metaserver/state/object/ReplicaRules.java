@@ -145,7 +145,11 @@ public final class ReplicaRules {
         latest = Math.max(latest, eventHold == null ? 0 : eventHold.stamp());
         Restoration restoration = given.provenance().restoration();
         latest = Math.max(latest, restoration == null ? 0 : restoration.micros());
-        if (latest / MICROS_PER_MILLI > scope.stamp().nowMillis() + MAX_AHEAD.toMillis()) {
+        long date = restoration == null ? 0 : restoration.dateMillis();
+        if (date < 0 || (restoration != null && given.deleteMarker())) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "The restored date of the version is invalid.");
+        }
+        if (Math.max(date, latest / MICROS_PER_MILLI) > scope.stamp().nowMillis() + MAX_AHEAD.toMillis()) {
             throw new RefusedException(
                     Refusal.INVALID_ARGUMENT, "The version is dated more than a day ahead of this cluster's clock.");
         }

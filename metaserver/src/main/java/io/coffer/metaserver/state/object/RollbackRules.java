@@ -141,7 +141,7 @@ public final class RollbackRules {
 
         // Without its receipts, replication sends it again.
         Provenance provenance = then.provenance().arrivedAt(then.provenance().arrivedMillis());
-        if (command.keepsDates() && !then.deleteMarker()) {
+        if (isExact && !then.deleteMarker()) {
             provenance = provenance.restored(restoration(then, versions.nextSequence(), false));
         }
         versions.insert(share(then)
@@ -162,7 +162,9 @@ public final class RollbackRules {
             return;
         }
         KeyVersions versions = new KeyVersions(scope, key);
-        if (wanted != null && !wanted.deleteMarker() && command.keepsDates() && uncover(versions, wanted)) {
+        boolean mayUncover =
+                command.keepsDates() && !scope.partition().settings().mfaDelete();
+        if (wanted != null && !wanted.deleteMarker() && mayUncover && uncover(versions, wanted)) {
             return;
         }
         Versioning versioning = scope.partition().settings().versioning();

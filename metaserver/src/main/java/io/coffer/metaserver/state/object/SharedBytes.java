@@ -35,7 +35,7 @@ public final class SharedBytes {
         this.scope = scope;
     }
 
-    /** Adds a new version, which has all bytes of the source, to the end of the source's list. It counts by itself if that end has other bytes too. */
+    /** Adds a new version, which has all bytes of the source, after the last version with just those. It counts by itself if it extends them differently. */
     void join(VersionPlace source, VersionPlace heir) {
         Member last = find(source);
         if (last == null || last.version().size() == 0) {
@@ -43,10 +43,16 @@ public final class SharedBytes {
         }
         for (int steps = 0; last.mark().next() != null; steps++) {
             Member next = find(last.mark().next());
-            if (next == null
-                    || steps == MAX_STEPS
-                    || next.version().size() != last.version().size()) {
+            if (next == null || steps == MAX_STEPS) {
                 return;
+            }
+            if (next.version().size() != last.version().size()) {
+                Member added = find(heir);
+                if (added == null || added.version().size() != last.version().size()) {
+                    return;
+                }
+                link(heir, next.place());
+                break;
             }
             last = next;
         }

@@ -142,6 +142,41 @@ final class ExactRollbackTest {
     }
 
     @Test
+    void aVersionThatReturnsWithItsIdIsMarkedAsRestoredEvenWithNewDates() throws RefusedException {
+        windowed.set(Versioning.ENABLED);
+        ObjectVersion good = put("key", "good");
+        long moment = moment();
+        group.tell(TestGroup.delete("key", new VersionSelector.Exact(good.version()), ANY));
+        windowed.keepsDates = false;
+        rollBack(moment);
+        assertThat(group.get("key").version())
+                .returns(good.version(), ObjectVersion::version)
+                .returns(good.modifiedMillis(), ObjectVersion::modifiedMillis)
+                .returns(group.nowMillis(), ObjectVersion::writtenMillis);
+    }
+
+    @Test
+    void theBytesOfAnAppendThatIsRolledBackCountOnce() throws RefusedException {
+        put("key", "good");
+        long moment = moment();
+        group.tell(new ObjectCommand.AppendObject(
+                PARTITION,
+                "key",
+                OWNER,
+                TestGroup.ETAG,
+                1,
+                List.of(),
+                false,
+                ObjectAttributes.EMPTY,
+                new Payload.Inline(ByteBuffer.allocate(1)),
+                WriteCondition.NONE,
+                ANY,
+                -1));
+        rollBack(moment);
+        assertThat(group.usage().bytesWithKept()).isEqualTo(5);
+    }
+
+    @Test
     void markersAreRemovedAndTheirReturnHidesTheObjectAgain() throws RefusedException {
         windowed.set(Versioning.ENABLED);
         VersionId id = put("key", "good").version();

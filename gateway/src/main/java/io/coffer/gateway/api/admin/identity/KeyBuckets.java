@@ -65,6 +65,6 @@ record KeyBuckets(List<KeyPurpose.Target> targets, List<String> missing) {
         return missing.isEmpty()
                 ? null
                 : "no bucket or view is named " + String.join(" or ", missing)
-                        + ": check the spelling, or create the bucket before you use the key";
+                        + ": check the spelling, or create the bucket before you use the key. A view must exist before its key";
     }
 }

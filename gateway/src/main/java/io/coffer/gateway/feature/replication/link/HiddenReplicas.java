@@ -30,13 +30,7 @@ record HiddenReplicas(Site site, Bucket bucket, @Nullable Request sender, boolea
             return false;
         }
         StoredVersions versions = site.objects().versions();
-        String foreign = version.version().foreign();
-        ObjectVersion own = versions.find(
-                bucket,
-                version.key(),
-                foreign.isEmpty()
-                        ? new VersionSelector.Exact(version.version())
-                        : new VersionSelector.Foreign(foreign));
+        ObjectVersion own = find(version);
         Restoration known = own == null ? null : own.provenance().restoration();
         if (known != null && known.micros() >= restoration.micros()) {
             // This rollback was followed, and may have been undone since.
@@ -66,6 +60,18 @@ record HiddenReplicas(Site site, Bucket bucket, @Nullable Request sender, boolea
         return true;
     }
 
+    boolean mayRestore(ObjectVersion version) throws RequestException {
+        ObjectVersion own = sender == null ? null : find(version);
+        return sender == null || own == null || own.provenance().isReplica() || mayDelete(sender, own);
+    }
+
+    private @Nullable ObjectVersion find(ObjectVersion version) throws RequestException {
+        String foreign = version.version().foreign();
+        VersionSelector id =
+                foreign.isEmpty() ? new VersionSelector.Exact(version.version()) : new VersionSelector.Foreign(foreign);
+        return site.objects().versions().find(bucket, version.key(), id);
+    }
+
     /** The copy has to get the later changes of the version's tags and lock. */
     private boolean hasCopy(ObjectVersion version, Restoration restoration) throws RequestException {
         return site.objects()
@@ -87,7 +93,7 @@ record HiddenReplicas(Site site, Bucket bucket, @Nullable Request sender, boolea
         return true;
     }
 
-    private boolean mayDelete(Request who, ObjectVersion marker) throws RequestException {
+    private boolean mayDelete(Request who, ObjectVersion version) throws RequestException {
         Set<String> actions = Set.of("s3:ReplicateDelete", "s3:DeleteObjectVersion");
         return site.access()
                         .ask(new AccessQuestion(
@@ -95,7 +101,7 @@ record HiddenReplicas(Site site, Bucket bucket, @Nullable Request sender, boolea
                                 actions,
                                 who.target(),
                                 bucket,
-                                marker.version().toString()))
+                                version.version().toString()))
                 != null;
     }
 }

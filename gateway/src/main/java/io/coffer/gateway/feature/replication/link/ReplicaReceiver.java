@@ -114,13 +114,20 @@ public record ReplicaReceiver(Site site, boolean ofPair) {
                                                 site.objects().replicas().storable(given.attributes()))
                                         .withAcl(grants ? acl : null)),
                 Provenance.of(Provenance.Source.COFFER, given.provenance().foreignId())
-                        .restored(storable(given.provenance().restoration()))
+                        .restored(restoration(bucket, given, sender))
                         .with(new Provenance.Stamps(stamps.tags(), stamps.hold(), grants ? stamps.acl() : 0)));
     }
 
-    /** Until the cluster's upgrade is finished, a restored version arrives with the date of its id. */
-    private @Nullable Restoration storable(@Nullable Restoration told) throws RequestException {
-        return told == null || !site.metadata().hasReached(KnownVersions.RELEASE_0_5)
+    /**
+     * Until the cluster's upgrade is finished, a restored version arrives with the date of its id. A restoration renews the age of a version, so only
+     * a sender that may delete it does that to one of the bucket's own.
+     */
+    private @Nullable Restoration restoration(Bucket bucket, ObjectVersion given, @Nullable Request sender)
+            throws RequestException {
+        Restoration told = given.provenance().restoration();
+        return told == null
+                        || !site.metadata().hasReached(KnownVersions.RELEASE_0_5)
+                        || !new HiddenReplicas(site, bucket, sender, ofPair).mayRestore(given)
                 ? null
                 : new Restoration(told.micros(), told.dateMillis(), told.sharesSecond(), false);
     }
