@@ -1,6 +1,6 @@
 import { ActionIcon, Box, Button, Group, Paper, Text } from "@mantine/core";
 import { ArrowRight, BookOpen } from "lucide-react";
-import { useState } from "react";
+import { lazy, Suspense, useState } from "react";
 import { Link, useLocation } from "react-router";
 import type { Schema } from "../api/admin";
 import { recoveryAddress } from "../buckets/useBuckets";
@@ -8,11 +8,14 @@ import { AcknowledgeWeakenings } from "../security/AcknowledgeWeakenings";
 import { manualAt } from "../ui/manual";
 import { address } from "../ui/useParameter";
 import { State, Time, type Tone } from "../ui/values";
+import { partsOf } from "./attack";
 import { t } from "./texts";
 import { withCommands } from "./withCommands";
 import "./alarms.css";
 
 type Cause = Schema["ListedCause"];
+
+const LossButtons = lazy(() => import("./LossButtons"));
 
 const SHOWN_AT_FIRST = 5;
 
@@ -32,6 +35,7 @@ const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
   APPROVAL_WAITING: { label: t.open.security, path: "/security" },
   BACKUP_FAILED: BACKUPS,
   BACKUP_OVERDUE: BACKUPS,
+  BACKUP_TARGET_UNFIT: { label: t.open.security, path: "/security" },
   BUCKET_OUTGROWS_GROUP: { ...HARDWARE, path: "/hardware/groups" },
   CERTIFICATE_EXPIRED: CERTIFICATES,
   CERTIFICATE_EXPIRING: CERTIFICATES,
@@ -67,8 +71,7 @@ const WITHOUT_SUBJECT: Cause["kind"][] = ["REPAIR_BLOCKED", "REBUILDING", "NO_RE
 
 export function pageOf({ id, kind, subject, remedy, diskId, nodeId }: Cause) {
   if (kind === "UNUSUAL_LOSSES" || kind === "WINDOW_SHORTENING") {
-    // Only the command in the remedy has the exact moment, and tells a deleted bucket from its successor.
-    const [, bucket, at] = /'coffer admin bucket (?:rollback|window) (\S+) (?:--to ([^\s']+))?/.exec(remedy) ?? [];
+    const { bucket, at } = partsOf({ remedy });
     return bucket ? { label: t.open.timeline, path: recoveryAddress(bucket, at) } : BUCKETS;
   }
   if (kind === "PROTECTION_WEAKENED") {
@@ -130,7 +133,19 @@ function CauseItem({ cause }: { cause: Cause }) {
         <Text>
           {cause.problem} {cause.impact}
         </Text>
-        <Text c="dimmed">{withCommands(cause.remedy)}</Text>
+        {cause.kind === "UNUSUAL_LOSSES" && partsOf(cause).at ? (
+          <>
+            <Suspense>
+              <LossButtons of={cause} />
+            </Suspense>
+            <details>
+              <summary>{t.asCommands}</summary>
+              <Text c="dimmed">{withCommands(cause.remedy)}</Text>
+            </details>
+          </>
+        ) : (
+          <Text c="dimmed">{withCommands(cause.remedy)}</Text>
+        )}
         {cause.consequences.length > 0 && (
           <details>
             <summary>{t.consequences(cause.consequences.length)}</summary>

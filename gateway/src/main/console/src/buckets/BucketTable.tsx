@@ -2,6 +2,7 @@ import { Text } from "@mantine/core";
 import { useMediaQuery, useViewportSize } from "@mantine/hooks";
 import { Database } from "lucide-react";
 import { lazy, Suspense } from "react";
+import { useAttacked } from "../alarms/attack";
 import type { Rows } from "../api/queries";
 import { bytesColumn, numberColumn, textColumn, timeColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
@@ -35,6 +36,7 @@ function quota({ status }: Row) {
 export function BucketTable({ label, rows, empty }: { label: string; rows: Rows<Row>; empty: string }) {
   const [dialog, open] = useDialog();
   const narrow = useMediaQuery("(max-width: 62em)");
+  const attacked = useAttacked();
   const { items = [] } = rows;
   const sum = (figure: "objects" | "bytes") => items.reduce((total, row) => total + (row[figure] ?? 0), 0);
   const usage = t.usage(sum("objects"), sum("bytes"));
@@ -51,8 +53,10 @@ export function BucketTable({ label, rows, empty }: { label: string; rows: Rows<
     new Set(items.map((row) => column.sortBy?.(row))).size > 1 ? [column] : [];
   const minor = { width: 110, wideOnly: true };
   const size = bytesColumn<Row>(t.size, (row) => row.bytes, { width: 92 });
-  const state = ({ status, deleted, deleting }: Row) =>
-    deleted || deleting ? (
+  const state = ({ name, status, deleted, deleting }: Row) =>
+    attacked.includes(name) ? (
+      <State tone="bad">{t.attacked}</State>
+    ) : deleted || deleting ? (
       <State tone="neutral">{deleted ? t.deleted : t.deleting}</State>
     ) : (
       <div className="traits">
@@ -67,7 +71,8 @@ export function BucketTable({ label, rows, empty }: { label: string; rows: Rows<
       title: t.state,
       width: narrow ? 74 : undefined,
       cell: state,
-      sortBy: (row) => (row.deleted || row.deleting ? -1 : rank(notable(row.status))),
+      sortBy: (row) =>
+        attacked.includes(row.name) ? Infinity : row.deleted || row.deleting ? -1 : rank(notable(row.status)),
     }),
     {
       ...size,

@@ -60,7 +60,8 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
             [t.bucketName, ready.bucket],
             ready.windowSeconds > 0 && [t.window, duration(ready.windowSeconds)],
             ready.objectLock && ["Object Lock", t.active],
-            !!quotaBytes && [t.quota, exactSize(quotaBytes)],
+            ready.quotaBytes > 0 && [t.quota, exactSize(ready.quotaBytes)],
+            ready.objectLock && ready.longestLockSeconds > 0 && [t.longestLock, duration(ready.longestLockSeconds)],
           ]}
         />
         <Lines program={program} lines={ready.lines} warnings={ready.warnings} />
@@ -138,7 +139,7 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
         <TextInput
           label={t.quota}
           description={t.quotaHint}
-          placeholder={t.noLimit}
+          placeholder={options.bounded ? t.usualQuota : t.noLimit}
           error={badQuota && quota === settledQuota && limits.errors.size}
           {...form.text("quota")}
         />

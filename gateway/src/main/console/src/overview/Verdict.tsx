@@ -3,6 +3,7 @@ import { Paper, Text } from "@mantine/core";
 import { CircleCheck, OctagonAlert, TriangleAlert } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { Alarms, pageOf } from "../alarms/Alarms";
+import { attackedIn } from "../alarms/attack";
 import { StateUnknown } from "../alarms/StateUnknown";
 import { type Schema, useAdmin } from "../api/admin";
 import { Loaded } from "../ui/Loaded";
@@ -25,6 +26,7 @@ const lacksCopies = (health: Health) =>
 function judge(health: Health, recovered: boolean): [tone: keyof typeof ICONS, headline: string, detail?: string] {
   const { causes, tolerance } = health;
   if (has(health, "METADATA_UNREACHABLE")) return ["bad", t.requestsFail];
+  if (has(health, "UNUSUAL_LOSSES")) return ["bad", t.possibleAttack, t.attackedBuckets(attackedIn(health).join(", "))];
   if (has(health, "VOLUMES_UNAVAILABLE")) return ["bad", t.dataUnavailable];
   // The server lists the levels from the narrowest to the widest.
   const levels = tolerance.filter(isNamed);

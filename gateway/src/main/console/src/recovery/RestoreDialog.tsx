@@ -189,6 +189,7 @@ function Changes({ plan, copies }: { plan: Plan; copies: boolean }) {
           {(plan.undeletes ? t.changedBeforeDeletion : t.changedSettings)(plan.changedSettings.join(", "))}
         </Alert>
       )}
+      {plan.warning && <Alert color="yellow">{plan.warning}</Alert>}
       {plan.blocksPublicAccess && <Alert color="yellow">{t.blocksPublicAccess}</Alert>}
     </>
   );

@@ -4,6 +4,7 @@ import { useSession } from "../session/useSession";
 import { t as sections } from "../shell/texts";
 import { Page } from "../ui/Page";
 import { Approvals } from "./Approvals";
+import { BackupTargets } from "./BackupTargets";
 import { Hardening } from "./Hardening";
 import { Safeguards } from "./Safeguards";
 import { SecondFactor } from "./SecondFactor";
@@ -18,6 +19,7 @@ export default function Security() {
         {self && may("GetSecondFactor") && <SecondFactor {...self} />}
         {may("GetSafeguards") && <Safeguards />}
       </SimpleGrid>
+      {may("ListBackupTargets") && <BackupTargets />}
       {may("GetHardening") && <Hardening />}
     </Page>
   );

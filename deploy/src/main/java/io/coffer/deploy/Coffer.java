@@ -6,6 +6,7 @@ import io.coffer.deploy.cli.RoleCommands;
 import io.coffer.deploy.cli.ServerCommand;
 import io.coffer.deploy.cli.Subcommands;
 import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.deploy.cli.admin.Execution;
 import io.coffer.deploy.cli.bench.BenchCommand;
 import io.coffer.deploy.cli.cluster.ClusterCommand;
 import io.coffer.deploy.cli.pod.PodCommand;
@@ -86,7 +87,7 @@ public final class Coffer implements Callable<Integer> {
     private static int execute(CommandLine.ParseResult parsed) {
         // It comes last: picocli asks for the version whenever a subcommand inherits it, which slows the start.
         parsed.asCommandLineList().forEach(command -> command.getCommandSpec().versionProvider(new Version()));
-        return AdminCommand.execute(parsed);
+        return Execution.of(parsed);
     }
 
     /** The {@link #commands} with their help commands and short names. */

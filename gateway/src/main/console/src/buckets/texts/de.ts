@@ -40,6 +40,7 @@ export const de: typeof en = {
     versioned: "Versioniert",
     encrypted: "Verschlüsselt",
   },
+  attacked: "Ungewöhnliche Verluste",
   recoverable: (time: string) => `Rückholbar: ${time}`,
   quotaUse: (used: string, limit: string) => `Kontingent: ${used} von ${limit}`,
   room: (size: string) => `${size} frei`,

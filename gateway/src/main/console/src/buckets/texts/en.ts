@@ -39,6 +39,7 @@ export const en = {
     versioned: "Versioned",
     encrypted: "Encrypted",
   },
+  attacked: "Unusual losses",
   recoverable: (time: string) => `Recovery: ${time}`,
   quotaUse: (used: string, limit: string) => `Quota: ${used} of ${limit}`,
   room: (size: string) => `${size} free`,

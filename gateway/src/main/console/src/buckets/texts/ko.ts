@@ -40,6 +40,7 @@ export const ko: typeof en = {
     versioned: "버전 관리",
     encrypted: "암호화",
   },
+  attacked: "비정상적인 손실",
   recoverable: (time: string) => `복구 기간: ${time}`,
   quotaUse: (used: string, limit: string) => `할당량: ${limit} 중 ${used}`,
   room: (size: string) => `${size} 남음`,

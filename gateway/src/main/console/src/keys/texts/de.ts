@@ -123,5 +123,7 @@ export const de: typeof en = {
     "Alle Programme außer Veeam brauchen ein Wiederherstellungsfenster, das Sie für diesen Bucket nicht festlegen können. Fragen Sie einen Administrator.",
   lockText: "Object Lock schützt die Backups nur, wenn Sie in Veeam „Make recent backups immutable“ wählen.",
   quota: "Kontingent",
+  usualQuota: "Vier Fünftel des freien Platzes",
+  longestLock: "Längste Sperre",
   quotaHint: "Eine Größe wie 500 GiB oder 2 TB. Gelöschte Backups zählen, solange sie aufbewahrt werden.",
 };

@@ -117,5 +117,7 @@ export const en = {
     "All programs but Veeam need a recovery window, which you cannot set for this bucket. Ask an administrator.",
   lockText: "Object Lock protects the backups only if you choose “Make recent backups immutable” in Veeam.",
   quota: "Quota",
+  usualQuota: "Four fifths of the free space",
+  longestLock: "Longest lock",
   quotaHint: "A size such as 500 GiB or 2 TB. Deleted backups count while they are kept.",
 };

@@ -114,5 +114,7 @@ export const ko: typeof en = {
   noWindow: "Veeam 외의 프로그램에는 복구 기간이 필요하지만 이 버킷에는 설정할 수 없습니다. 관리자에게 문의하세요.",
   lockText: "Veeam에서 “Make recent backups immutable”을 선택해야 Object Lock이 백업을 보호합니다.",
   quota: "할당량",
+  usualQuota: "여유 공간의 5분의 4",
+  longestLock: "최대 잠금 기간",
   quotaHint: "500 GiB 또는 2 TB와 같은 크기입니다. 삭제된 백업도 보관되는 동안에는 포함됩니다.",
 };

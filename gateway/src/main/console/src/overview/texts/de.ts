@@ -9,6 +9,8 @@ export const de: typeof en = {
   verdict: "Zustand des Speichers",
   allIsWell: "Alles in Ordnung",
   needsAttention: "Der Speicher läuft, braucht aber Aufmerksamkeit",
+  possibleAttack: "Möglicher Angriff: Objekte gehen verloren",
+  attackedBuckets: (names: string) => `Prüfen Sie jetzt diese Buckets: ${names}`,
   actNow: "Der Speicher braucht sofort Aufmerksamkeit",
   redundancyBack: "Die Redundanz ist wiederhergestellt",
   redundancyReduced: "Die Redundanz ist verringert",

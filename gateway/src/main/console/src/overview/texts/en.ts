@@ -8,6 +8,8 @@ export const en = {
   verdict: "State of the store",
   allIsWell: "All is well",
   needsAttention: "The store works, but needs attention",
+  possibleAttack: "Possible attack: objects are being lost",
+  attackedBuckets: (names: string) => `Check these buckets now: ${names}`,
   actNow: "The store needs attention now",
   redundancyBack: "Redundancy is back",
   redundancyReduced: "Redundancy is reduced",

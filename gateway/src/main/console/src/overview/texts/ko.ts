@@ -9,6 +9,8 @@ export const ko: typeof en = {
   verdict: "저장소 상태",
   allIsWell: "모두 정상입니다",
   needsAttention: "저장소가 작동 중이지만 확인이 필요합니다",
+  possibleAttack: "공격 가능성: 객체가 사라지고 있습니다",
+  attackedBuckets: (names: string) => `지금 다음 버킷을 확인하세요: ${names}`,
   actNow: "지금 조치가 필요합니다",
   redundancyBack: "중복성이 복구되었습니다",
   redundancyReduced: "중복성이 낮아졌습니다",

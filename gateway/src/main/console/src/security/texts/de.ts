@@ -126,6 +126,23 @@ export const de: typeof en = {
   enterCode: "Code eingeben",
   continue: "Weiter",
   hardening: "Härtung",
+  target: {
+    title: "Backup-Ziele",
+    columns: [
+      "Bucket",
+      "Programm",
+      "Wiederherstellungsfenster",
+      "Kontingent",
+      "Längste Sperre",
+      "Letzter Upload",
+      "Zustand",
+    ],
+    none: "Ohne",
+    fit: "In Ordnung",
+    unfit: "Nicht in Ordnung",
+    uploaded: (days: number | null): string =>
+      days === null ? "Keiner in 70 Tagen" : days === 0 ? "Innerhalb eines Tages" : `vor ${days} T.`,
+  },
   hardeningText: "Arbeiten Sie von oben nach unten. Freigaben kommen spät, weil sie die anderen Schritte verzögern.",
   results: {
     MET: "Erfüllt",
@@ -137,6 +154,8 @@ export const de: typeof en = {
     "audit-log": "Ein externes Audit-Protokoll",
     backups: "Sicherungen der Metadaten an einem anderen Ort",
     "recovery-windows": "Wiederherstellungsfenster",
+    "backup-targets": "Backup-Ziele in gutem Zustand",
+    "target-bounds": "Grenzen für den Platz, den ein Backup-Schlüssel binden kann",
     "new-buckets": "Ein Wiederherstellungsfenster für neue Buckets",
     "operator-keys": "Keine Betreiberschlüssel in Programmen",
     "key-rights": "Keine Schlüssel mit ungenutzten Rechten",

@@ -122,6 +122,15 @@ export const en = {
   enterCode: "Enter a code",
   continue: "Continue",
   hardening: "Hardening",
+  target: {
+    title: "Backup targets",
+    columns: ["Bucket", "Program", "Recovery window", "Quota", "Longest lock", "Last upload", "State"],
+    none: "None",
+    fit: "Fit",
+    unfit: "Not fit",
+    uploaded: (days: number | null): string =>
+      days === null ? "None in 70 days" : days === 0 ? "Within a day" : `${days} d ago`,
+  },
   hardeningText: "Work from the top. Approvals come late, because they delay the other steps.",
   results: {
     MET: "Met",
@@ -133,6 +142,8 @@ export const en = {
     "audit-log": "An outside audit log",
     backups: "Metadata backups in another place",
     "recovery-windows": "Recovery windows",
+    "backup-targets": "Backup targets that are fit",
+    "target-bounds": "Bounds on the space that a backup key can bind",
     "new-buckets": "A recovery window for new buckets",
     "operator-keys": "No operator's key in programs",
     "key-rights": "No keys with more rights than they use",

@@ -123,6 +123,15 @@ export const ko: typeof en = {
   enterCode: "코드 입력",
   continue: "계속",
   hardening: "보안 강화",
+  target: {
+    title: "백업 대상",
+    columns: ["버킷", "프로그램", "복구 기간", "할당량", "최대 잠금 기간", "마지막 업로드", "상태"],
+    none: "없음",
+    fit: "정상",
+    unfit: "문제 있음",
+    uploaded: (days: number | null): string =>
+      days === null ? "70일간 없음" : days === 0 ? "하루 이내" : `${days}일 전`,
+  },
   hardeningText: "위에서부터 진행하세요. 승인 기능은 다른 단계를 지연시키므로 나중에 켭니다.",
   results: {
     MET: "충족",
@@ -134,6 +143,8 @@ export const ko: typeof en = {
     "audit-log": "외부 감사 로그",
     backups: "다른 장소의 메타데이터 백업",
     "recovery-windows": "복구 기간",
+    "backup-targets": "정상 상태의 백업 대상",
+    "target-bounds": "백업 키가 묶어 둘 수 있는 공간의 한도",
     "new-buckets": "새 버킷의 복구 기간",
     "operator-keys": "프로그램에서 운영자 키 미사용",
     "key-rights": "권한이 과도한 키 없음",

@@ -85,7 +85,7 @@ final class AccessLayer {
         federation = new Federation(parts.federation(), parts.outbound(), identities, audit, clock);
         browsers = new BrowserSessions(
                 settings.console(), metadata, signers, identities.passwords(), parts.sealer(), clock, parts.secrets());
-        addresses = new ClientAddresses(settings.console(), settings.s3().baseDomains());
+        addresses = new ClientAddresses(settings.console(), settings.s3().baseDomains(), hosts::sharedName);
         accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
         cloud = new KeystoneLogins(parts.federation(), parts.outbound(), identities, accounts, audit, clock);
         work = new WorkAuthorizer(new WorkAuthorizer.Parts(

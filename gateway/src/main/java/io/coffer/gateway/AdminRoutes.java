@@ -40,8 +40,9 @@ import io.coffer.gateway.api.admin.safeguard.SafeguardRoutes;
 import io.coffer.gateway.api.admin.search.SearchRoutes;
 import io.coffer.gateway.api.admin.session.SessionRoutes;
 import io.coffer.gateway.api.admin.setup.BackupTargetRoutes;
+import io.coffer.gateway.api.admin.setup.KnownTargetRoutes;
+import io.coffer.gateway.api.admin.setup.KnownTargets;
 import io.coffer.gateway.api.admin.setup.SetupSteps;
-import io.coffer.gateway.api.admin.setup.TargetFitness;
 import io.coffer.gateway.api.admin.storage.AccessLogRoutes;
 import io.coffer.gateway.api.admin.storage.StorageRoutes;
 import io.coffer.gateway.api.admin.storage.TierRoutes;
@@ -144,13 +145,16 @@ final class AdminRoutes {
                 access.newBuckets,
                 features.deliveryAccess,
                 parts.sealer().sealer());
-        routes.addAll(WindowRoutes.of(admin, reach, settings.locks().longestWindow(), rollbacks));
+        routes.addAll(WindowRoutes.of(admin, reach, store.objects, rollbacks));
+        KnownTargets targets = new KnownTargets(admin, features.targets, features.quotas);
+        routes.addAll(new KnownTargetRoutes(admin, reach, targets).routes());
         routes.addAll(new BackupTargetRoutes(
                         admin,
                         new SetupSteps(routes, bridge, access.audit),
-                        new TargetFitness(admin, features.deliveryAccess),
+                        targets,
                         access.newBuckets,
                         access.addresses,
+                        parts.authority(),
                         settings.locks().longestWindow())
                 .routes());
         routes.addAll(MonitoringRoutes.of(admin, features.alarmDelivery, features.health, features.history));
@@ -165,7 +169,12 @@ final class AdminRoutes {
         routes.addAll(SafeguardRoutes.of(admin));
         routes.addAll(ApprovalRoutes.of(admin));
         routes.addAll(new HardeningRoutes(
-                        admin, features.clusterSettings, features.alarmDelivery, features.backups, features.pairs)
+                        admin,
+                        features.clusterSettings,
+                        features.alarmDelivery,
+                        features.backups,
+                        features.pairs,
+                        targets)
                 .routes());
         routes.addAll(PriceRoutes.of(admin));
         routes.addAll(StatementRoutes.of(admin, reach, features.usageReports));

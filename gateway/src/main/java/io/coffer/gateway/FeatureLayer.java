@@ -28,6 +28,8 @@ import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.feature.health.PublicMetrics;
+import io.coffer.gateway.feature.health.fitness.TargetFitness;
+import io.coffer.gateway.feature.health.fitness.TargetSurvey;
 import io.coffer.gateway.feature.health.window.WindowWatch;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.history.Sample;
@@ -94,6 +96,7 @@ final class FeatureLayer implements Measured {
     final Quotas quotas;
     final QuotaSurvey quotaSurvey;
     final WindowWatch windowWatch;
+    final TargetSurvey targets;
     final ClusterHealth health;
     final AlarmDelivery alarmDelivery;
     final ClusterSettings clusterSettings;
@@ -222,6 +225,11 @@ final class FeatureLayer implements Measured {
         quotaSurvey = measured(new QuotaSurvey(quotas));
         jobs.add(at -> quotaSurvey.job(at.share()));
 
+        targets = new TargetSurvey(
+                new TargetFitness(metadata, store.bucketService, store.protections, access.facts, deliveryAccess),
+                clock);
+        jobs.add(_ -> targets.job());
+
         Subscriptions subscriptions = new Subscriptions(store.bucketService, store.documents);
         Residency residency = new Residency(metadata, store.maps, subscriptions);
         health = measured(new ClusterHealth(new ClusterHealth.Parts(
@@ -236,6 +244,7 @@ final class FeatureLayer implements Measured {
                 history,
                 quotaSurvey::atSoftLevel,
                 windowWatch.incidents(),
+                targets::unfit,
                 access.identities.safeguards(),
                 store.tiers,
                 residency,
@@ -309,7 +318,7 @@ final class FeatureLayer implements Measured {
                 new ReplicatedObjects(replications, logs),
                 access.identities.safeguards(),
                 access.identities.factors().devices(),
-                settings.locks().longestWindow(),
+                store.objects.locks(),
                 clock,
                 parts.secrets())));
         jobs.add(at -> pairs.job(at.share()));

@@ -253,6 +253,7 @@ public final class OperationCatalog {
         BucketConfigurations.Parts configured = new BucketConfigurations.Parts(
                 parts.documents(),
                 parts.buckets(),
+                parts.objects().locks(),
                 lists,
                 encryption,
                 parts.classes(),

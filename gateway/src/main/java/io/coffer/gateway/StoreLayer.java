@@ -77,7 +77,14 @@ final class StoreLayer {
         coder = writer.standInCoder(metadata);
         buckets = new BucketCache(metadata, clock);
         documents = new BucketDocuments(metadata, buckets);
-        objects = new ObjectService(metadata, reader, writer, tiers.classes(), parts.random());
+        keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
+        objects = new ObjectService(
+                metadata,
+                reader,
+                writer,
+                tiers.classes(),
+                new ObjectService.Rules(settings.locks(), documents, keys),
+                parts.random());
         bucketService = new BucketService(metadata, buckets);
         rewrites = new Rewrites(metadata, maps, bucketService, writer, tiers, settings.locks(), rewriting, clock);
         protections = new Protections(
@@ -85,7 +92,6 @@ final class StoreLayer {
                 maps,
                 settings.writes().defaultPolicy(),
                 settings.patience().volumes());
-        keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
         rootKeys = new RootKeyWatch(parts.roots(), Ticker.SYSTEM);
     }
 

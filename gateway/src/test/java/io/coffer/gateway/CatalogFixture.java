@@ -1,6 +1,7 @@
 package io.coffer.gateway;
 
 import io.coffer.gateway.store.object.ObjectService;
+import io.coffer.gateway.store.tier.LockSettings;
 
 /** The catalogue of operations for tests that want their descriptions alone. */
 public final class CatalogFixture {
@@ -8,7 +9,7 @@ public final class CatalogFixture {
     @SuppressWarnings("DataFlowIssue")
     public static final OperationCatalog CATALOG = new OperationCatalog(new OperationCatalog.Parts(
             null,
-            new ObjectService(null, null, null, null, null),
+            new ObjectService(null, null, null, null, new ObjectService.Rules(new LockSettings(), null, null), null),
             null,
             null,
             null,

@@ -3,6 +3,7 @@ package io.coffer.common.backup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -11,8 +12,13 @@ import java.util.Set;
  *
  * @param last 0 for none because of their number
  * @param days 0 for none because of their age
+ * @param every the interval of the schedule, or zero. Further backups in between then push none of the last ones out early
  */
-public record ExpiryRule(int last, int days) {
+public record ExpiryRule(int last, int days, Duration every) {
+    public ExpiryRule(int last, int days) {
+        this(last, days, Duration.ZERO);
+    }
+
     public ExpiryRule {
         if (last < 0 || days < 0 || last + days == 0) {
             throw new IllegalArgumentException("a rule keeps some backups or some days");
@@ -27,7 +33,8 @@ public record ExpiryRule(int last, int days) {
      * @param good ids of those that can be restored
      */
     List<String> expired(List<BackupSummary> newestFirst, Set<String> good, Instant now) {
-        Instant oldest = now.minus(Duration.ofDays(days));
+        Duration ofLast = every.multipliedBy(last).minus(every.dividedBy(2));
+        Instant oldest = now.minus(Collections.max(List.of(Duration.ofDays(days), ofLast)));
         List<String> expired = new ArrayList<>();
         int kept = 0;
         for (BackupSummary backup : newestFirst) {

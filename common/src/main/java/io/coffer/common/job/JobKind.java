@@ -20,6 +20,7 @@ public enum JobKind {
     ALARMS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the cluster for alarms, which the metrics then show."),
     /** It is late two intervals of the [schedule](docs/operate/backup.md#schedule-backups) after the newest backup. */
     BACKUP(Ownership.LEASE, Pause.REFUSED, "bytes", "Writes ordered and scheduled backups of the metadata."),
+    BACKUP_TARGETS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks whether backup targets are still fit."),
     BUCKET_PURGE(
             Ownership.LEADER,
             Pause.ALLOWED,
@@ -150,9 +151,10 @@ public enum JobKind {
             "",
             "Follows the shared addresses, and records those that a host holds."),
     SHARED_CERTIFICATE(Ownership.LEADER, Pause.REFUSED, "", "Issues the certificate of the shared name and addresses."),
+    /** Only a full operator can pause it, which is a [protected act](docs/reference/safeguards.md#protected-acts). */
     TIER_LOCKS(
             Ownership.SHARE,
-            Pause.REFUSED,
+            Pause.ALLOWED,
             "",
             "Fetches newly locked versions back from remote tiers, or locks them there."),
     TIER_MOVES(

@@ -68,6 +68,7 @@ public final class ValueNames {
     public static final String BRANDED_HOSTS = listed("branded-hosts");
     public static final String DECLARED_STATE = listed("declared-state");
     public static final String SETTINGS = listed("settings");
+    public static final String BOUNDED_TARGETS = listed("bounded-targets");
     public static final String SETTINGS_ALLOWED = listed("settings-allowed");
     public static final String PRICES = listed("prices");
     public static final String PROFILES = listed("profiles");

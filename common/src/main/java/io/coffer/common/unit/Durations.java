@@ -2,6 +2,7 @@ package io.coffer.common.unit;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Durations as people write them: {@code 250 ms}, {@code 30s}, {@code 1.5 h}, {@code 7d}. */
 public final class Durations {
@@ -25,6 +26,15 @@ public final class Durations {
         } catch (ArithmeticException | NumberFormatException e) {
             throw new IllegalArgumentException("'" + text + "' is not a duration such as 250 ms, 30 s or 1 h", e);
         }
+    }
+
+    /** A warning about a bare {@code m}, for a length that is normally days. */
+    public static Optional<String> doubtAbout(String text) {
+        String typed = text.strip();
+        return typed.matches("[0-9.]+\\s*m")
+                ? Optional.of("%1$s means minutes, not months: write %1$sin for minutes, or days such as 60d"
+                        .formatted(typed))
+                : Optional.empty();
     }
 
     private static long unitNanos(String name) {

@@ -6,7 +6,6 @@ import io.coffer.common.backup.job.BackupAgenda;
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.backup.job.BackupJob;
 import io.coffer.common.backup.job.BackupJobs;
-import io.coffer.common.backup.job.BackupSchedule;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Job;
@@ -137,7 +136,8 @@ public final class BackupWorker implements AutoCloseable, Measured {
         } else if (jobs.report(job.number(), BackupJob.Progress.running(0, 0))) {
             Optional<ExpiryRule> keep = agenda.schedule()
                     .filter(schedule -> job.scheduled() && schedule.order().equals(job.order()))
-                    .map(BackupSchedule::keep);
+                    .map(schedule -> new ExpiryRule(
+                            schedule.keep().last(), schedule.keep().days(), schedule.every()));
             BackupRun run = new BackupRun(source, jobs, clock, job, keep);
             run.start();
             current = run;

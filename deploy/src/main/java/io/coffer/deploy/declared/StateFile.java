@@ -3,6 +3,7 @@ package io.coffer.deploy.declared;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
+import io.coffer.common.unit.Durations;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,10 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** A file of declared state that has passed all checks that need no store. See docs/use/declared-state.md. */
 public final class StateFile {
     /** The name of the account that a server's start acts for. */
+    private static final Pattern WINDOW = Pattern.compile("recovery-window[\"']?\\s*:\\s*[\"']?([0-9.]+ *\\w+)");
+
     private static final String ROOT = "root";
 
     /** A quarter of the entries that {@link AppliedItems} has room for, because it also keeps those of earlier files. */
@@ -24,10 +28,10 @@ public final class StateFile {
     private final String path;
     private final Declaration declaration;
     private final Secrets secrets;
-    private final boolean isBlank;
+    private final Optional<String> warning;
 
-    private StateFile(String path, Declaration declaration, Secrets secrets, boolean isBlank) {
-        this.isBlank = isBlank;
+    private StateFile(String path, Declaration declaration, Secrets secrets, Optional<String> warning) {
+        this.warning = warning;
         this.path = path;
         this.declaration = declaration;
         this.secrets = secrets;
@@ -46,7 +50,7 @@ public final class StateFile {
                     path,
                     declaration,
                     new Secrets(environment, new File(String.valueOf(file.getParent()))),
-                    source.isBlank());
+                    warningAbout(source));
             state.items(ROOT, _ -> false, true);
             return state;
         } catch (ConfigException e) {
@@ -54,9 +58,19 @@ public final class StateFile {
         }
     }
 
-    /** An empty file is valid, but is rarely meant. */
+    /** A doubt about a file that is valid, but is rarely meant. */
     public Optional<String> warning() {
-        return isBlank ? Optional.of(path + " is empty, so it declares nothing") : Optional.empty();
+        return warning;
+    }
+
+    private static Optional<String> warningAbout(ConfigSource source) {
+        return source.isBlank()
+                ? Optional.of(source.name() + " is empty, so it declares nothing")
+                : WINDOW.matcher(source.yaml())
+                        .results()
+                        .flatMap(found -> Durations.doubtAbout(found.group(1)).stream())
+                        .findFirst()
+                        .map(doubt -> source.name() + ": the recovery-window " + doubt);
     }
 
     /** The plan of the command, which compares every item. */

@@ -92,6 +92,7 @@ public final class GatewayEndpoints {
                 config,
                 parts);
         gateway.addresses().servesS3At(s3.ports().getFirst());
+        gateway.addresses().presents(s3::certificateFor);
         gateway.sharedAddresses().servesS3At(s3.ports().getFirst().address().getAddress());
         // Visitors are not asked for certificates, which browsers would answer with a dialogue.
         this.sites = ofSites.isEmpty()

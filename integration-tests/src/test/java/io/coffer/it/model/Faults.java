@@ -135,7 +135,8 @@ final class Faults {
                     files.add(disk.leave(LEFT_ON_FULL_DISKS));
                 }
             }
-            // While the store has room, this request fails for lack of its source.
+            // While the store has room, this request fails for lack of its source. A cluster hopes for another leader,
+            // and answers 503.
             Waits.until(
                     "the store refuses writes",
                     () -> scene.store
@@ -146,7 +147,7 @@ final class Faults {
                                             "x-amz-rename-source",
                                             "/plain/missing")
                                     .status()
-                            == 507);
+                            == (scene.store.isCluster() ? 503 : 507));
             work.run();
             scene.journal.count("rollbacks on full disks", true);
         } finally {

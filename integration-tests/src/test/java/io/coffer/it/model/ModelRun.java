@@ -102,6 +102,7 @@ final class ModelRun {
         scene.views.markPresent();
         new Thief(scene).raid(random, checks, faults);
         new LostChunks(scene).play(random);
+        new StolenKeys(scene, random).play();
         if (Suite.isThorough() || scene.store.isCluster()) {
             new Guards(scene).play(random, faults);
         }

@@ -8,6 +8,7 @@ enum Promise {
     LOCKS("A locked version stays readable and survives the loss of a disk, whatever the root key does"),
     RECOVERY("A view shows its moment, and a rollback brings it back, whatever the root key does"),
     SAFEGUARDS("No protected act runs without approval or after a veto, and an approval or a code works once"),
+    THEFT("No credential spoils or fills a backup target, or loses most of it without an alarm"),
     REPLICAS("Replication reports that both sites agree"),
     EVENTS("Every change has its event, in order, and there are no others"),
     SEARCH("A search finds exactly the matching objects"),

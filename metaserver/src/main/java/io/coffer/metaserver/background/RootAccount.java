@@ -40,6 +40,7 @@ final class RootAccount {
         // The marks precede the account, so that an interrupted first start cannot leave a store without them.
         NamedValue.ofText(calls.systemGroup(), ValueNames.PRIVATE_METRICS).replace(0, "true");
         NamedValue.ofText(calls.systemGroup(), ValueNames.SETTINGS_ALLOWED).replace(0, "true");
+        NamedValue.ofText(calls.systemGroup(), ValueNames.BOUNDED_TARGETS).replace(0, "true");
         byte[] canonicalId = new byte[CANONICAL_ID_BYTES];
         random.nextBytes(canonicalId);
         String id = "%012d".formatted(random.nextLong(1, ACCOUNT_IDS));

@@ -22,7 +22,9 @@ public enum DocumentKind {
     SWIFT,
     /** The consumers of the change log, which the partitions must know too. */
     SUBSCRIPTIONS,
-    DEFAULT_STORAGE_CLASS;
+    DEFAULT_STORAGE_CLASS,
+    /** The program whose backups the bucket holds, and the bounds for its key. */
+    BACKUP_TARGET;
 
     public ValueMessages.DocumentKind toMessage() {
         return switch (this) {
@@ -37,6 +39,7 @@ public enum DocumentKind {
             case DELIVERY -> ValueMessages.DocumentKind.DELIVERY;
             case INVENTORY -> ValueMessages.DocumentKind.INVENTORY;
             case DEFAULT_STORAGE_CLASS -> ValueMessages.DocumentKind.DEFAULT_STORAGE_CLASS;
+            case BACKUP_TARGET -> ValueMessages.DocumentKind.BACKUP_TARGET;
             case SWIFT -> ValueMessages.DocumentKind.SWIFT;
             case KEEP_WHOLE -> ValueMessages.DocumentKind.KEEP_WHOLE;
             case CUTS_ALLOWED -> ValueMessages.DocumentKind.CUTS_ALLOWED;
@@ -57,6 +60,7 @@ public enum DocumentKind {
             case DELIVERY -> DocumentKind.DELIVERY;
             case INVENTORY -> DocumentKind.INVENTORY;
             case DEFAULT_STORAGE_CLASS -> DocumentKind.DEFAULT_STORAGE_CLASS;
+            case BACKUP_TARGET -> DocumentKind.BACKUP_TARGET;
             case SWIFT -> DocumentKind.SWIFT;
             case KEEP_WHOLE -> DocumentKind.KEEP_WHOLE;
             case CUTS_ALLOWED -> DocumentKind.CUTS_ALLOWED;

@@ -7,6 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A change to a version that creates no new version. */
 public sealed interface VersionChange {
+    /** Whether it sets a retention or a legal hold. */
+    default boolean locks() {
+        return (this instanceof Retention retention && retention.mode() != null)
+                || (this instanceof LegalHold legal && legal.hold());
+    }
+
     /** @param tags all of them */
     record Tags(Map<String, String> tags) implements VersionChange {
         public Tags {

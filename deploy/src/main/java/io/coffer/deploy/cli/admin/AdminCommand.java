@@ -202,21 +202,7 @@ public final class AdminCommand implements Callable<Integer> {
     public CommandLine commandLine(String... words) {
         CommandLine command = CommandGroup.showInHelp(new CommandLine(this), GROUPS);
         return Subcommands.add(command, CommandGroup.commandsOf(GROUPS), List.of(words))
-                .setExecutionStrategy(AdminCommand::execute);
-    }
-
-    /** Runs a command line. After an admin command it erases the progress. */
-    public static int execute(CommandLine.ParseResult parsed) {
-        Optional<AdminCommand> admin = parsed.asCommandLineList().stream()
-                .map(command -> command.getCommandSpec().userObject())
-                .filter(AdminCommand.class::isInstance)
-                .map(AdminCommand.class::cast)
-                .findFirst();
-        try {
-            return new CommandLine.RunLast().execute(parsed);
-        } finally {
-            admin.ifPresent(one -> one.progress(""));
-        }
+                .setExecutionStrategy(Execution::of);
     }
 
     @Override
@@ -387,7 +373,7 @@ public final class AdminCommand implements Callable<Integer> {
             other.accessKey = key.accessKey();
             other.secretKey = key.secretKey();
             other.sessionToken = key.sessionToken();
-            execute(parsed);
+            Execution.of(parsed);
         } catch (CommandLine.PicocliException e) {
             throw e.getCause() instanceof AdminFailure failure
                     ? failure

@@ -15,7 +15,10 @@ final class BackupTargetCommand extends Noun {
     @Parameters(paramLabel = "BUCKET")
     private String bucket = "";
 
-    @Option(names = "--for", required = true, paramLabel = "PROGRAM", description = "restic, veeam, proxmox or rclone.")
+    @Option(
+            names = "--for",
+            paramLabel = "PROGRAM",
+            description = "restic, veeam, proxmox or rclone. A new target needs it.")
     private String program = "";
 
     @Option(
@@ -25,8 +28,17 @@ final class BackupTargetCommand extends Noun {
                     "The recovery window. Default: that of the bucket or the profile, or else 14d. Veeam needs none.")
     private @Nullable String window;
 
-    @Option(names = "--quota", paramLabel = "SIZE", description = "The quota of the bucket, such as 2TiB.")
+    @Option(
+            names = "--quota",
+            paramLabel = "SIZE",
+            description = "The quota of the bucket, such as 2TiB. Default: four fifths of the free space")
     private @Nullable String quota;
+
+    @Option(
+            names = "--longest-lock",
+            paramLabel = "LENGTH",
+            description = "The longest lock that a request can set; off for any, and for holds. Default: 400d")
+    private @Nullable String longestLock;
 
     @Option(
             names = "--account",
@@ -37,11 +49,24 @@ final class BackupTargetCommand extends Noun {
     @Option(names = "--existing", description = "Accept a bucket that exists. The key then reaches all its files.")
     private boolean existing;
 
+    @Option(names = "--accept", description = "Make no key, but remember the bucket with its present protection.")
+    private boolean accept;
+
+    @Option(names = "--forget", description = "Make it an ordinary bucket, which keeps its window, quota and keys.")
+    private boolean forget;
+
     @Override
     public Integer call() throws AdminFailure {
+        if (accept || forget) {
+            return change();
+        }
+        if (program.isEmpty()) {
+            throw misuse("Missing required option: '--for=PROGRAM'");
+        }
         Map<String, Object> wanted = given("bucket", bucket, "program", program);
         wanted.put("existing", existing);
         Optional.ofNullable(window).ifPresent(value -> wanted.put("window", value));
+        Optional.ofNullable(longestLock).ifPresent(value -> wanted.put("longestLock", value));
         Optional.ofNullable(account).ifPresent(value -> wanted.put("account", value));
         try {
             Optional.ofNullable(quota)
@@ -62,12 +87,34 @@ final class BackupTargetCommand extends Noun {
                             bucket,
                             WindowCommand.span(target.path("windowSeconds")),
                             target.path("objectLock").asBoolean(false) ? "on" : "off",
-                            quota == null
-                                    ? ""
-                                    : " Quota: " + DataSize.parse(quota).shortest() + "."));
+                            bounds(target)));
             admin.print("# Keep these lines, because the secret is never shown again.");
             target.path("lines").forEach(line -> admin.print(line.asString("")));
         }
         return 0;
+    }
+
+    /** A gateway of release 0.4.0 reports neither. */
+    private String bounds(JsonNode target) {
+        long bytes = target.path("quotaBytes")
+                .asLong(quota == null ? 0 : DataSize.parse(quota).bytes());
+        JsonNode lock = target.path("longestLockSeconds");
+        return (bytes == 0 ? "" : " Quota: " + DataSize.ofBytes(bytes).shortest() + '.')
+                + (lock.asLong(0) == 0 ? "" : " Longest lock: " + WindowCommand.span(lock) + '.');
+    }
+
+    private int change() throws AdminFailure {
+        if (existing || window != null || quota != null || account != null) {
+            throw misuse("--accept and --forget take neither --existing, --window, --quota nor --account");
+        }
+        if (forget && (accept || longestLock != null || !program.isEmpty())) {
+            throw misuse("--forget stands alone");
+        }
+        if (forget) {
+            return tell("DELETE", "backup-targets", bucket);
+        }
+        Map<String, Object> wanted = given("program", program);
+        Optional.ofNullable(longestLock).ifPresent(value -> wanted.put("longestLock", value));
+        return send("PUT", wanted, "backup-targets", bucket);
     }
 }

@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin harden}. */
 @Command(
@@ -21,9 +24,17 @@ final class HardenCommand extends Noun {
     @Option(names = "--check", description = "Only show the list, and ask nothing.")
     private boolean check;
 
+    @Option(
+            names = "--bound-targets",
+            description = "First give all present and future backup targets a quota and a longest lock of 400 days.")
+    private boolean boundTargets;
+
     @Override
     public Integer call() throws AdminFailure {
         try (AdminClient client = admin.client()) {
+            if (boundTargets) {
+                client.post(Map.of(), "backup-target-bounds");
+            }
             boolean missing = show(client);
             if (missing && !check && !admin.printsJson() && admin.terminal().isPresent()) {
                 new HardenDialogue(admin, client).run();
@@ -41,8 +52,36 @@ final class HardenCommand extends Noun {
             admin.print(checks);
         } else {
             checks.forEach(one -> admin.print(describe(one)));
+            if (checks.valueStream().anyMatch(one -> one.path("id").asString("").equals("backup-targets"))) {
+                showTargets(client.list(Map.of(), "backup-targets"));
+            }
         }
         return checks.valueStream().anyMatch(one -> is(one, "MISSING"));
+    }
+
+    private void showTargets(JsonNode targets) {
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode target : targets) {
+            ObjectNode row = rows.addObject();
+            Stream.of("bucket", "program", "quotaBytes", "daysSinceUpload")
+                    .forEach(name -> row.set(name, target.path(name)));
+            row.put("window", WindowCommand.span(target.path("windowSeconds")))
+                    .put("longestLock", WindowCommand.span(target.path("longestLockSeconds")))
+                    .put(
+                            "state",
+                            target.path("faults").isEmpty()
+                                    ? "fit"
+                                    : target.path("faults")
+                                            .valueStream()
+                                            .map(JsonNode::asString)
+                                            .collect(Collectors.joining(" ")));
+        }
+        if (!rows.isEmpty()) {
+            admin.print("\nBackup targets:");
+            admin.print(
+                    rows,
+                    List.of("bucket", "program", "window", "quotaBytes", "longestLock", "daysSinceUpload", "state"));
+        }
     }
 
     static boolean is(JsonNode check, String state) {

@@ -61,6 +61,10 @@ final class HardenDialogue {
                 "new-buckets",
                 "Give new buckets a recovery window?",
                 () -> command("profile", "set", "s3.recovery-window-days=" + days()));
+        offerFor(
+                "target-bounds",
+                "Give backup targets a quota, and refuse holds and locks of more than 400 days in them? You can change both for each target.",
+                () -> client.post(Map.of(), "backup-target-bounds"));
         if (isMissing("second-factor") || isMissing("approvals")) {
             operators();
             attempt(this::safeguards);
@@ -278,11 +282,10 @@ final class HardenDialogue {
                 admin.warn("alarms do not reach you, so a thief's request could wait out its time unnoticed");
             }
             if (agrees("Require a second person or a waiting time for destructive acts?")) {
+                String wait = ask("Waiting time, in which you will certainly read an alarm", "3d");
+                BareMinutes.check(admin, wait, false);
                 rule.put("approvals", true);
-                rule.put(
-                        "waitingTime",
-                        ask("Waiting time, in which you will certainly read an alarm", "3d")
-                                .replaceFirst(DAYS, "d"));
+                rule.put("waitingTime", wait.replaceFirst(DAYS, "d"));
             }
         }
         if (!rule.isEmpty() && agrees("Switch this on now? Switching it off will be protected in the same way.")) {

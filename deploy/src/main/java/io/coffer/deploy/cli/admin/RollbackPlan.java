@@ -69,7 +69,7 @@ record RollbackPlan(JsonNode json) {
         }
         if (is("blocksPublicAccess")) {
             admin.print(
-                    "  Public access is blocked, because the settings that allow it were changed shortly before the deletion. --keep-public prevents that.");
+                    "  Public access will be blocked, because the settings that allow it were changed shortly before the deletion. --keep-public prevents that.");
         }
         if (!json.path("examples").isEmpty()) {
             admin.print("\nExamples:");

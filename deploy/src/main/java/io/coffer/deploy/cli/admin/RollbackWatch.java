@@ -35,7 +35,9 @@ final class RollbackWatch {
         while (isRunning(status)) {
             String problem = text(status, "problem");
             if (!problem.isEmpty() && !problem.equals(told)) {
-                admin.warn("the rollback waits. " + problem);
+                admin.warn("the rollback waits. " + problem
+                        + " It goes on when the cause has ended; 'coffer admin bucket cancel-rollback "
+                        + text(first, "exactName") + "' stops it.");
                 told = problem;
             }
             admin.progress("Made " + text(status, "changes") + " changes, " + text(status, "restoredBytes"));
@@ -115,7 +117,9 @@ final class RollbackWatch {
                 && status.path("keepsDates").asBoolean(false)
                 && status.path("restoredBytes").asLong(0) > 0) {
             admin.print(
-                    "The objects have their earlier dates. If a program mirrors the bucket by dates alone, roll back again with --new-dates.");
+                    "The objects have their earlier dates. If a program mirrors the bucket by dates alone, give them new ones:\n  coffer admin bucket rollback "
+                            + text(status, "exactName") + " --new-dates --to " + text(status, "to")
+                            + option(status, "prefix") + option(status, "key"));
         }
     }
 

@@ -19,7 +19,8 @@ public final class Table {
     private static final String OPTIONAL = "?";
     private static final Set<String> BLANK = Set.of("-", "false", "0", "0 B");
 
-    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
+    /** With those that reverse the direction of text. */
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");
 
     private Table() {}
 

@@ -66,7 +66,12 @@ final class WindowCommand implements Callable<Integer> {
         }
         try (AdminClient client = admin.client()) {
             if (length != null) {
-                client.put(Map.of("length", length), "buckets", bucket, "window");
+                JsonNode returning = client.sendWith(
+                                "PUT", Map.of(), Map.of("length", length), "buckets", bucket, "window")
+                        .path("returningBytes");
+                if (returning.asLong(0) > 0) {
+                    admin.warn("about " + Table.text("returningBytes", returning) + " now come back from remote tiers");
+                }
             }
             JsonNode window = client.get("buckets", bucket, "window");
             if (admin.printsJson()) {

@@ -4,6 +4,7 @@ import io.coffer.common.config.ConfigException;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.admin.AdminFailure;
 import io.coffer.deploy.cli.admin.CodeOption;
+import io.coffer.deploy.cli.admin.Execution;
 import io.coffer.deploy.cli.admin.HostDefaults;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.gateway.core.error.RequestError;
@@ -161,7 +162,7 @@ public final class RestartCommand implements Callable<Integer> {
         StringWriter output = new StringWriter();
         CommandLine command = admin.commandLine(words).setOut(new PrintWriter(output));
         try {
-            int exitCode = AdminCommand.execute(command.parseArgs(words));
+            int exitCode = Execution.of(command.parseArgs(words));
             return new Answer(exitCode == ExitCode.OK, "", output.toString().strip());
         } catch (CommandLine.PicocliException e) {
             return e.getCause() instanceof AdminFailure failure

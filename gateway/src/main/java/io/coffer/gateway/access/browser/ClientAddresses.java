@@ -3,9 +3,12 @@ package io.coffer.gateway.access.browser;
 import io.coffer.gateway.core.host.HostNames;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.HttpServer;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +19,9 @@ public final class ClientAddresses {
 
     private final String configuredS3;
     private final List<String> domains;
+    private final Supplier<String> sharedName;
+
+    private volatile Function<String, Optional<X509Certificate>> certificates = _ -> Optional.empty();
 
     /** The ports are known only when the listeners are open. */
     private volatile Optional<HttpServer.Port> s3 = Optional.empty();
@@ -24,13 +30,19 @@ public final class ClientAddresses {
     private volatile String configuredSwift = "";
     private volatile int sftp;
 
-    public ClientAddresses(ConsoleSettings settings, List<String> domains) {
+    public ClientAddresses(ConsoleSettings settings, List<String> domains, Supplier<String> sharedName) {
+        this.sharedName = sharedName;
         this.configuredS3 = settings.s3Url().replaceFirst("/$", "");
         this.domains = List.copyOf(domains);
     }
 
     public void servesS3At(HttpServer.Port port) {
         s3 = Optional.of(port);
+    }
+
+    /** @param byHost the certificate that the port of S3 presents for a host name */
+    public void presents(Function<String, Optional<X509Certificate>> byHost) {
+        certificates = byHost;
     }
 
     /** @param url the URL to give to clients; empty for the host that they have asked, with this port */
@@ -45,8 +57,32 @@ public final class ClientAddresses {
 
     /** The URL of S3 for the sender of a request; empty if this process serves no S3. */
     public String s3(Headers request) {
-        String host = domains.isEmpty() ? hostOf(request) : HostNames.normalize(domains.getFirst());
-        return configuredS3.isEmpty() ? s3.map(port -> url(host, port)).orElse("") : configuredS3;
+        return configuredS3.isEmpty()
+                ? s3.map(port -> url(hostOfS3(request), port)).orElse("")
+                : configuredS3;
+    }
+
+    private String hostOfS3(Headers request) {
+        String shared = sharedName.get();
+        if (!domains.isEmpty()) {
+            return HostNames.normalize(domains.getFirst());
+        }
+        return shared.isEmpty() ? hostOf(request) : shared;
+    }
+
+    /** Whether that URL names the host that the request has reached, for lack of a name for all of them. */
+    public boolean namesOneHost() {
+        return configuredS3.isEmpty() && domains.isEmpty() && sharedName.get().isEmpty();
+    }
+
+    /** Whether clients get a certificate of this authority at that URL. A configured URL with another port is that of a proxy. */
+    public boolean isCertifiedBy(X509Certificate authority, Headers request) {
+        String url = s3(request);
+        String host = url.replaceFirst("^https://([^/]+?)(:[0-9]+)?$", "$1");
+        return s3.filter(port -> port.secure() && url(host, port).equals(url))
+                .flatMap(_ -> certificates.apply(host))
+                .filter(shown -> shown.getIssuerX500Principal().equals(authority.getSubjectX500Principal()))
+                .isPresent();
     }
 
     /** The same for Swift's API. */

@@ -39,6 +39,7 @@ public final class Devices {
 
     private final MetadataService metadata;
     private final Sealer sealer;
+    private final Pauses pauses;
     private final InstantSource clock;
     private final SecureRandom random;
     private final LongAdder wrongCodes = new LongAdder();
@@ -58,7 +59,14 @@ public final class Devices {
         }
     }
 
-    public Devices(MetadataService metadata, Sealer sealer, InstantSource clock, SecureRandom random) {
+    /** Learns that wrong codes have paused a device. */
+    @FunctionalInterface
+    public interface Pauses {
+        void note(String holder, String serial) throws RequestException;
+    }
+
+    public Devices(MetadataService metadata, Sealer sealer, Pauses pauses, InstantSource clock, SecureRandom random) {
+        this.pauses = pauses;
         this.metadata = metadata;
         this.sealer = sealer;
         this.clock = clock;
@@ -249,6 +257,9 @@ public final class Devices {
             return held.with(slot, check.apply(device).orElseGet(() -> device.refused(clock.millis())));
         });
         Device device = require(after, slot);
+        if (slot == Slot.ACTIVE && device.use().wrong() >= Device.FREE_TRIES) {
+            pauses.note(holder, device.serial());
+        }
         if (device.use().wrong() > 0) {
             throw wrong();
         }

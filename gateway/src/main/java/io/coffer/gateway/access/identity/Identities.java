@@ -45,7 +45,7 @@ public record Identities(
             Safeguards safeguards) {
         IdentityStore store = new IdentityStore(metadata, credentials);
         RandomTexts texts = new RandomTexts(random);
-        Devices devices = new Devices(metadata, sealer.sealer(), clock, random);
+        Devices devices = new Devices(metadata, sealer.sealer(), safeguards::notePause, clock, random);
         RootPasswords roots = new RootPasswords(metadata, clock);
         IdentityAccess access = new IdentityAccess(store, safeguards, devices, roots);
         Entities entities = new Entities(store, access, switches, clock, texts);

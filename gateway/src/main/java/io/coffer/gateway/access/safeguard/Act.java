@@ -23,7 +23,10 @@ public enum Act {
     CHANGE_DESTINATION("change a destination of alarms or audit records"),
     CHANGE_OPERATOR("change the role or the permissions of an operator"),
     CHANGE_CREDENTIALS("change the credentials of an operator"),
-    CHANGE_SAFEGUARDS("change the safeguards");
+    CHANGE_SAFEGUARDS("change the safeguards"),
+    CHANGE_BACKUP_TARGET("change or forget a backup target"),
+    /** It is only announced. */
+    PAUSE_DEVICE("pause a device with wrong one-time codes");
 
     private final String words;
 

@@ -1,5 +1,8 @@
 package io.coffer.gateway.access.safeguard;
 
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.seal.Hmacs;
 import io.coffer.common.trace.Work;
@@ -56,6 +59,10 @@ public final class ActCheck {
      * @param ids tell the subject from a later one of the same name
      */
     public void protect(Act act, String subject, Object... ids) throws RequestException {
+        check(act, subject, null, Arrays.toString(ids));
+    }
+
+    private void check(Act act, String subject, @Nullable AccountId owner, String ids) throws RequestException {
         if (entered.contains(act)) {
             return;
         }
@@ -63,7 +70,7 @@ public final class ActCheck {
         if (rule.approvals()
                 && approval.isEmpty()
                 && !(sender instanceof Identity.Signed signed && safeguards.isRescueKey(signed))) {
-            approval = claim(rule, act, subject, Arrays.toString(ids));
+            approval = claim(rule, act, subject, owner, ids);
         }
         passed = true;
         if (rule.alarms()) {
@@ -82,7 +89,11 @@ public final class ActCheck {
 
     /** The same for an act on a bucket or on its versions. */
     public void protect(Act act, Bucket bucket, Object... ids) throws RequestException {
-        protect(act, "bucket " + bucket.qualifiedName(), bucket.id(), List.of(ids));
+        check(
+                act,
+                "bucket " + bucket.qualifiedName(),
+                bucket.owner(),
+                List.of(bucket.id(), List.of(ids)).toString());
     }
 
     /** The same for the trial of another operation with the same arguments. It needs the approval of that operation, and leaves it unused. */
@@ -140,7 +151,8 @@ public final class ActCheck {
         return call == null ? Work.current().request() : call.request().id();
     }
 
-    private String claim(SafeguardRule rule, Act act, String subject, String ids) throws RequestException {
+    private String claim(SafeguardRule rule, Act act, String subject, @Nullable AccountId owner, String ids)
+            throws RequestException {
         GuardedCall known = call;
         if (known == null || !(sender instanceof Identity.Signed signed)) {
             throw new RequestException(
@@ -155,6 +167,9 @@ public final class ActCheck {
                 .array();
         String fingerprint = HexFormat.of()
                 .formatHex(Hmacs.sign(Hmacs.SHA_256, parts.sealer().derive("approval"), exact), 0, 16);
+        boolean isCurrent = parts.metadata().hasReached(KnownVersions.RELEASE_0_5);
+        Account account = signed.account();
+        String room = account.tenant().isEmpty() ? account.id().value() : account.tenant() + ':';
         Approval.Asked asked = new Approval.Asked(
                 act,
                 subject,
@@ -164,7 +179,9 @@ public final class ActCheck {
                 actor,
                 signed.standing().lineage().accessKey(),
                 known.request().peer().address().getHostString(),
-                parts.clock().millis());
+                parts.clock().millis(),
+                isCurrent && owner != null ? owner.value() : null,
+                isCurrent ? room : null);
         Approvals.Listed found = safeguards
                 .approvals()
                 .claim(asked, rule, callId(), created -> audit(known, "RequestApproval", created));

@@ -1,10 +1,12 @@
 package io.coffer.gateway.access.safeguard;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.metadata.LockTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request for the approval of one call.
@@ -47,6 +49,8 @@ public record Approval(
      * @param accessKey the permanent key behind the call or its session; empty after a login
      * @param from the client's address
      * @param millis the time of day
+     * @param owner the id of the account whose bucket it concerns; null for other subjects, and before cluster version 8
+     * @param room the requester's tenant, or its account if it has none; null before cluster version 8
      */
     public record Asked(
             Act act,
@@ -57,7 +61,13 @@ public record Approval(
             Actor by,
             String accessKey,
             String from,
-            long millis) {}
+            long millis,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String owner,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String room) {}
 
     static Approval of(String id, Asked asked, SafeguardRule rule, long lockMillis) {
         long due = lockMillis + LockTime.atMostIn(rule.waitMillis());

@@ -3,6 +3,7 @@ package io.coffer.gateway.access.safeguard;
 import io.coffer.common.metadata.LockTime;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestError;
@@ -13,12 +14,20 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The stored requests for approval. Each change is one compare-and-set, so an approval is used once across all gateways. Thread-safe; blocks. */
 public final class Approvals {
@@ -38,6 +47,7 @@ public final class Approvals {
     private static final int DECISION_BYTES = 400;
 
     private final MetadataService metadata;
+    private final Operators operators;
     private final JsonValue<Book> stored;
     private final JsonValue<Long> since;
     private final InstantSource clock;
@@ -59,6 +69,7 @@ public final class Approvals {
 
     Approvals(MetadataService metadata, InstantSource clock, SecureRandom random) {
         this.metadata = metadata;
+        this.operators = new Operators(metadata);
         this.stored = new JsonValue<>(metadata, ValueNames.APPROVALS, Book.class, new Book(List.of()));
         this.since = new JsonValue<>(metadata, ValueNames.APPROVALS_SINCE, Long.class, 0L);
         this.clock = clock;
@@ -67,7 +78,7 @@ public final class Approvals {
 
     /** The open requests and the latest others, the newest first. */
     public List<Listed> list() throws RequestException {
-        List<Approval> all = stored.read().requests();
+        List<Approval> all = withEntitledApprovers();
         if (all.isEmpty()) {
             return List.of();
         }
@@ -91,6 +102,31 @@ public final class Approvals {
     private boolean isAnnounced(Approval request, long lockMillis) {
         return request.stateAt(lockMillis).isOpen()
                 || Math.abs(clock.millis() - request.asked().millis()) < ANNOUNCED_FOR.toMillis();
+    }
+
+    /** Ends the unused requests with an approver who is no longer a full operator, and returns all requests. */
+    private List<Approval> withEntitledApprovers() throws RequestException {
+        List<Approval> all = stored.read().requests();
+        Predicate<Approval> isUnused =
+                one -> one.usedBy().isEmpty() && one.vetoedBy().isEmpty();
+        Set<Actor> former = new HashSet<>();
+        for (Actor approver : all.stream()
+                .filter(isUnused)
+                .flatMap(one -> one.approvers().stream())
+                .distinct()
+                .toList()) {
+            if (operators.roleOf(approver.user()) != OperatorRole.FULL) {
+                former.add(approver);
+            }
+        }
+        return former.isEmpty()
+                ? all
+                : stored.update(book -> new Book(book.requests().stream()
+                                .map(one -> isUnused.test(one) && !Collections.disjoint(one.approvers(), former)
+                                        ? one.withVeto("the loss of an approver's role")
+                                        : one)
+                                .toList()))
+                        .requests();
     }
 
     /** The caller has checked that the approver is a full operator. */
@@ -134,6 +170,7 @@ public final class Approvals {
      */
     Listed claim(Approval.Asked asked, SafeguardRule rule, String call, Consumer<Approval> created)
             throws RequestException {
+        withEntitledApprovers();
         LockTime time = exactTime();
         long now = time.lockMillis();
         Approval fresh = Approval.of(HexFormat.of().toHexDigits(random.nextLong(), 10), asked, rule, now);
@@ -189,6 +226,9 @@ public final class Approvals {
                     "This call needs approval, and its arguments exceed the " + (MAX_BYTES_OF_ONE >> 10)
                             + " KiB of a request.");
         }
+        if (!by.operator()) {
+            displace(all, needed.and(one -> !one.asked().by().operator()), roomOf(added));
+        }
         if (bytes(all, needed.and(one -> one.asked().by().is(by))) > MAX_BYTES_OF_ONE
                 || (!by.operator()
                         && bytes(all, needed.and(one -> !one.asked().by().operator())) > MAX_BYTES_OF_OTHERS)
@@ -207,6 +247,27 @@ public final class Approvals {
             }
         }
         return new Book(List.copyOf(all));
+    }
+
+    /** Drops the newest unused requests of the tenants that hold more than the requester's, until the others' share is kept. */
+    private static void displace(List<Approval> all, Predicate<Approval> counts, String own) {
+        while (bytes(all, counts) > MAX_BYTES_OF_OTHERS) {
+            Map<String, Integer> held = all.stream()
+                    .filter(counts)
+                    .collect(Collectors.groupingBy(Approvals::roomOf, Collectors.summingInt(Approvals::bytes)));
+            Optional<Approval> victim = all.reversed().stream()
+                    .filter(counts.and(one -> one.usedBy().isEmpty()))
+                    .filter(one -> held.getOrDefault(roomOf(one), 0) > held.getOrDefault(own, 0))
+                    .max(Comparator.comparingInt(one -> held.getOrDefault(roomOf(one), 0)));
+            if (victim.isEmpty()) {
+                return;
+            }
+            all.remove(victim.get());
+        }
+    }
+
+    private static String roomOf(Approval request) {
+        return Objects.requireNonNullElse(request.asked().room(), "");
     }
 
     private static int bytes(List<Approval> all, Predicate<Approval> which) {

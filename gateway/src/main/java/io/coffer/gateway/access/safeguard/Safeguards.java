@@ -115,6 +115,21 @@ public final class Safeguards {
         }
     }
 
+    /** Announces that wrong codes have paused an operator's device, which keeps its owner from a veto. */
+    public void notePause(String holder, String serial) throws RequestException {
+        if (rule().alarms()
+                && parts.metadata.hasReached(KnownVersions.RELEASE_0_5)
+                && new Operators(parts.metadata).include(holder)) {
+            weakenings.add(new Weakenings.Weakening(
+                    Work.current().request(),
+                    Act.PAUSE_DEVICE,
+                    serial,
+                    "a holder of its key or password",
+                    "",
+                    parts.clock.millis()));
+        }
+    }
+
     /** Begins a call that may turn out to be protected. This costs nothing if it is not. */
     public ActCheck begin(GuardedCall call) {
         return new ActCheck(this, parts, call.request().identity(), call);

@@ -16,7 +16,7 @@ public final class AnswerMemory implements Measured {
     private final long longest;
 
     AnswerMemory(long bytes) {
-        this.memory = new SharedBytes("memory for answers", bytes);
+        this.memory = new SharedBytes("memory for answers", bytes, 1);
         this.longest = bytes / LONGEST_PART;
     }
 

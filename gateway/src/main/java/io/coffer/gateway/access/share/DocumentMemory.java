@@ -9,8 +9,10 @@ public final class DocumentMemory implements Measured {
     /** The first bytes of every document are not counted, so small documents always fit. The number of requests bounds them. */
     public static final int UNCOUNTED_BYTES = 16 << 10;
 
-    /** A parsed document takes up to five times its bytes, so that all of them leave most of the heap to others. */
     private static final int PART_OF_HEAP = 16;
+
+    /** A parsed document takes up to five times its bytes. */
+    private static final int PARSED_WEIGHT = 5;
 
     /** Enough for the longest document alone, however small the heap is. */
     private static final long MIN_BYTES = 12L << 20;
@@ -19,11 +21,15 @@ public final class DocumentMemory implements Measured {
 
     /** @param bytes that all documents may hold together */
     public DocumentMemory(long bytes) {
-        this.memory = new SharedBytes("memory for documents", bytes);
+        this(bytes, 1);
+    }
+
+    private DocumentMemory(long bytes, int weight) {
+        this.memory = new SharedBytes("memory for documents", bytes, weight);
     }
 
     static DocumentMemory ofHeap() {
-        return new DocumentMemory(Math.max(MIN_BYTES, Runtime.getRuntime().maxMemory() / PART_OF_HEAP));
+        return new DocumentMemory(Math.max(MIN_BYTES, Runtime.getRuntime().maxMemory() / PART_OF_HEAP), PARSED_WEIGHT);
     }
 
     /** The share of one more request, which holds nothing yet. */

@@ -38,7 +38,7 @@ public final class PolicyMemory implements Measured {
     private final Map<Party, PolicyCounts> held = new HashMap<>();
 
     PolicyMemory(long bytes) {
-        this.memory = new SharedBytes("memory for policies", bytes);
+        this.memory = new SharedBytes("memory for policies", bytes, 1);
     }
 
     static PolicyMemory ofHeap() {

@@ -15,7 +15,18 @@ public final class SharedBytes implements Measured {
     private static final int GROUP_TO_REST = 3;
     private static final int MEMBER_TO_REST = 2;
 
+    /**
+     * The bound on all pools of the heap together, whose own sizes add up to more than the heap. The other half is for caches, for the uncounted bytes
+     * of each request, and for the collector.
+     */
+    public static final SharedBytes HEAP = new SharedBytes(
+            "memory for requests", Math.max(80L << 20, Runtime.getRuntime().maxMemory() / 2));
+
     private final String use;
+
+    /** The bytes of {@link #HEAP} that each of these takes; 0 if they are not a part of it. */
+    private final int weight;
+
     private final MetricSet metrics = new MetricSet();
     private final LongAdder refused = metrics.counter(
             "coffer.request.memory.refused",
@@ -29,6 +40,12 @@ public final class SharedBytes implements Measured {
 
     /** @param use for the reason of a refusal */
     public SharedBytes(String use, long capacity) {
+        this(use, capacity, 0);
+    }
+
+    /** @param weight the bytes of {@link #HEAP} that each counted byte takes */
+    public SharedBytes(String use, long capacity, int weight) {
+        this.weight = weight;
         this.use = use;
         this.left = capacity;
         this.capacity = capacity;
@@ -39,21 +56,25 @@ public final class SharedBytes implements Measured {
 
     /** SlowDown if the party has its share. */
     synchronized void take(Party party, long bytes) throws RequestException {
-        if (!fits(party, bytes)) {
+        if (!tryTake(party, bytes)) {
             refused.increment();
             throw new RequestException(RequestError.SLOW_DOWN)
-                    .because("the sender's requests take its whole share of the " + use);
+                    .because("the sender's requests take its whole share of the "
+                            + (fits(party, bytes) ? HEAP.use : use));
         }
-        count(party, bytes);
     }
 
     /** Takes memory that the party can do without. Returns null if it has its share. */
     public synchronized @Nullable Lease tryHold(Party party, long bytes) {
-        if (!fits(party, bytes)) {
-            return null;
+        return tryTake(party, bytes) ? () -> giveBack(party, bytes) : null;
+    }
+
+    private synchronized boolean tryTake(Party party, long bytes) {
+        boolean taken = fits(party, bytes) && (weight == 0 || HEAP.tryTake(party, bytes * weight));
+        if (taken) {
+            count(party, bytes);
         }
-        count(party, bytes);
-        return () -> giveBack(party, bytes);
+        return taken;
     }
 
     /** SlowDown if the party's share has less room. */
@@ -70,6 +91,9 @@ public final class SharedBytes implements Measured {
 
     synchronized void giveBack(Party party, long bytes) {
         count(party, -bytes);
+        if (weight > 0) {
+            HEAP.giveBack(party, bytes * weight);
+        }
     }
 
     private void count(Party party, long bytes) {

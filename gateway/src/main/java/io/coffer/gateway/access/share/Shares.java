@@ -97,7 +97,7 @@ public record Shares(
                 new Turns("replications", new Turns.Limits(REPLICATIONS, REPLICATIONS / 2, WAITING, PATIENCE)),
                 PolicyMemory.ofHeap(),
                 AnswerMemory.ofHeap(),
-                new SharedBytes("memory for transfers", heap / WINDOWS_PART_OF_HEAP),
+                new SharedBytes("memory for transfers", heap / WINDOWS_PART_OF_HEAP, 1),
                 DocumentMemory.ofHeap(),
                 new DocumentMemory(CALL_BODY_BYTES),
                 new UploadPlaces(CALL_TRANSFERS),
@@ -138,6 +138,7 @@ public record Shares(
         metrics.include(listings, "queue", "listings");
         metrics.include(webhooks, "queue", "webhooks");
         metrics.include(replications, "queue", "replications");
+        metrics.include(SharedBytes.HEAP, "use", "heap");
         metrics.include(answers, "use", "answers");
         metrics.include(transferWindows, "use", "transfer_windows");
         metrics.include(policies, "use", "policies");

@@ -28,9 +28,12 @@ final class SessionMemory {
     private static final int TINY_BYTES = 64 << 10;
     private static final int TURN_BYTES = 8 << 20;
 
+    private static final Duration HEAP_PAUSE = Duration.ofMillis(100);
+    private static final int HEAP_ATTEMPTS = 3000;
+
     private final Pools pools;
     private final Party party;
-    private final Deque<Turns.Turn> turns = new ArrayDeque<>();
+    private final Deque<Lease> turns = new ArrayDeque<>();
     private @Nullable Lease small;
     private @Nullable Runnable unbuffered;
     private long uploadBytes;
@@ -42,7 +45,7 @@ final class SessionMemory {
             int places = Math.clamp(heap / 4 / TURN_BYTES, 4, 1024);
             return new Pools(
                     new Turns("SFTP uploads", new Turns.Limits(places, places * 3 / 4, 1024, Duration.ofMinutes(5))),
-                    new SharedBytes("buffers of SFTP", heap / 8));
+                    new SharedBytes("buffers of SFTP", heap / 8, 1));
         }
 
         @Override
@@ -89,13 +92,33 @@ final class SessionMemory {
                 if (turn == null) {
                     return false;
                 }
-                turns.add(turn);
+                turns.add(withHeap(turn));
             }
         } catch (RequestException e) {
             throw tooManyUploads();
         }
         releaseUploads(0);
         return true;
+    }
+
+    /** Waits until the other pools leave room for the bytes of a turn. */
+    private Lease withHeap(Turns.Turn turn) throws FileException {
+        try {
+            for (int attempt = 0; attempt < HEAP_ATTEMPTS; attempt++) {
+                Lease heap = SharedBytes.HEAP.tryHold(party, TURN_BYTES);
+                if (heap != null) {
+                    return () -> {
+                        heap.close();
+                        turn.close();
+                    };
+                }
+                Thread.sleep(HEAP_PAUSE);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        turn.close();
+        throw tooManyUploads();
     }
 
     static FileException tooManyUploads() {

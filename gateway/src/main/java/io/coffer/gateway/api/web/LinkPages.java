@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 record LinkPages(Brandings brandings, BucketLister lister) {
     private static final int PAGE = 1000;
 
+    /** A character may take eight in the page, which is copied several times before the pool of answers counts it. */
+    private static final int MAX_NAME_CHARS = 64 << 10;
+
     /** These controls can show a name backwards, so that a program looks like a document. */
     private static final Pattern REORDERING = Pattern.compile("[\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");
 
@@ -61,7 +64,8 @@ record LinkPages(Brandings brandings, BucketLister lister) {
         String language = LinkText.languageOf(visit.head().headers());
         String query = path.inPath() ? "" : "?link=" + path.token();
         String button = "<a class=\"button\" href=\"" + (query.isEmpty() ? "?" : query + "&amp;");
-        String rows = rows(page.entries(), folder, query, language);
+        List<Entry<ObjectVersion>> shown = fitting(page.entries(), folder);
+        String rows = rows(shown, folder, query, language);
         String all = rows.isEmpty()
                 ? ""
                 : button + "download=zip\">" + LinkFrame.DOWNLOAD + LinkText.DOWNLOAD_ALL.in(language) + "</a>";
@@ -73,8 +77,8 @@ record LinkPages(Brandings brandings, BucketLister lister) {
                                 LinkText.SIZE.in(language),
                                 LinkText.MODIFIED.in(language),
                                 rows);
-        if (page.truncated() && !page.entries().isEmpty()) {
-            String last = FolderListing.keyOf(page.entries().getLast()).substring(folder.length());
+        if ((page.truncated() || shown.size() < page.entries().size()) && !shown.isEmpty()) {
+            String last = FolderListing.keyOf(shown.getLast()).substring(folder.length());
             list += button + "after=" + UriEncoding.component(last) + "\">" + LinkText.NEXT.in(language) + "</a>";
         }
         String title = FolderArchives.nameOf(bucket, folder);
@@ -85,6 +89,14 @@ record LinkPages(Brandings brandings, BucketLister lister) {
         String body = "<nav>%s</nav><div class=\"title\"><div><h1>%s</h1><p>%s</p></div>%s</div>%s"
                 .formatted(above, text(title), until, all, list);
         return LinkFrame.page(Terms.OK, Headers.EMPTY, language, brandingOf(visit, bucket), title, body);
+    }
+
+    private static List<Entry<ObjectVersion>> fitting(List<Entry<ObjectVersion>> entries, String folder) {
+        int count = 0;
+        for (int chars = 0; count < entries.size() && chars < MAX_NAME_CHARS; count++) {
+            chars += FolderListing.keyOf(entries.get(count)).length() - folder.length();
+        }
+        return entries.subList(0, count);
     }
 
     private static String breadcrumbs(Bucket bucket, String root, String folder, String query) {

@@ -31,6 +31,11 @@ public final class Hosts {
         sharedName = name;
     }
 
+    /** Empty if the cluster has none. */
+    public String sharedName() {
+        return sharedName;
+    }
+
     /** The names as they were seen last. It never waits, and returns the same instance until something changes. */
     @SuppressWarnings("ReferenceEquality") // Switches are the same instance until they change.
     public HostNames names() {

@@ -17,6 +17,7 @@ import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -315,6 +316,11 @@ public final class HttpServer implements AutoCloseable, Measured {
     /** When the certificate ends that new connections are shown; empty without TLS. */
     public Optional<Instant> certificateExpires() {
         return tls == null ? Optional.empty() : Optional.of(tls.expires());
+    }
+
+    /** The certificate that a client gets for a host name or an address; empty without TLS. */
+    public Optional<X509Certificate> certificateFor(String host) {
+        return tls == null ? Optional.empty() : tls.shownFor(host);
     }
 
     /** When the certificates for host names end, by their labels. */

@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -85,6 +87,14 @@ final class ServerTls implements AutoCloseable {
                 (@Nullable String host) -> shown.of(host, address).context(),
                 MAX_HELLO_BYTES,
                 HANDSHAKE_TIMEOUT.toMillis());
+    }
+
+    Optional<X509Certificate> shownFor(String host) {
+        try {
+            return Optional.of(shown.of(host, "").identity().certificate());
+        } catch (IOException e) {
+            throw new IllegalStateException("a certificate that is in use can be read", e);
+        }
     }
 
     /** When the first certificate ends. */

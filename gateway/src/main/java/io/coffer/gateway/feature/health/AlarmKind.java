@@ -44,6 +44,8 @@ public enum AlarmKind {
     UNUSUAL_LOSSES(Severity.WARNING),
     /** A recovery window [will be shortened or switched off](docs/operate/unusual-losses.md#a-shorter-window). */
     WINDOW_SHORTENING(Severity.WARNING),
+    /** A [backup target](docs/use/backup-target.md#its-state) is no longer fit for its backups, or they have stopped arriving. */
+    BACKUP_TARGET_UNFIT(Severity.WARNING),
     /** A request for [approval](docs/operate/approvals.md) is open, or was made in the last five minutes. */
     APPROVAL_WAITING(Severity.WARNING),
     /** A [protected act](docs/reference/alarms.md#alarms-about-acts) was done in the last day, while the safeguards were on. */

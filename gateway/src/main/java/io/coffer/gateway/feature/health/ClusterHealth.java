@@ -31,6 +31,7 @@ import io.coffer.common.metric.MetricSet;
 import io.coffer.common.repair.StandInBacklog;
 import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.health.fitness.TargetFitness;
 import io.coffer.gateway.feature.health.window.Incidents;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.store.metadata.GroupRotation;
@@ -100,6 +101,7 @@ public final class ClusterHealth implements Measured {
             History history,
             Supplier<List<QuotaUse>> quotasAtSoftLevel,
             Incidents incidents,
+            Supplier<List<TargetFitness.State>> unfitTargets,
             Safeguards safeguards,
             Tiers tiers,
             Residency residency,
@@ -276,6 +278,7 @@ public final class ClusterHealth implements Measured {
                 SharedAddresses.stored(metadata).read().value(),
                 OutgrownBucket.find(metadata),
                 parts.incidents().survey(),
+                parts.unfitTargets().get(),
                 parts.safeguards().approvals().toAnnounce(),
                 parts.safeguards().weakenings().active());
         List<Alarm> alarms = findings.alarms();

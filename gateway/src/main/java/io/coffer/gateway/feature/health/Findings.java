@@ -15,6 +15,7 @@ import io.coffer.common.repair.RepairOutlook;
 import io.coffer.gateway.access.safeguard.Approvals;
 import io.coffer.gateway.access.safeguard.Weakenings;
 import io.coffer.gateway.feature.durability.Tolerance;
+import io.coffer.gateway.feature.health.fitness.TargetFitness;
 import io.coffer.gateway.feature.health.window.Incidents;
 import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
@@ -73,6 +74,7 @@ public record Findings(
         SharedAddresses sharedAddresses,
         List<OutgrownBucket> outgrownBuckets,
         Incidents.Survey incidents,
+        List<TargetFitness.State> unfitTargets,
         List<Approvals.Listed> requests,
         Weakenings.Book weakenings) {
     /** The most urgent come first. */
@@ -85,7 +87,8 @@ public record Findings(
                         DrainAlarms.of(map, dataservers),
                         AddressAlarms.of(sharedAddresses, map, millis),
                         RedundancyAlarms.of(this),
-                        WindowAlarms.of(incidents),
+                        WindowAlarms.of(incidents, millis),
+                        TargetAlarms.of(unfitTargets),
                         SafeguardAlarms.of(requests, weakenings),
                         UpkeepAlarms.of(this))
                 .flatMap(List::stream)

@@ -15,12 +15,12 @@ import java.util.stream.Collectors;
 final class WindowAlarms {
     private WindowAlarms() {}
 
-    static List<Alarm> of(Incidents.Survey survey) {
+    static List<Alarm> of(Incidents.Survey survey, long nowMillis) {
         List<Alarm> alarms = new ArrayList<>();
         for (Incidents.Named named : survey.named()) {
             Incident incident = named.incident();
             if (incident.losses() != null) {
-                alarms.add(losses(named.bucket(), incident.losses()));
+                alarms.add(losses(named.bucket(), incident.losses(), named.dueMillis(), nowMillis));
             }
             if (incident.shortening() != null) {
                 alarms.add(shortening(named.bucket(), incident.shortening().lengthMillis(), named.dueMillis()));
@@ -38,16 +38,25 @@ final class WindowAlarms {
     }
 
     /** The subject has the time, so that new losses are announced while the alarm about earlier ones lasts. */
-    private static Alarm losses(Bucket bucket, Incident.Losses losses) {
+    private static Alarm losses(Bucket bucket, Incident.Losses losses, long releaseMillis, long nowMillis) {
         Instant before = Instant.EPOCH.plus(losses.beforeMicros(), ChronoUnit.MICROS);
         return AlarmKind.UNUSUAL_LOSSES.of(
                 "bucket " + bucket.nameIn("") + " at " + Wording.time(before.toEpochMilli()),
-                "The bucket has lost %s with %s, far more than usual, through %s. The moment before it began is %s.%s"
+                "The bucket has lost %s with %s%s through %s.%s The moment before it began is %s. %s%s"
                         .formatted(
                                 Wording.count(losses.objects(), "object"),
                                 Wording.size(losses.bytes()),
+                                losses.vitalKey() == null ? ", far more than usual," : "",
                                 Wording.list(losses.actors().stream()),
+                                losses.vitalKey() == null
+                                        ? ""
+                                        : " The file " + losses.vitalKey()
+                                                + " is among them, and no backup can be read without it.",
                                 before,
+                                releaseMillis > nowMillis
+                                        ? "The window keeps the first of these objects until about "
+                                                + Wording.time(releaseMillis) + '.'
+                                        : "The first of these objects have already left the window.",
                                 bucket.isLive() ? "" : " The bucket is deleted, and a rollback brings it back."),
                 ("If this was not intended, disable the key or login and check the lifecycle rules. Inspect the data with 'coffer admin bucket view create %1$s --at %2$s --as NAME',"
                                 + " and restore them with 'coffer admin bucket rollback %1$s --to %2$s'. End the alarm with 'coffer admin alarm acknowledge %1$s'.")

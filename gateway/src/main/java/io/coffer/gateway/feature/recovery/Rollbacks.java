@@ -84,9 +84,11 @@ public final class Rollbacks {
                 : pastObjects(bucket, order, key, Query.MAX_PAGE);
     }
 
-    /** Whether a key has the order's name or prefix, either now or at its moment. */
+    /** Whether a key has the order's name or prefix, at its moment or, for a rollback in place, now. */
     public boolean matchesAnyKey(Bucket bucket, RollbackOrder order) throws RefusedException, RequestException {
-        return (bucket.state() == Bucket.State.ACTIVE && hasKey(bucket, order.prefix(), order.oneKey()))
+        return (order.isInPlace()
+                        && bucket.state() == Bucket.State.ACTIVE
+                        && hasKey(bucket, order.prefix(), order.oneKey()))
                 || hasKey(windows.pastOf(bucket, order, order.prefix()), order.prefix(), order.oneKey());
     }
 

@@ -25,6 +25,7 @@ import io.coffer.gateway.store.payload.BodyDigests;
 import io.coffer.gateway.store.payload.ObjectBody;
 import io.coffer.gateway.store.tier.ClassCatalog;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,18 @@ final class BodyIngest {
     private final ObjectLookup lookup;
     private final ObjectWriter writer;
     private final ClassCatalog classes;
+    final LockBounds locks;
+    final HashedNames names;
 
-    BodyIngest(MetadataService metadata, ObjectLookup lookup, ObjectWriter writer, ClassCatalog classes) {
+    BodyIngest(
+            MetadataService metadata,
+            ObjectLookup lookup,
+            ObjectWriter writer,
+            ClassCatalog classes,
+            LockBounds locks,
+            HashedNames names) {
+        this.locks = locks;
+        this.names = names;
         this.classes = classes;
         this.lookup = lookup;
         this.metadata = metadata;
@@ -47,8 +58,9 @@ final class BodyIngest {
      *
      * @param compress applies to bytes that are written; shared bytes stay as they are
      * @param policy the protection policy of bytes that are written; empty for the configured one
+     * @param isHashed whether the bytes are a whole object to which {@link HashedNames} apply
      */
-    record Target(Bucket bucket, String key, boolean compress, String policy) {
+    record Target(Bucket bucket, String key, boolean compress, String policy, boolean isHashed) {
         /** The bucket as the writer has to see it. */
         Bucket placed() {
             return bucket.withPolicy(policy);
@@ -110,7 +122,11 @@ final class BodyIngest {
         boolean compress = Compressibility.isWorthTrying(part.switches(), upload.attributes(), metadata);
         return admit(
                 new Target(
-                        part.bucket(), upload.key(), compress, classes.policyFor(part.bucket(), upload.attributes())),
+                        part.bucket(),
+                        upload.key(),
+                        compress,
+                        classes.policyFor(part.bucket(), upload.attributes()),
+                        false),
                 bytes,
                 0,
                 () -> replacedBy(part));
@@ -118,6 +134,9 @@ final class BodyIngest {
 
     /** The object may exist with another storage class than the request has. */
     Target admitAppend(NewObject object, Addition bytes) throws RequestException {
+        if (names.applyTo(object.bucket(), object.key())) {
+            throw HashedNames.refusal("appended to");
+        }
         return admit(target(object, object.bucket().policy()), bytes, 0, () -> Quantity.ZERO);
     }
 
@@ -135,12 +154,13 @@ final class BodyIngest {
     }
 
     private Target target(NewObject object, String policy) throws RequestException {
-        EventHolds.requireStorable(metadata, object.attributes());
+        locks.require(object.bucket(), object.attributes());
         return new Target(
                 object.bucket(),
                 object.key(),
                 Compressibility.isWorthTrying(object.switches(), object.attributes(), metadata),
-                policy);
+                policy,
+                names.applyTo(object.bucket(), object.key(), object.attributes().encryption()));
     }
 
     private Quantity replacedBy(NewObject object) throws RequestException {
@@ -218,7 +238,12 @@ final class BodyIngest {
             ChecksumAlgorithm... algorithms)
             throws RefusedException, RequestException, IOException {
         ObjectBody bytes = body.bytes();
-        try (BodyDigests digests = body.expected().digestsWith(bytes.length(), encryption.hasMd5Tags(), algorithms);
+        ChecksumAlgorithm[] wanted = algorithms;
+        if (target.isHashed()) {
+            wanted = Arrays.copyOf(algorithms, algorithms.length + 1);
+            wanted[algorithms.length] = ChecksumAlgorithm.SHA256;
+        }
+        try (BodyDigests digests = body.expected().digestsWith(bytes.length(), encryption.hasMd5Tags(), wanted);
                 StoredBody stored = writer.write(
                         target.placed(),
                         target.key(),
@@ -227,6 +252,9 @@ final class BodyIngest {
                         encryption.sealer(),
                         target.compress())) {
             body.expected().verify(digests, bytes);
+            if (target.isHashed()) {
+                HashedNames.verify(target.key(), digests);
+            }
             body.verified().accept(stored.size());
             return commit.run(stored, digests);
         }

@@ -71,7 +71,15 @@ final class Copies {
         try {
             return repeat(first, replan, plan -> {
                 boolean shared = shares(plan);
-                return quick && (plan.mustRead() || !shared) ? null : commitObject(plan, shared);
+                boolean isHashed = ingest.names.applyTo(
+                        plan.target().bucket(), plan.target().key());
+                if (quick && (plan.mustRead() || !shared || isHashed)) {
+                    return null;
+                }
+                if (isHashed) {
+                    verifyName(plan);
+                }
+                return commitObject(plan, shared);
             });
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, first.target().key(), first.target().condition());
@@ -115,6 +123,15 @@ final class Copies {
                     throw e;
                 }
             }
+        }
+    }
+
+    private void verifyName(ObjectCopy copy) throws RefusedException, RequestException, IOException {
+        try (BodyDigests digests = HashedNames.newDigests()) {
+            if (copy.source().version().size() > 0) {
+                copier.digest(copy.source(), copy.encryption(), digests);
+            }
+            HashedNames.verify(copy.target().key(), digests);
         }
     }
 

@@ -69,7 +69,8 @@ public final class MultipartUploads {
             StoredChecksum.@Nullable Type type)
             throws RequestException {
         checksums.requireStorable(algorithm);
-        EventHolds.requireStorable(metadata, object.attributes());
+        ingest.locks.require(object.bucket(), object.attributes());
+        ingest.names.applyTo(object.bucket(), object.key(), object.attributes().encryption());
         String key = object.key();
         UploadId id = UploadId.create(metadata.idClock().millis(), random.get());
         try {
@@ -168,6 +169,9 @@ public final class MultipartUploads {
     public CompleteReply complete(Completion completion) throws RequestException {
         lookup.learn(completion.bucket(), completion.key());
         checkUndisturbed(completion);
+        if (completion.upload() != null) {
+            ingest.names.verifyParts(completion.bucket(), completion.upload(), completion.parts());
+        }
         CompleteReply reply;
         try {
             reply = metadata.submit(

@@ -137,20 +137,25 @@ public final class ObjectReader {
     /** Fills a buffer from a part of an upload in progress. */
     void readPart(Bucket bucket, Upload upload, int number, long offset, ByteBuffer into, @Nullable DataKeys keys)
             throws RefusedException, RequestException, IOException {
-        int length = into.remaining();
+        try (SourceBody body = part(bucket, upload, number, offset, into.remaining(), keys)) {
+            for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
+                into.put(piece);
+            }
+        }
+    }
+
+    /** A range of a part of an upload in progress; close it. */
+    SourceBody part(Bucket bucket, Upload upload, int number, long offset, long length, @Nullable DataKeys keys)
+            throws RefusedException, RequestException {
         ObjectPieces.MoreRuns more = (done, _) -> metadata.query(
                         bucket,
                         upload.key(),
                         partition -> new UploadQuery.ReadPartRuns(
                                 partition, upload.key(), upload.id(), number, offset + done, length - done))
                 .runs();
-        try (SourceBody body = new SourceBody(
+        return new SourceBody(
                 new ObjectPieces(length, more.after(0, false), more, new ReadAhead(extents, share), keys, null),
-                length)) {
-            for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
-                into.put(piece);
-            }
-        }
+                length);
     }
 
     private ObjectPieces pieces(

@@ -32,23 +32,24 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.UploadCheck;
 import io.coffer.gateway.core.header.UserMetadata;
-import io.coffer.gateway.core.header.WriteConditions;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.extent.RemoteExtents;
+import io.coffer.gateway.store.kms.KeyStore;
+import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.tier.ClassCatalog;
+import io.coffer.gateway.store.tier.LockSettings;
+import io.coffer.gateway.store.tier.ReturnRoom;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,9 +59,6 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link BodyIngest#admit} is the place for a limit on uploads. Thread-safe; every call blocks the caller's thread.
  */
 public final class ObjectService {
-    /** About half a millisecond of work. With 1,000 keys in one command, concurrent requests had four times their usual p99 latency. */
-    private static final int DELETIONS_PER_COMMAND = 40;
-
     private final MetadataService metadata;
     private final ObjectReader reader;
     private final ObjectLookup lookup;
@@ -75,9 +73,15 @@ public final class ObjectService {
     private final Replacements replacements;
     private final StoredVersions versions;
     private final Transfers transfers;
+    private final Deletions deletions;
+    private final ObjectWriter writer;
+    private final ReturnRoom returns;
 
     /** A version whose bytes a write takes over. */
     private record Source(String key, VersionSelector version) {}
+
+    /** The sources of the rules that the hosts and backup targets put on writes. */
+    public record Rules(LockSettings locks, BucketDocuments documents, KeyStore keys) {}
 
     /** @param random a source for the calling thread */
     public ObjectService(
@@ -85,13 +89,19 @@ public final class ObjectService {
             ObjectReader reader,
             ObjectWriter writer,
             ClassCatalog classes,
+            Rules rules,
             Supplier<RandomGenerator> random) {
         this.metadata = metadata;
         this.reader = reader;
         this.lookup = new ObjectLookup(metadata, adopted);
         this.lister = new BucketLister(metadata, adopted);
         this.checksums = new ChecksumRules(metadata);
-        this.ingest = new BodyIngest(metadata, lookup, writer, classes);
+        this.writer = writer;
+        this.returns = new ReturnRoom(metadata, classes);
+        this.deletions = new Deletions(metadata, adopted);
+        HashedNames names = new HashedNames(rules.documents(), rules.keys(), lookup, reader);
+        LockBounds locks = new LockBounds(metadata, rules.documents(), rules.locks());
+        this.ingest = new BodyIngest(metadata, lookup, writer, classes, locks, names);
         this.appender = new Appender(metadata, lookup, ingest);
         this.versions = new StoredVersions(metadata, reader);
         Shipments shipments = new Shipments(metadata, reader, writer, versions, random);
@@ -99,7 +109,7 @@ public final class ObjectService {
         this.uploads = new MultipartUploads(metadata, lookup, ingest, copies, checksums, random);
         this.replicas = new Replicas(metadata, ingest, uploads);
         this.replacements = new Replacements(metadata, lister, random);
-        this.transfers = new Transfers(metadata, lookup, shipments);
+        this.transfers = new Transfers(metadata, lookup, shipments, names);
     }
 
     /** Finds versions, parts and uploads without the checks of {@link #get}. */
@@ -115,6 +125,20 @@ public final class ObjectService {
     /** Has requests fall through to the stores that buckets adopt. It is called once, before the first request. */
     public void adoptThrough(OldStores stores) {
         adopted.use(stores);
+    }
+
+    public LockBounds locks() {
+        return ingest.locks;
+    }
+
+    /** InsufficientStorage unless the bytes of a version can return from its remote tier, if it has one. */
+    public void requireRoomToRestore(Bucket bucket, ObjectVersion version) throws RequestException {
+        returns.requireFor(writer.policyOf(bucket), version, false);
+    }
+
+    /** The same for all versions of a bucket that is to get a recovery window. Returns the bytes that will come back. */
+    public long requireRoomForWindow(Bucket bucket, long storedBytes) throws RefusedException, RequestException {
+        return returns.requireForWindow(writer.policyOf(bucket), bucket, storedBytes);
     }
 
     public Replicas replicas() {
@@ -392,8 +416,11 @@ public final class ObjectService {
      * @return empty if the keys are in several partitions, so that {@link #transfers} has to do it
      */
     public Optional<CompleteReply> compose(NewObject object, List<ComposeSource> sources) throws RequestException {
-        EventHolds.requireStorable(metadata, object.attributes());
         Bucket bucket = object.bucket();
+        ingest.locks.require(bucket, object.attributes());
+        if (ingest.names.applyTo(bucket, object.key())) {
+            throw HashedNames.refusal("composed of others");
+        }
         beginWrite(
                 bucket,
                 List.of(object.key()),
@@ -437,9 +464,10 @@ public final class ObjectService {
      *
      * @return empty if the keys are in two partitions, so that {@link #transfers} has to do it
      */
-    public Optional<PutReply> rename(Rename rename) throws RequestException {
-        Bucket bucket = rename.bucket();
-        beginWrite(bucket, List.of(rename.key()), List.of(new Source(rename.source(), VersionSelector.LATEST)));
+    public Optional<PutReply> rename(Rename asked) throws RequestException {
+        Bucket bucket = asked.bucket();
+        beginWrite(bucket, List.of(asked.key()), List.of(new Source(asked.source(), VersionSelector.LATEST)));
+        Rename rename = ingest.names.verified(asked);
         try {
             return inOnePartition(
                     bucket,
@@ -489,9 +517,12 @@ public final class ObjectService {
             VersionCheck check,
             boolean keepsHolds)
             throws RequestException {
-        EventHolds.requireStorable(metadata, change);
+        ingest.locks.require(bucket, change);
         ObjectLookup.requireKnown(metadata, bucket, target);
         beginWrite(bucket, key);
+        if (change.locks() && returns.mayLocksFetch()) {
+            returns.requireFor(writer.policyOf(bucket), head(bucket, key, asked, check), true);
+        }
         boolean pinned = asked instanceof VersionSelector.Latest && !target.equals(asked);
         boolean ifCurrent = pinned && metadata.hasReached(KnownVersions.RELEASE_0_3);
         try {
@@ -513,19 +544,7 @@ public final class ObjectService {
 
     /** Deletes an object or a version. Deleting a missing one succeeds. */
     public DeleteReply delete(Bucket bucket, DeleteTarget target) throws RequestException {
-        ObjectLookup.requireKnown(metadata, bucket, target.version());
-        beginWrite(bucket, target.key());
-        try {
-            DeleteReply reply = submitDeletion(bucket, target);
-            if (reply.refusal() != null) {
-                throw new RefusedException(reply.refusal());
-            }
-            return reply;
-        } catch (RefusedException e) {
-            throw e.refusal() == Refusal.PRECONDITION_FAILED
-                    ? WriteConditions.failed(target)
-                    : ObjectErrors.refused(e, target.key(), target.condition());
-        }
+        return deletions.delete(bucket, target);
     }
 
     /**
@@ -535,60 +554,7 @@ public final class ObjectService {
      * @return a reply for each target, in their order; {@link ObjectErrors} explains a refusal in one
      */
     public List<DeleteReply> deleteAll(Bucket bucket, List<DeleteTarget> targets) throws RequestException {
-        for (DeleteTarget target : targets) {
-            ObjectLookup.requireKnown(metadata, bucket, target.version());
-        }
-        beginWrite(bucket, targets.stream().map(DeleteTarget::key).distinct().toList(), List.of());
-        DeleteReply[] replies = new DeleteReply[targets.size()];
-        List<Integer> indexes = IntStream.range(0, targets.size()).boxed().toList();
-        try {
-            metadata.inBatches(
-                    bucket, indexes, i -> targets.get(i).key(), DELETIONS_PER_COMMAND, (partition, batch) -> {
-                        List<DeleteTarget> some =
-                                batch.stream().map(targets::get).toList();
-                        List<DeleteReply> answered = metadata.submitIn(
-                                        bucket,
-                                        partition,
-                                        ref -> new ObjectCommand.DeleteObjects(
-                                                ref, some, bucket.versioning(), bucket.owner()))
-                                .replies();
-                        answered = withGrants(bucket, some, answered);
-                        for (int i = 0; i < batch.size(); i++) {
-                            replies[batch.get(i)] = answered.get(i);
-                        }
-                    });
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
-        return List.of(replies);
-    }
-
-    /** Repeats singly the deletions whose markers have lacked room in a quota, because a single command fetches its grant. */
-    private List<DeleteReply> withGrants(Bucket bucket, List<DeleteTarget> targets, List<DeleteReply> answered)
-            throws RequestException {
-        List<DeleteReply> replies = new ArrayList<>(answered);
-        DeleteReply noRoom = null;
-        for (int i = 0; i < replies.size(); i++) {
-            if (replies.get(i).refusal() != Refusal.NO_ALLOWANCE) {
-                continue;
-            }
-            try {
-                replies.set(i, noRoom != null ? noRoom : submitDeletion(bucket, targets.get(i)));
-            } catch (RefusedException e) {
-                replies.set(i, new DeleteReply(e.refusal(), null, false, false));
-                if (e.refusal() == Refusal.QUOTA_EXCEEDED || e.refusal() == Refusal.NO_ALLOWANCE) {
-                    noRoom = replies.get(i);
-                }
-            }
-        }
-        return replies;
-    }
-
-    private DeleteReply submitDeletion(Bucket bucket, DeleteTarget target) throws RefusedException, RequestException {
-        return metadata.submit(
-                bucket,
-                target.key(),
-                partition -> new ObjectCommand.DeleteObject(partition, target, bucket.versioning(), bucket.owner()));
+        return deletions.deleteAll(bucket, targets);
     }
 
     /** Whether the cluster records that a legal hold was released, so that a version without that record never had a hold. */

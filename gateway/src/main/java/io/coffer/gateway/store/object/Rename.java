@@ -34,4 +34,9 @@ public record Rename(
                 bucket.owner(),
                 token);
     }
+
+    /** The same rename, which moves only this version. */
+    Rename of(VersionId exact) {
+        return new Rename(bucket, source, exact, sourceCondition, key, condition, token);
+    }
 }

@@ -125,7 +125,7 @@ public final class Replicas {
     private Reply submit(Bucket bucket, ObjectVersion version, @Nullable Payload payload, boolean keepsHolds)
             throws RefusedException, RequestException {
         metadata.requireVersion(KnownVersions.RELEASE_0_3, "Replicas");
-        EventHolds.requireStorable(metadata, version.attributes());
+        ingest.locks.require(bucket, version.attributes());
         return metadata.submit(
                 bucket,
                 version.key(),
@@ -283,6 +283,7 @@ public final class Replicas {
                 upload.owner(),
                 given.attributes().withEncryption(upload.attributes().encryption()),
                 given.provenance());
+        ingest.names.verifyParts(bucket, upload, null);
         try {
             submit(bucket, version, new Payload.Assembled(upload.id(), parts), false);
         } catch (RefusedException e) {

@@ -45,9 +45,11 @@ public final class Transfers {
     private final MetadataService metadata;
     private final ObjectLookup lookup;
     private final Shipments shipments;
+    private final HashedNames names;
     private final UnchargedRenames unchargedRenames;
 
-    Transfers(MetadataService metadata, ObjectLookup lookup, Shipments shipments) {
+    Transfers(MetadataService metadata, ObjectLookup lookup, Shipments shipments, HashedNames names) {
+        this.names = names;
         this.metadata = metadata;
         this.lookup = lookup;
         this.shipments = shipments;
@@ -55,7 +57,8 @@ public final class Transfers {
     }
 
     /** Does a rename for which {@link ObjectService#rename} has no result. */
-    public PutReply rename(Rename rename, SealRenewals seals) throws RequestException, IOException {
+    public PutReply rename(Rename asked, SealRenewals seals) throws RequestException, IOException {
+        Rename rename = names.verified(asked);
         try {
             RenamedReply reply = repeat(() -> receive(rename, seals));
             VersionId moved = reply.source();

@@ -210,7 +210,7 @@ public final class Restorer implements Step {
         long length = remote.extentLength();
         VolumeKind kind = layout.policy().lastingKindFor(length);
         Volume volume = rewrites.copier
-                .choose(kind, layout::hasRoom)
+                .choose(kind, layout::hasRoomBesideClients)
                 .orElseThrow(() -> new JobException("no volume of " + kind + " has all its members and free space"));
         // With an unrelated id, a restore of the metadata does not take the copy for the place to which the bytes have
         // moved.

@@ -402,7 +402,11 @@ final class RunRewriter {
          */
         private void writeAlone(Source source, DataRun from, Predicate<Volume> isSafe)
                 throws JobException, RefusedException, RequestException {
-            Volume volume = choose(layout.policy().lastingKindFor(source.length()), isSafe);
+            Volume volume = choose(
+                    layout.policy().lastingKindFor(source.length()),
+                    source.runs().stream().anyMatch(layout::takesRoom)
+                            ? isSafe.and(layout::hasRoomBesideClients)
+                            : isSafe);
             ExtentId id = source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
                     ? copier.successor(slice)
                     : copier.newId();

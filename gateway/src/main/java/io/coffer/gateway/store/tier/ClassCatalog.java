@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.tier;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.VolumeId;
@@ -47,6 +48,10 @@ public final class ClassCatalog {
     public List<StorageClass> recent() throws RequestException {
         Cached known = cached;
         return known != null && System.nanoTime() - known.readNanos() < CACHED_FOR.toNanos() ? known.all() : all();
+    }
+
+    ClusterMap map() throws RequestException {
+        return maps.get();
     }
 
     /** The place of a tier never changes, so a cached definition of any age will do. */

@@ -44,8 +44,8 @@ final class DevicesTest {
     private final InstantSource clock = () -> Instant.ofEpochMilli(now);
     private final MetadataService metadata = new MetadataService(group, clock, Random::new, Duration.ofSeconds(10));
     private final Sealer sealer = new Sealer(new byte[32], new SecureRandom());
-    private final Devices one = new Devices(metadata, sealer, clock, new SecureRandom());
-    private final Devices two = new Devices(metadata, sealer, clock, new SecureRandom());
+    private final Devices one = new Devices(metadata, sealer, (_, _) -> {}, clock, new SecureRandom());
+    private final Devices two = new Devices(metadata, sealer, (_, _) -> {}, clock, new SecureRandom());
 
     @BeforeEach
     void enrol() throws RequestException {

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.safeguard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.gateway.store.object.KnownTarget;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +30,22 @@ final class SafeguardsFormatTest {
                 new Actor("1/A", "ann", true, false),
                 "KEY",
                 "192.0.2.1",
-                1);
+                1,
+                "7",
+                "office");
         assertStored(
                 new Approvals.Book(List.of(
                         new Approval("0f", asked, 2, 3, List.of(new Actor("1/B", "bob", true, true)), "cay", "C4"))),
                 "{'requests':[{'id':'0f','asked':{'act':'FORCE_DELETE_BUCKET','subject':'bucket b','operation':'admin:DeleteBucket','arguments':{'force':'true'},"
-                        + "'fingerprint':'ab','by':{'id':'1/A','arn':'ann','operator':true,'counts':false},'accessKey':'KEY','from':'192.0.2.1','millis':1},'dueMillis':2,'expiryMillis':3,"
+                        + "'fingerprint':'ab','by':{'id':'1/A','arn':'ann','operator':true,'counts':false},'accessKey':'KEY','from':'192.0.2.1','millis':1,'owner':'7','room':'office'},'dueMillis':2,'expiryMillis':3,"
                         + "'approvers':[{'id':'1/B','arn':'bob','operator':true,'counts':true}],'vetoedBy':'cay','usedBy':'C4'}]}");
+    }
+
+    @Test
+    void aBackupTarget() {
+        assertStored(
+                new KnownTarget("restic", 1, 2, 3, true),
+                "{'program':'restic','sinceMillis':1,'losses':2,'longestLockMillis':3,'checksNames':true}");
     }
 
     private static void assertStored(Object value, String golden) {

@@ -11,6 +11,7 @@ import io.coffer.gateway.store.tier.LockSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,7 +64,7 @@ final class WindowActsTest extends ActsFixture {
 
     @Override
     LockSettings locks() {
-        return new LockSettings(List.of(), false, Duration.ofDays(90), "RESCUE");
+        return new LockSettings(List.of(), false, Duration.ofDays(90), Optional.empty(), true, "RESCUE");
     }
 
     @Test

@@ -70,8 +70,15 @@ final class WindowAlarmsTest extends WindowFixture {
                 .contains("rollback backups~" + backups.id().value() + " --to " + before);
         assertThat(alarms(AlarmKind.WINDOW_SHORTENING)).isEmpty();
 
-        now += 5 * DAY;
+        now += 7 * DAY;
         watch = new WindowWatch(metadata, bucketService, clock);
+        assertThat(problems())
+                .singleElement()
+                .asString()
+                .contains("keeps the first of these objects until about 2023-11-28");
+        now += 6 * DAY;
+        assertThat(problems()).singleElement().asString().contains("have already left the window");
+        acknowledge();
         assertThat(problems()).isEmpty();
     }
 
@@ -122,10 +129,9 @@ final class WindowAlarmsTest extends WindowFixture {
     }
 
     @Test
-    void smallLossesLockFilesAndRollbacksRaiseNothing() throws Exception {
+    void smallLossesAndLockFilesRaiseNothing() throws Exception {
         write("KEY", 200);
         write("KEY", 19);
-        write(BucketActivity.ROLLBACK, 200);
         for (int i = 0; i < 50; i++) {
             put("KEY", "repo/.lock", 10);
         }
@@ -134,6 +140,54 @@ final class WindowAlarmsTest extends WindowFixture {
             put("KEY", "blocks/1", 10);
         }
         assertThat(problems()).hasSize(1);
+    }
+
+    @Test
+    void rollbacksCountAndNeverBecomeUsual() throws Exception {
+        write("KEY", 200);
+        for (int day = 0; day < 3; day++) {
+            now += DAY;
+            write(BucketActivity.ROLLBACK, 200);
+            assertThat(problems()).singleElement().asString().contains("through a rollback");
+            acknowledge();
+        }
+    }
+
+    @Test
+    void paddingHidesNoLossOfObjects() throws Exception {
+        write("KEY", 100);
+        now += 2 * HOUR;
+        for (int i = 0; i < 400; i++) {
+            put("THIEF", "padding/" + i, 10);
+        }
+        now += 10 * MINUTE;
+        write("THIEF", 15);
+        assertThat(problems()).singleElement().asString().contains("15 objects");
+    }
+
+    @Test
+    void paddingOfEarlierDaysHidesNoLossOfBytes() throws Exception {
+        for (int i = 0; i < 6; i++) {
+            put("KEY", "data/" + i, 2000);
+        }
+        now += 2 * DAY;
+        for (int i = 0; i < 200; i++) {
+            put("THIEF", "padding/" + i, 2000);
+        }
+        now += 3 * DAY;
+        write("THIEF", 6);
+        assertThat(problems()).singleElement().asString().contains("6 objects");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3 * HOUR})
+    void theLossOfMostOfASmallBucketCounts(long age) throws Exception {
+        write("KEY", 7);
+        now += age;
+        for (int i = 0; i < 7; i++) {
+            assertThat(problems()).hasSize(i > 4 ? 1 : 0);
+            remove("THIEF", "data/" + i);
+        }
     }
 
     @Test

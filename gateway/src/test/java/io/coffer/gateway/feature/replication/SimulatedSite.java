@@ -69,6 +69,7 @@ import io.coffer.gateway.store.payload.StreamBody;
 import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.gateway.store.residency.Residency;
 import io.coffer.gateway.store.tier.ClassCatalog;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.gateway.store.tier.Tiers;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -151,7 +152,13 @@ final class SimulatedSite implements AutoCloseable {
         ClassCatalog classes = new Tiers(metadata, maps, _ -> null, () -> random, time).classes();
         site = new Site(
                 metadata,
-                new ObjectService(metadata, reader, writer, classes, () -> random),
+                new ObjectService(
+                        metadata,
+                        reader,
+                        writer,
+                        classes,
+                        new ObjectService.Rules(new LockSettings(), null, null),
+                        () -> random),
                 new Subscriptions(buckets, new BucketDocuments(metadata, cache)),
                 new ObjectEncryption(
                         new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, new SecureRandom()),

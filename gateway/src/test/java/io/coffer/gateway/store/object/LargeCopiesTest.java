@@ -22,6 +22,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.kms.BuiltInKey;
 import io.coffer.gateway.store.payload.DataKeys;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.metaserver.memory.Interceptor;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -39,8 +40,13 @@ final class LargeCopiesTest extends SplitFixture {
     private static final int PIECES = 860;
 
     private final ObjectWriter longExtents = writer("replica-3", 64 << 20);
-    private final ObjectService service =
-            new ObjectService(metadata, reader, longExtents, tiers.classes(), () -> random);
+    private final ObjectService service = new ObjectService(
+            metadata,
+            reader,
+            longExtents,
+            tiers.classes(),
+            new ObjectService.Rules(new LockSettings(), null, null),
+            () -> random);
 
     private final DataKeys opening = new DataKeys(name -> name.isCustomer() ? KEY : keyStore.wrapping(name, ""));
 
@@ -49,7 +55,13 @@ final class LargeCopiesTest extends SplitFixture {
         byte[] bytes = new byte[PIECE];
         bytes[PIECE - 1] = 7;
         try (StoredBody stored = longExtents.write(bucket, "a", body(bytes, 70_001), _ -> {}, chosen.sealer(), true)) {
-            new BodyIngest(metadata, objects.lookup(), writer, tiers.classes())
+            new BodyIngest(
+                            metadata,
+                            objects.lookup(),
+                            writer,
+                            tiers.classes(),
+                            objects.locks(),
+                            new HashedNames(null, null, null, null))
                     .commitObject(object(bucket, "a", chosen), stored, "e", PIECE, null);
         }
         join(bucket, "a", chosen, Collections.nCopies(PIECES, "a").toArray(String[]::new));

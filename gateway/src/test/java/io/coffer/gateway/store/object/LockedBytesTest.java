@@ -38,6 +38,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -322,7 +323,7 @@ class LockedBytesTest extends LockFixture {
         assertThat(TierLocks.stored(metadata).read().value().values())
                 .singleElement()
                 .matches(TierLocks::exposes);
-        assertThat(List.of(JobKind.LOCK_SEARCH, JobKind.TIER_LOCKS)).noneMatch(JobKind::isPausable);
+        assertThat(JobKind.LOCK_SEARCH.isPausable()).isFalse();
         tiers.forget(cold);
         finish(search);
         assertThat(TierLocks.stored(metadata).read().value())
@@ -432,7 +433,7 @@ class LockedBytesTest extends LockFixture {
                 buckets,
                 writer,
                 tiers,
-                new LockSettings(List.of(), true, new LockSettings().longestWindow(), ""),
+                new LockSettings(List.of(), true, new LockSettings().longestWindow(), Optional.empty(), true, ""),
                 Runnable::run,
                 InstantSource.system());
 

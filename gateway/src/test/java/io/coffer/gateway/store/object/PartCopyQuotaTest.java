@@ -26,6 +26,7 @@ import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.tier.LockSettings;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,13 @@ final class PartCopyQuotaTest extends ObjectDataFixture {
                         new QuotaHolder.OfAccount(owner),
                         new QuotaLimits(new Quantity(100, 9), 9, 0, QuotaLimits.Authority.OPERATOR));
         Bucket bucket = group.bucket("photos");
-        ObjectService objects = new ObjectService(metadata, reader, writer, tiers.classes(), () -> random);
+        ObjectService objects = new ObjectService(
+                metadata,
+                reader,
+                writer,
+                tiers.classes(),
+                new ObjectService.Rules(new LockSettings(), null, null),
+                () -> random);
         UploadId id = UploadId.create(System.currentTimeMillis(), random);
         // The checksum makes the copy read its source.
         metadata.submit(

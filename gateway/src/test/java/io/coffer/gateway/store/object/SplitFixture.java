@@ -34,6 +34,7 @@ import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.payload.ExpectedDigests;
+import io.coffer.gateway.store.tier.LockSettings;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
@@ -67,7 +68,13 @@ abstract class SplitFixture extends RewriteFixture {
             null,
             keyStore,
             secure);
-    final ObjectService objects = new ObjectService(metadata, reader, writer, tiers.classes(), () -> random);
+    final ObjectService objects = new ObjectService(
+            metadata,
+            reader,
+            writer,
+            tiers.classes(),
+            new ObjectService.Rules(new LockSettings(), null, null),
+            () -> random);
     private int created;
 
     Bucket unversioned() {

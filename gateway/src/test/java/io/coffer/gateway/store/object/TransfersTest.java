@@ -106,7 +106,13 @@ final class TransfersTest extends SplitFixture {
         WriteEncryption chosen = storeKey();
         byte[] text = text(400_000);
         try (StoredBody stored = writer.write(bucket, "b", body(text, 70_001), _ -> {}, chosen.sealer(), true)) {
-            new BodyIngest(metadata, objects.lookup(), writer, tiers.classes())
+            new BodyIngest(
+                            metadata,
+                            objects.lookup(),
+                            writer,
+                            tiers.classes(),
+                            objects.locks(),
+                            new HashedNames(null, null, null, null))
                     .commitObject(object(bucket, "b", chosen), stored, "e", text.length, null);
         }
         write(bucket, "c", 10, chosen);

@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.admin.cluster;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobReport;
@@ -8,6 +9,7 @@ import io.coffer.common.job.JobStatus;
 import io.coffer.common.job.JobStore;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -125,6 +127,13 @@ final class JobOperations {
                 return;
             }
             request.protect(Act.STOP_REPLICATION, "all buckets");
+        }
+        if (kind == JobKind.TIER_LOCKS && !store.paused().contains(kind.label())) {
+            if (request.caller().operator() != OperatorRole.FULL) {
+                throw AdminException.denied("locked versions would stay in remote tiers, so this takes the role FULL");
+            }
+            metadata.requireVersion(KnownVersions.RELEASE_0_5, "Pauses of " + kind.label());
+            request.protect(Act.CHANGE_TIER, "the job " + kind.label() + ", whose pause leaves locked versions there");
         }
         store.setPaused(kind, true);
     }

@@ -4,6 +4,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.access.browser.ClientAddresses;
+import io.coffer.gateway.api.admin.identity.ProgramKey;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -122,6 +123,7 @@ final class LinkOperations {
     }
 
     MadeLink create(AdminRequest request) throws AdminException, RequestException {
+        refuseBackupKey(request);
         Callers.Call call = callers.of(request);
         long now = parts.clock().millis();
         Pass pass = pass(request, call, now);
@@ -320,6 +322,7 @@ final class LinkOperations {
     /** All links for a caller with the route's permission, and otherwise those that it made. AccessDenied if it has neither. */
     private Collection<ListedLink> reached(AdminRequest request, Callers.Call call)
             throws AdminException, RequestException {
+        refuseBackupKey(request);
         Collection<ListedLink> links = books.read(call.bucket()).links().values();
         String action = request.route().access().action();
         if (call.manages(action)) {
@@ -339,5 +342,11 @@ final class LinkOperations {
             throw Callers.lacking(action + " on the bucket, for the links of others");
         }
         return own;
+    }
+
+    private void refuseBackupKey(AdminRequest request) throws AdminException, RequestException {
+        if (ProgramKey.hasSent(request, parts)) {
+            throw AdminException.denied("the key of a backup program has no part in links, which would outlast it");
+        }
     }
 }

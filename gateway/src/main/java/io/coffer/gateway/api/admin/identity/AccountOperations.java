@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.identity;
 
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
@@ -15,6 +16,9 @@ import io.coffer.common.metadata.identity.OpenIdProvider;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.metadata.quota.QuotaHolder;
+import io.coffer.common.metadata.recovery.HistoryReply;
+import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Caller;
@@ -31,8 +35,10 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.RecoveryWindows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -54,6 +60,7 @@ final class AccountOperations {
             List.of(User.class, Role.class, Group.class, ManagedPolicy.class, OpenIdProvider.class);
 
     private final BucketService buckets;
+    private final RecoveryWindows windows;
     private final AccountKeys accounts;
     private final Identities identities;
     private final Federation federation;
@@ -64,6 +71,7 @@ final class AccountOperations {
 
     AccountOperations(AdminParts parts, AdminScopeCheck reach, Federation federation, Holdings holdings) {
         this.buckets = parts.buckets();
+        this.windows = new RecoveryWindows(parts.metadata(), buckets);
         this.accounts = parts.accounts();
         this.identities = parts.identities();
         this.federation = federation;
@@ -178,6 +186,7 @@ final class AccountOperations {
     void delete(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Account account = dispensable(request, "deleted");
         suspensions.requireDeletable(account.id(), request.scope());
+        eraseEmptyBuckets(account);
         if (request.switchedOn("force") && identities.entities().areOffered()) {
             requireNoBuckets(account);
             request.protect(Act.FORCE_DELETE_ACCOUNT, "account " + account.name(), account.id());
@@ -209,6 +218,23 @@ final class AccountOperations {
         Pages.forEach(
                 after -> identities.entities().list(type, account.id(), after, IdentityQuery.MAX_PAGE),
                 entity -> identities.entities().deleteWithAll(caller, entity));
+    }
+
+    /** A deleted bucket whose window keeps no version has nothing to recover, and need not hold its account up. */
+    private void eraseEmptyBuckets(Account account) throws RefusedException, RequestException {
+        List<Bucket> all =
+                buckets.listWithDeleted(account.id(), "", "", Query.MAX_PAGE).buckets();
+        if (all.stream().anyMatch(Bucket::isLive)) {
+            return;
+        }
+        for (Bucket bucket : all) {
+            HistoryReply history = windows.history(bucket);
+            WindowState state = windows.state(bucket.id()).windows().getFirst().state();
+            if (bucket.window().isOn() && history.keptVersions() == 0 && !state.isPinnedBefore(Long.MAX_VALUE)) {
+                windows.change(new WindowCommand.PurgeWindow(
+                        bucket.id(), TimeUnit.MILLISECONDS.toMicros(state.deletedMillis())));
+            }
+        }
     }
 
     /** Names the buckets that stand in the way. */

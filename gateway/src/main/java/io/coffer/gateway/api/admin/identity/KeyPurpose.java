@@ -37,6 +37,9 @@ public enum KeyPurpose {
     PROXMOX(Actions.READ, Actions.UPLOAD, "DeleteObject"),
     RCLONE(Actions.READ, Actions.HISTORY, Actions.UPLOAD, "DeleteObject");
 
+    /** The purposes of backup keys. */
+    public static final List<KeyPurpose> PROGRAMS = List.of(RESTIC, VEEAM, PROXMOX, RCLONE);
+
     private static final int MAX_BUCKETS = 50;
     private static final String ON_VIEW = "/Condition/StringEquals";
 

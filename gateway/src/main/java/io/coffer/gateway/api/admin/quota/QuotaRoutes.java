@@ -195,7 +195,7 @@ public final class QuotaRoutes {
         return entries == 0 && request.has(ENTRIES.name()) ? QuotaLimits.AUTOMATIC : entries;
     }
 
-    static QuotaLimits.Authority authority(AdminRequest request) {
+    public static QuotaLimits.Authority authority(AdminRequest request) {
         return switch (request.scope()) {
             case CLUSTER -> QuotaLimits.Authority.OPERATOR;
             case TENANT -> QuotaLimits.Authority.TENANT;

@@ -33,7 +33,7 @@ record PurgeRoute(RecoverableBuckets buckets, RecoveryWindows windows, Safeguard
                         "PurgeRecoveryWindow",
                         "POST buckets/{bucket}/window/purge",
                         Access.FULL,
-                        "Gives up the kept versions of a bucket, which may be deleted. 409 PurgeNotAllowed unless approvals have been on for the window's length, 409 InUse while a view or a rollback needs them.")
+                        "Gives up the kept versions of a bucket, which may be deleted. 409 PurgeNotAllowed unless approvals have been on since the window's earliest moment, 409 InUse while a view or a rollback needs them.")
                 .body(Field.name(
                         "until",
                         "Later removals are kept. In RFC 3339. Default: the time of the request for approval."))
@@ -55,7 +55,7 @@ record PurgeRoute(RecoverableBuckets buckets, RecoveryWindows windows, Safeguard
                             + ": delete the view, cancel the rollback, or purge only until then");
         }
         if (!safeguards.isRescueKey(request.caller().identity())) {
-            requireLastingApprovals(bucket);
+            requireLastingApprovals(past);
         }
         request.check().protect(Act.PURGE_WINDOW, bucket);
         OptionalLong asked = request.check().askedMillis();
@@ -68,15 +68,20 @@ record PurgeRoute(RecoverableBuckets buckets, RecoveryWindows windows, Safeguard
         return new PurgedWindow(bucket.qualifiedName(), Times.moment(until));
     }
 
-    /** A thief can switch approvals on and provide the approvers, but then waits as long as for the end of the window. */
-    private void requireLastingApprovals(Bucket bucket) throws AdminException, RequestException {
+    /**
+     * A thief can switch approvals on and provide the approvers, but then waits until the window has no moment from before. A longer window does not bring
+     * such moments back.
+     */
+    private void requireLastingApprovals(BucketPast past) throws AdminException, RequestException {
         String rule =
                 "a purge needs the key in the hosts' setting locks.rescue-key, or approvals that have been on for the length of the window";
         if (!safeguards.rule().approvals()) {
             throw new AdminException(409, "PurgeNotAllowed", rule + ", and they are off");
         }
-        Duration left = safeguards.approvals().timeUntilAge(bucket.window().lengthMillis());
-        if (left.isPositive()) {
+        long length = past.bucket().window().lengthMillis();
+        long span = TimeUnit.MICROSECONDS.toMillis(past.latestMicros() - past.earliestMicros());
+        if (safeguards.approvals().timeUntilAge(Math.clamp(span, 0, length)).isPositive()) {
+            Duration left = safeguards.approvals().timeUntilAge(length);
             throw new AdminException(
                     409,
                     "PurgeNotAllowed",

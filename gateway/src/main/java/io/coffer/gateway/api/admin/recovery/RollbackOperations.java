@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Plans, starts, shows and cancels rollbacks. Thread-safe. */
@@ -119,8 +120,25 @@ final class RollbackOperations {
                 checked.disabledRules(),
                 order.blocksPublicAccess(),
                 order.keepsDates(),
-                checked.past().warning(),
+                warning(checked, counts.isEmpty() && page.nextKey().isEmpty()),
                 tokens.after(page));
+    }
+
+    private String warning(Checked checked, boolean changesNothing) throws RequestException {
+        BucketPast past = checked.past();
+        RollbackOrder order = checked.order();
+        boolean wasEmptied =
+                order.undeletes() && changesNothing && past.history().keptVersions() > 0;
+        return Stream.of(
+                        past.warning(),
+                        wasEmptied
+                                ? "The bucket was emptied before its deletion. Its window keeps the objects: find the moment with 'coffer admin bucket timeline', and roll back to it."
+                                : "",
+                        order.isInPlace() && suspects.isNewlyPublic(past, order.momentMicros())
+                                ? "The bucket is public, and its access settings were changed after the moment. Everybody can read the restored objects unless you block its public access first."
+                                : "")
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(" "));
     }
 
     RollbackStatus start(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -172,7 +190,12 @@ final class RollbackOperations {
         Checked checked = guarded(
                 request, past, new RollbackOrder(moment, prefix, oneKey, 0, into, "", false, false, false, false));
         if (!prefix.isEmpty() && !rollbacks.matchesAnyKey(past.bucket(), checked.order())) {
-            throw unmatched(oneKey);
+            throw into.isEmpty()
+                    ? unmatched(oneKey)
+                    : new AdminException(
+                            404,
+                            "NoSuchKey",
+                            "no key matched at that moment, so there is nothing to copy: check the spelling and the moment");
         }
         return checked;
     }

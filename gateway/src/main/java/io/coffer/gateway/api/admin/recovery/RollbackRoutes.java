@@ -75,7 +75,8 @@ public final class RollbackRoutes {
 
             @Meaning(KEEPS_DATES) boolean keepsDates,
 
-            @Meaning("Empty unless a wrong clock has misdated changes.")
+            @Meaning(
+                    "Empty unless a wrong clock has misdated changes, a changed setting may have made the bucket public, or it was emptied before its deletion.")
             String warning,
 
             @Meaning("The value of after for the counts of the following keys; null if there are none.") @Nullable
@@ -152,7 +153,7 @@ public final class RollbackRoutes {
                     order.blocksPublicAccess(),
                     done.bytes() == 0
                             ? ""
-                            : "The rollback has left out bytes that are known to be lost, but has not checked the others by reading them.");
+                            : "None of the restored bytes are known to be damaged, but the rollback has not checked them by reading them.");
         }
     }
 

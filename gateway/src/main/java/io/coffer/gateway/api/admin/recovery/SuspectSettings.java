@@ -61,4 +61,12 @@ record SuspectSettings(RecoveryWindows windows, DeliveryAccess delivery, Resourc
         return (concernsObjects || changed.stream().anyMatch(OF_BUCKET_GRANTS::contains))
                 && delivery.isPublicAnywhere(bucket, resources);
     }
+
+    /** Whether a bucket that still exists is public, and a change after a moment may be the reason. */
+    boolean isNewlyPublic(BucketPast past, long moment) throws RequestException {
+        return !past.isDeleted()
+                && changed(past, moment).stream()
+                        .anyMatch(one -> OF_OBJECT_GRANTS.contains(one) || OF_BUCKET_GRANTS.contains(one))
+                && delivery.isPublicAnywhere(past.bucket(), resources);
+    }
 }

@@ -3,6 +3,7 @@ package io.coffer.gateway.api.admin.recovery;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
+import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.recovery.WindowsReply;
@@ -22,6 +23,7 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.RecoveryWindows;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +41,7 @@ public final class WindowRoutes {
     private final AdminParts parts;
     private final RecoverableBuckets buckets;
     private final RecoveryWindows windows;
+    private final ObjectService objects;
     private final Duration longest;
     private final List<Route> all;
 
@@ -65,6 +68,9 @@ public final class WindowRoutes {
 
             @Meaning("Empty unless a wrong clock has misdated changes.")
             String warning,
+
+            @Meaning("The bytes that come back from remote tiers because this call has switched the window on.")
+            long returningBytes,
 
             @Meaning(
                     "The names of the routes for windows, views and rollbacks that the caller may call on this bucket.")
@@ -99,11 +105,12 @@ public final class WindowRoutes {
         List<T> of(WindowsReply clocks, Bucket bucket, WindowState state) throws RequestException;
     }
 
-    private WindowRoutes(AdminParts parts, AdminScopeCheck reach, Duration longest, List<Route> rollbacks) {
+    private WindowRoutes(AdminParts parts, AdminScopeCheck reach, ObjectService objects, List<Route> rollbacks) {
         this.parts = parts;
         this.buckets = new RecoverableBuckets(parts, reach);
         this.windows = new RecoveryWindows(parts.metadata(), parts.buckets());
-        this.longest = longest;
+        this.objects = objects;
+        this.longest = objects.locks().settings().longestWindow();
         this.all = Stream.of(
                         declared(this),
                         List.of(new PurgeRoute(
@@ -115,8 +122,9 @@ public final class WindowRoutes {
     }
 
     /** Returns its own routes, followed by those for rollbacks. */
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Duration longest, List<Route> rollbacks) {
-        return new WindowRoutes(parts, reach, longest, rollbacks).all;
+    public static List<Route> of(
+            AdminParts parts, AdminScopeCheck reach, ObjectService objects, List<Route> rollbacks) {
+        return new WindowRoutes(parts, reach, objects, rollbacks).all;
     }
 
     private static List<Route> declared(WindowRoutes routes) {
@@ -126,12 +134,12 @@ public final class WindowRoutes {
                                 "GET buckets/{bucket}/window",
                                 SHOWING,
                                 "Shows the recovery window of a bucket, which may be deleted.")
-                        .answers(ShownWindow.class, request -> routes.show(request, routes.buckets.named(request))),
+                        .answers(ShownWindow.class, request -> routes.show(request, routes.buckets.named(request), 0)),
                 Route.route(
                                 "SetRecoveryWindow",
                                 "PUT buckets/{bucket}/window",
                                 Access.FULL.orOwn("admin:SetRecoveryWindow"),
-                                "Sets the recovery window. A shorter one applies only after the present length has passed.")
+                                "Sets the recovery window. A shorter one applies only after the present length has passed. 507 if the bytes from remote tiers would not fit.")
                         .body(Field.name("length", "A duration such as 14d, or off.")
                                 .needed())
                         .answers(ShownWindow.class, routes::set),
@@ -175,7 +183,8 @@ public final class WindowRoutes {
                         .lists(DeletedBucket.class, request -> routes.list(request, WindowRoutes::ifDeleted)));
     }
 
-    private ShownWindow show(AdminRequest request, Bucket bucket) throws RefusedException, RequestException {
+    private ShownWindow show(AdminRequest request, Bucket bucket, long returningBytes)
+            throws RefusedException, RequestException {
         BucketPast past = buckets.pastOf(bucket);
         long length = past.bucket().window().lengthMillis();
         WindowState.Shortening next = past.state().shortening();
@@ -191,6 +200,7 @@ public final class WindowRoutes {
                 dateOfChange(past.reply(), past.bucket(), past.state()),
                 Times.textOrNever(past.state().deletedMillis()),
                 past.warning(),
+                returningBytes,
                 buckets.openRoutes(request.caller(), bucket, all));
     }
 
@@ -217,13 +227,23 @@ public final class WindowRoutes {
         }
         WindowState.Shortening waiting = buckets.pastOf(bucket).state().shortening();
         if (waiting != null && waiting.lengthMillis() == length.toMillis()) {
-            return show(request, bucket);
+            return show(request, bucket, 0);
         }
         boolean shortens = length.toMillis() < bucket.window().lengthMillis();
         if (shortens) {
             request.check().protect(Act.SHORTEN_WINDOW, bucket);
         }
-        return show(request, windows.change(new WindowCommand.SetWindow(bucket.id(), length.toMillis(), !shortens)));
+        long returning = length.isZero() || bucket.window().isOn()
+                ? 0
+                : objects.requireRoomForWindow(
+                        bucket,
+                        parts.buckets().usage(bucket).stream()
+                                .mapToLong(UsageReply::bytes)
+                                .sum());
+        return show(
+                request,
+                windows.change(new WindowCommand.SetWindow(bucket.id(), length.toMillis(), !shortens)),
+                returning);
     }
 
     private void requireBounded(String name, Duration span) throws AdminException {

@@ -42,7 +42,8 @@ public final class Times {
         try {
             return text.isEmpty() ? otherwise : Durations.parse(text);
         } catch (IllegalArgumentException e) {
-            throw AdminException.invalid("'" + name + "' must be one number with a unit, such as 90s, 30m, 12h or 7d");
+            throw AdminException.invalid(
+                    "'" + name + "' must be one number with a unit, such as 90s, 30min, 12h or 7d");
         }
     }
 

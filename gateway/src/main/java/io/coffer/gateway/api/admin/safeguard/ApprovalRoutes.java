@@ -4,12 +4,20 @@ import static io.coffer.gateway.api.admin.route.Access.FULL;
 import static io.coffer.gateway.api.admin.route.Access.SIGNED;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.IdentityAccess;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.safeguard.Actor;
 import io.coffer.gateway.access.safeguard.Approval;
 import io.coffer.gateway.access.safeguard.Approvals;
 import io.coffer.gateway.access.safeguard.Safeguards;
+import io.coffer.gateway.api.admin.identity.ProgramKey;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -20,12 +28,17 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.Refusals;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /** The routes of the requests for approval. No policy can deny an operator the list or the veto. */
 public final class ApprovalRoutes {
 
+    private final AdminParts parts;
     private final Safeguards safeguards;
 
     /** A request for the approval of one call. */
@@ -61,24 +74,37 @@ public final class ApprovalRoutes {
 
             @Meaning("Whether the caller may veto it now.") boolean mayVeto) {}
 
-    /** The caller of a route. */
-    private record Viewer(Actor actor, OperatorRole role, boolean readsOnly) {
-
+    /**
+     * The caller of a route.
+     *
+     * @param owned the ids of the accounts in the requests that the caller is the root or the administrator of
+     */
+    private record Viewer(Actor actor, OperatorRole role, Set<String> owned, boolean readsOnly) {
         boolean sees(Approvals.Listed one) {
-            return role.isOfCluster() || hasAsked(one);
+            return role.isOfCluster() || hasAsked(one) || owns(one);
         }
 
+        /** An owner cannot hold the operators up, who answer for the space of all. */
         boolean mayVeto(Approvals.Listed one) {
-            return role == OperatorRole.FULL || role == OperatorRole.OPERATIONS || hasAsked(one);
+            return role == OperatorRole.FULL
+                    || role == OperatorRole.OPERATIONS
+                    || hasAsked(one)
+                    || (owns(one) && !one.request().asked().by().operator());
         }
 
         private boolean hasAsked(Approvals.Listed one) {
-            return actor.is(one.request().asked().by());
+            return actor.answersFor(one.request().asked().by());
+        }
+
+        private boolean owns(Approvals.Listed one) {
+            String owner = one.request().asked().owner();
+            return owner != null && owned.contains(owner);
         }
 
         ListedApproval show(Approvals.Listed one) {
             Approval request = one.request();
             Approval.Asked asked = request.asked();
+            boolean hidesSender = asked.by().operator() && !role.isOfCluster() && !hasAsked(one);
             boolean pending = one.state() == Approval.State.PENDING;
             return new ListedApproval(
                     request.id(),
@@ -89,8 +115,8 @@ public final class ApprovalRoutes {
                     asked.operation(),
                     asked.arguments(),
                     asked.by().arn(),
-                    asked.accessKey(),
-                    asked.from(),
+                    hidesSender ? "" : asked.accessKey(),
+                    hidesSender ? "" : asked.from(),
                     Times.text(asked.millis()),
                     Times.textOrNever(one.dueMillis()),
                     Times.text(one.expiryMillis()),
@@ -106,18 +132,19 @@ public final class ApprovalRoutes {
         }
     }
 
-    private ApprovalRoutes(Safeguards safeguards) {
-        this.safeguards = safeguards;
+    private ApprovalRoutes(AdminParts parts) {
+        this.parts = parts;
+        this.safeguards = parts.identities().safeguards();
     }
 
     public static List<Route> of(AdminParts parts) {
-        ApprovalRoutes routes = new ApprovalRoutes(parts.identities().safeguards());
+        ApprovalRoutes routes = new ApprovalRoutes(parts);
         return List.of(
                 route(
                                 "ListApprovals",
                                 "GET approvals",
                                 SIGNED,
-                                "Lists the open requests for approval, newest first. Operators see all, and others their own.")
+                                "Lists the open requests for approval, newest first. Operators see all, and others their own and those about their buckets.")
                         .query(Field.flag("all", "Includes the latest requests that have ended."))
                         .lists(ListedApproval.class, routes::list),
                 route("GetApproval", "GET approvals/{id}", SIGNED, "Shows a request with its arguments.")
@@ -134,7 +161,7 @@ public final class ApprovalRoutes {
                                 "VetoRequest",
                                 "POST approvals/{id}/veto",
                                 SIGNED,
-                                "Ends a request. It is for the requester, and for the roles FULL and OPERATIONS. 409 ApprovalEnded.")
+                                "Ends a request. It is for the requester, the roles FULL and OPERATIONS, and the bucket's owner unless an operator has asked. 409 ApprovalEnded.")
                         .answers(ListedApproval.class, routes::veto));
     }
 
@@ -156,6 +183,9 @@ public final class ApprovalRoutes {
     private ListedApproval veto(AdminRequest request) throws AdminException, RequestException {
         Viewer viewer = viewer(request);
         Approvals.Listed found = find(request);
+        if (ProgramKey.hasSent(request, parts)) {
+            throw AdminException.denied("the key of a backup program cannot veto");
+        }
         if (!viewer.mayVeto(found)) {
             throw AdminException.denied("a veto takes the role FULL or OPERATIONS");
         }
@@ -175,9 +205,40 @@ public final class ApprovalRoutes {
     }
 
     private Viewer viewer(AdminRequest request) throws RequestException {
+        Caller caller = request.caller();
         return new Viewer(
-                Actor.of(request.caller().identity(), safeguards.rule()),
-                request.caller().operator(),
-                safeguards.lacksSecondFactor(request.caller().identity()));
+                Actor.of(caller.identity(), safeguards.rule()),
+                caller.operator(),
+                owned(caller),
+                safeguards.lacksSecondFactor(caller.identity()));
+    }
+
+    private Set<String> owned(Caller caller) throws RequestException {
+        if (caller.operator() != OperatorRole.TENANT_ADMIN) {
+            return caller.identity().standing().isHolder()
+                            && caller.is(caller.account().id(), "")
+                    ? Set.of(caller.account().id().value())
+                    : Set.of();
+        }
+        Set<String> owned = new HashSet<>();
+        for (String owner : safeguards.approvals().list().stream()
+                .map(one -> one.request().asked().owner())
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList()) {
+            try {
+                Account account = parts.metadata()
+                        .query(new AccountQuery.GetAccount(new AccountId(owner)))
+                        .account();
+                if (IdentityAccess.administers(caller, account)) {
+                    owned.add(owner);
+                }
+            } catch (RefusedException e) {
+                if (e.refusal() != Refusal.NO_SUCH_ACCOUNT) {
+                    throw Refusals.toS3(e);
+                }
+            }
+        }
+        return owned;
     }
 }

@@ -22,6 +22,7 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.safeguard.HardeningCheck.Item;
+import io.coffer.gateway.api.admin.setup.KnownTargets;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
@@ -36,10 +37,15 @@ import java.util.stream.Stream;
 
 /** The review of a store's protection against a stolen key. It changes nothing, and calls no outside server. */
 public record HardeningRoutes(
-        AdminParts parts, ClusterSettings settings, AlarmDelivery alarms, BackupJobs backups, Pairs pairs) {
+        AdminParts parts,
+        ClusterSettings settings,
+        AlarmDelivery alarms,
+        BackupJobs backups,
+        Pairs pairs,
+        KnownTargets targets) {
 
     private static final Duration SHORTEST_SAFE_WAIT = Duration.ofDays(1);
-    private static final String MORE_KEYS = "Only the first " + AdminRequest.MAX_LIMIT + " keys were checked.";
+    static final String MORE_KEYS = "Only the first " + AdminRequest.MAX_LIMIT + " keys were checked.";
 
     public List<Route> routes() {
         return List.of(Route.route(
@@ -55,6 +61,7 @@ public record HardeningRoutes(
         parts.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Safeguards");
         SafeguardRule rule = parts.identities().safeguards().rule();
         SettingsReview hosts = new SettingsReview(settings.survey());
+        HardeningCheck newBuckets = newBuckets();
         List<HardeningCheck> checks = new ArrayList<>(List.of(
                 hosts.alarms(alarms.states().states().stream()
                         .filter(state -> !state.failure().isEmpty())
@@ -64,7 +71,7 @@ public record HardeningRoutes(
                 hosts.auditLog(),
                 metadataBackups(),
                 windows(),
-                newBuckets(),
+                newBuckets,
                 hosts.tls(),
                 operatorKeys(request, rule),
                 keyRights(request),
@@ -72,6 +79,9 @@ public record HardeningRoutes(
                 factorPolicies(),
                 approvals(rule),
                 hosts.rescueKey()));
+        if (targets.areOffered()) {
+            checks.addAll(checks.indexOf(newBuckets) + 1, TargetReview.of(targets));
+        }
         if (pairs.isPaired()) {
             checks.add(new Item(
                             "pair", "The other site of the pair", "Run 'coffer admin harden' at the other site too.")
@@ -195,6 +205,15 @@ public record HardeningRoutes(
                             .isEmpty()) {
                 without.add(person.label());
             }
+        }
+        if (rule.secondFactor()
+                && without.isEmpty()
+                && people.size() == 1
+                && !parts.identities().passwords().rootHasOne(root.id())) {
+            return new Item(item.id(), item.title(), "Run 'coffer admin account password root'.")
+                    .missing(
+                            "It is required, but the root has no password, so it cannot veto once its stolen key is disabled.",
+                            List.of());
         }
         return rule.secondFactor()
                 ? item.judge(

@@ -5,6 +5,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.unit.Durations;
@@ -26,11 +27,15 @@ import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Regions;
+import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.policy.Verdict;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.feature.health.fitness.TargetFitness;
+import io.coffer.gateway.store.object.KnownTarget;
 import io.coffer.gateway.store.object.ObjectLookup;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -46,9 +52,10 @@ import tools.jackson.databind.JsonNode;
 public record BackupTargetRoutes(
         AdminParts parts,
         SetupSteps steps,
-        TargetFitness fitness,
+        KnownTargets targets,
         NewBuckets defaults,
         ClientAddresses addresses,
+        Supplier<Optional<X509Certificate>> authority,
         Duration longest) {
     private static final Duration USUAL_WINDOW = Duration.ofDays(14);
     private static final String SET_WINDOW = "SetRecoveryWindow";
@@ -63,6 +70,9 @@ public record BackupTargetRoutes(
             @Meaning("Whether the caller may set the bucket's quota.")
             boolean quota,
 
+            @Meaning("Whether a new target gets a quota and a longest lock by default.")
+            boolean bounded,
+
             @Meaning("By program, with YOUR_ACCESS_KEY and YOUR_SECRET_KEY.")
             Map<String, List<String>> lines) {}
 
@@ -71,6 +81,11 @@ public record BackupTargetRoutes(
             String region,
             boolean objectLock,
             @Meaning("0 without a window.") long windowSeconds,
+
+            @Meaning("The bucket's own quota; 0 without one.")
+            long quotaBytes,
+
+            @Meaning("0 without a bound.") long longestLockSeconds,
             String accessKey,
             @Meaning("It is never shown again.") String secretKey,
             List<String> lines,
@@ -97,7 +112,7 @@ public record BackupTargetRoutes(
                                 "Creates a protected bucket and a key for a backup program. It needs the rights of each step.")
                         .body(
                                 Field.name("bucket", "The name of the bucket.").needed(),
-                                Field.name("program", "One of " + KeyPurpose.names(ProgramLines.PROGRAMS) + ".")
+                                Field.name("program", "One of " + KeyPurpose.names(KeyPurpose.PROGRAMS) + ".")
                                         .needed(),
                                 Field.name(
                                         "account",
@@ -105,7 +120,10 @@ public record BackupTargetRoutes(
                                 Field.name(
                                         "window",
                                         "The least recovery window. Default: that of the bucket or the profile, or else 14d. Veeam needs none."),
-                                Field.amount("quotaBytes", "The quota of the bucket."),
+                                Field.amount(
+                                        "quotaBytes",
+                                        "The quota of the bucket. Default in a store with bounds: four fifths of the free space."),
+                                KnownTargetRoutes.LONGEST_LOCK,
                                 Field.flag(
                                         "existing",
                                         "Accepts a bucket that the account already has. Otherwise that is 409 BucketExists."))
@@ -121,7 +139,7 @@ public record BackupTargetRoutes(
                 ? Regions.of(parts.switches().ofAccountNow(caller.account().id()))
                         .standard()
                 : request.parameter("region");
-        String address = addresses.s3(request.signed().headers());
+        ProgramLines.Endpoint endpoint = endpoint(request, region);
         Duration given =
                 Duration.ofMillis(defaults.window(caller.account().id()).lengthMillis());
         boolean sets =
@@ -130,17 +148,12 @@ public record BackupTargetRoutes(
                 usual(given).toSeconds(),
                 (sets ? longest : given).toSeconds(),
                 steps.isOpen(caller, SET_QUOTA, bucket),
-                ProgramLines.PROGRAMS.stream()
+                targets.areBounded(),
+                KeyPurpose.PROGRAMS.stream()
                         .collect(Collectors.toMap(
                                 KeyPurpose::text,
                                 program -> ProgramLines.of(
-                                        program,
-                                        address,
-                                        region,
-                                        bucket,
-                                        "YOUR_ACCESS_KEY",
-                                        "YOUR_SECRET_KEY",
-                                        false))));
+                                        program, endpoint, bucket, "YOUR_ACCESS_KEY", "YOUR_SECRET_KEY", false))));
     }
 
     private Duration usual(Duration given) {
@@ -150,14 +163,19 @@ public record BackupTargetRoutes(
     private ReadyTarget setUp(AdminRequest request)
             throws AdminException, BackupException, RefusedException, RequestException {
         Identity.Signed owner = owner(request);
-        KeyPurpose program = KeyPurpose.read(request, "program", ProgramLines.PROGRAMS);
+        KeyPurpose program = KeyPurpose.read(request, "program", KeyPurpose.PROGRAMS);
+        Duration longestLock = KnownTargets.longestLock(
+                request, targets.areBounded() ? KnownTargets.USUAL_LONGEST_LOCK : Duration.ZERO);
+        if (request.has("longestLock")) {
+            parts.metadata().requireVersion(KnownVersions.RELEASE_0_5, "The bounds of backup targets");
+        }
         boolean locks = program == KeyPurpose.VEEAM;
         String name = KeyPurpose.checkedBucket(request.required("bucket"));
         long quota = request.amount("quotaBytes", -1);
         if (quota == 0) {
             throw AdminException.invalid("a quota of 0 allows no backup; leave it out for no limit");
         }
-        Bucket bucket = find(owner.account(), name).orElse(null);
+        Bucket bucket = targets.find(owner.account(), name).orElse(null);
         requireUse(request.caller(), owner, name, bucket, locks);
         if (!request.flag("existing") && bucket != null) {
             throw new AdminException(
@@ -171,23 +189,27 @@ public record BackupTargetRoutes(
             throw AdminException.denied(
                     "a quota needs the permission admin:SetBucketQuota; leave the quota out, or ask an administrator");
         }
+        if (bucket != null && request.has("longestLock") && !steps.isOpen(request.caller(), SET_WINDOW, name)) {
+            throw AdminException.denied(
+                    "the longest lock of an existing bucket needs the permission admin:SetRecoveryWindow");
+        }
         Duration window = window(request, owner, name, bucket, locks);
         List<String> done = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         try {
             if (bucket == null) {
                 Switches switches = parts.switches().ofAccountNow(owner.accountId());
-                TargetFitness.requireReadable(program, switches);
+                TargetChecks.requireReadable(program, switches);
                 steps.createBucket(request, owner, name, locks, switches.get(Switch.BUCKET_NAMING));
                 done.add("the bucket was created");
                 if (request.flag("existing")) {
                     warnings.add(
                             "The bucket did not exist, so it is new and empty. If you expected backups in it, check its name.");
                 }
-                bucket = find(owner.account(), name)
+                bucket = targets.find(owner.account(), name)
                         .orElseThrow(() -> new RequestException(RequestError.NO_SUCH_BUCKET));
             }
-            fitness.require(program, bucket);
+            checks().require(program, bucket);
             long seconds = Math.max(
                     window.toSeconds(),
                     TimeUnit.MILLISECONDS.toSeconds(bucket.window().lengthMillis()));
@@ -200,6 +222,9 @@ public record BackupTargetRoutes(
             if (setsQuota) {
                 steps.call(request, SET_QUOTA, bucket, Map.of("bytes", quota));
                 done.add("the quota is set");
+            }
+            if (targets.areOffered()) {
+                bucket = remember(request, program, bucket, longestLock);
             }
             return withKey(request, owner, program, bucket, seconds, warnings);
         } catch (AdminException e) {
@@ -216,8 +241,14 @@ public record BackupTargetRoutes(
     private Identity.Signed owner(AdminRequest request) throws AdminException, RequestException {
         Caller caller = request.caller();
         AdminScopeCheck reach = new AdminScopeCheck(parts);
-        boolean named = request.has("account");
-        Account account = named ? reach.account(request, request.required("account")) : caller.account();
+        Account account =
+                request.has("account") ? reach.account(request, request.required("account")) : caller.account();
+        // A named operator usually has no rights in S3, so the target goes to its account.
+        boolean named = request.has("account")
+                || (caller.operator() == OperatorRole.FULL
+                        && SetupSteps.verdict(caller, "s3:ListBucket", request.optional("bucket"))
+                                        .outcome()
+                                == Verdict.Outcome.IMPLICIT_DENY);
         if (!caller.identity().standing().isHolder()
                 || (named && !caller.is(account.id(), "") && !IdentityAccess.administers(caller, account))) {
             throw AdminException.denied(
@@ -241,16 +272,38 @@ public record BackupTargetRoutes(
         return owner;
     }
 
-    private Optional<Bucket> find(Account account, String name) throws RequestException {
-        try {
-            return Optional.of(parts.metadata().bucket(name, account.tenant()))
-                    .filter(bucket -> bucket.owner().equals(account.id()));
-        } catch (RequestException e) {
-            if (e.error() != RequestError.NO_SUCH_BUCKET) {
-                throw e;
-            }
-            return Optional.empty();
+    private TargetChecks checks() {
+        return new TargetChecks(targets.survey().fitness());
+    }
+
+    /** Returns the bucket with its record. One that is known keeps its bounds, unless the request names another. */
+    private Bucket remember(AdminRequest request, KeyPurpose program, Bucket bucket, Duration longestLock)
+            throws AdminException, RefusedException, RequestException {
+        KnownTarget known = targets.survey().fitness().find(bucket);
+        if (known != null) {
+            return request.has("longestLock")
+                    ? targets.replace(request, bucket, known, known.withLongestLock(longestLock))
+                    : bucket;
         }
+        if (targets.areBounded()) {
+            targets.giveQuota(request, bucket);
+        }
+        boolean checksNames = program == KeyPurpose.RESTIC
+                && parts.buckets().usage(bucket).stream()
+                        .allMatch(usage -> usage.versions() + usage.keptVersions() == 0);
+        return targets.replace(
+                request, bucket, null, targets.describe(bucket, program.text(), longestLock, checksNames));
+    }
+
+    private ProgramLines.Endpoint endpoint(AdminRequest request, String region) {
+        Headers headers = request.signed().headers();
+        return new ProgramLines.Endpoint(
+                addresses.s3(headers),
+                region,
+                authority
+                        .get()
+                        .filter(own -> addresses.isCertifiedBy(own, headers))
+                        .orElse(null));
     }
 
     /** A key has no more rights than its holder, and would be of no use without these. */
@@ -305,7 +358,7 @@ public record BackupTargetRoutes(
         JsonNode present =
                 steps.call(request, "GetBucketQuota", bucket, Map.of()).path("bytes");
         if (present.isNumber() && present.asLong() != quota) {
-            throw TargetFitness.unfit(
+            throw TargetChecks.unfit(
                     "the bucket has another quota; leave the quota out to keep that one, or change it with 'coffer admin quota set'");
         }
         return !present.isNumber();
@@ -323,10 +376,16 @@ public record BackupTargetRoutes(
         Bucket stored =
                 parts.buckets().find(bucket.id()).orElseThrow(() -> new RequestException(RequestError.NO_SUCH_BUCKET));
         parts.buckets().settle(stored);
-        String address = addresses.s3(request.signed().headers());
-        warnings.addAll(fitness.warnings(program, stored, address));
+        ProgramLines.Endpoint endpoint = endpoint(request, bucket.region());
+        warnings.addAll(checks().warnings(program, stored, endpoint.address()));
+        if (authority.get().isPresent() && addresses.namesOneHost()) {
+            warnings.add(
+                    "The lines name only this host, so backups stop when it fails. Give the cluster a shared name first.");
+        }
+        KnownTarget known = targets.survey().fitness().find(stored);
+        long quota = TargetFitness.ownQuota(parts.metadata().allowances().uses(stored));
         boolean hasRepository = program == KeyPurpose.RESTIC
-                && new ObjectLookup(parts.metadata()).find(bucket, ProgramLines.RESTIC_CONFIG, VersionSelector.LATEST)
+                && new ObjectLookup(parts.metadata()).find(bucket, KnownTarget.RESTIC_CONFIG, VersionSelector.LATEST)
                         != null;
         JsonNode key = steps.call(
                 request,
@@ -350,9 +409,11 @@ public record BackupTargetRoutes(
                 bucket.region(),
                 bucket.settings().partition().lock().enabled(),
                 window,
+                quota,
+                known == null ? 0 : TimeUnit.MILLISECONDS.toSeconds(known.longestLockMillis()),
                 id,
                 secret,
-                ProgramLines.of(program, address, bucket.region(), bucket.name(), id, secret, hasRepository),
+                ProgramLines.of(program, endpoint, bucket.name(), id, secret, hasRepository),
                 warnings.stream().map(request.language()::sentences).toList());
     }
 

@@ -1,31 +1,53 @@
 package io.coffer.gateway.api.admin.setup;
 
 import io.coffer.gateway.api.admin.identity.KeyPurpose;
+import io.coffer.gateway.api.admin.monitoring.ScrapeRoutes;
+import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The lines that connect a backup program. Bucket names and generated keys need no quotes in a shell. */
+/** The lines that connect a backup program. They can be run again. Bucket names and generated keys need no quotes in a shell. */
 final class ProgramLines {
-    static final List<KeyPurpose> PROGRAMS =
-            List.of(KeyPurpose.RESTIC, KeyPurpose.VEEAM, KeyPurpose.PROXMOX, KeyPurpose.RCLONE);
-
     /** Proxmox Backup Server accepts no longer names. */
     private static final int MAX_NAME = 32;
 
-    /** The object that every repository of restic has. */
-    static final String RESTIC_CONFIG = "restic/config";
+    /** @param authority the cluster's, if clients have to trust it at this address */
+    record Endpoint(String address, String region, @Nullable X509Certificate authority) {}
 
     private ProgramLines() {}
 
-    /** @param hasRepository whether the bucket has {@link #RESTIC_CONFIG} */
+    /** @param hasRepository whether restic has a repository in the bucket */
     static List<String> of(
-            KeyPurpose program,
-            String address,
-            String region,
-            String bucket,
-            String accessKey,
-            String secretKey,
-            boolean hasRepository) {
-        String endpoint = address.isEmpty() ? "https://YOUR_S3_HOST" : address;
+            KeyPurpose program, Endpoint at, String bucket, String accessKey, String secretKey, boolean hasRepository) {
+        List<String> own = connecting(program, at, bucket, accessKey, secretKey, hasRepository);
+        X509Certificate authority = at.authority();
+        return authority == null
+                ? own
+                : Stream.concat(trusting(program, authority).stream(), own.stream())
+                        .toList();
+    }
+
+    private static List<String> trusting(KeyPurpose program, X509Certificate authority) {
+        String pem = ScrapeRoutes.pem(authority);
+        String print = pem.lines().map(ProgramLines::quoted).collect(Collectors.joining(" ", "printf '%s\\n' ", " > "));
+        String name = "coffer-%08x".formatted(pem.hashCode());
+        String file = "\"$HOME/." + name + ".pem\"";
+        return switch (program) {
+            // restic reads the first variable only since its version 0.16.
+            case RESTIC -> List.of(print + file, "export RESTIC_CACERT=" + file + " SSL_CERT_FILE=" + file);
+            case RCLONE -> List.of(print + file, "export RCLONE_CA_CERT=" + file);
+            case PROXMOX ->
+                List.of(print + "/usr/local/share/ca-certificates/" + name + ".crt", "update-ca-certificates");
+            default -> List.of("Trusted root:  /etc/coffer/ca.pem from any host, imported on the backup server");
+        };
+    }
+
+    private static List<String> connecting(
+            KeyPurpose program, Endpoint at, String bucket, String accessKey, String secretKey, boolean hasRepository) {
+        String endpoint = at.address().isEmpty() ? "https://YOUR_S3_HOST" : at.address();
+        String region = at.region();
         // Each bucket has its own key, so it must not replace the program's entry for another bucket.
         String name = "coffer-" + bucket.replaceAll("[.:]", "_");
         return switch (program) {
@@ -36,7 +58,9 @@ final class ProgramLines {
                         "export AWS_DEFAULT_REGION=" + quoted(region),
                         "export RESTIC_REPOSITORY=" + quoted("s3:" + endpoint + "/" + bucket + "/restic"),
                         // A repository that was attacked may have a stale lock, or no room for a new one.
-                        hasRepository ? "restic snapshots --no-lock" : "restic init");
+                        hasRepository
+                                ? "restic snapshots --no-lock"
+                                : "restic cat config --no-lock > /dev/null 2>&1 < /dev/null || restic init");
             // Without no_check_bucket, rclone tries to create the bucket.
             case RCLONE ->
                 List.of(
@@ -46,16 +70,18 @@ final class ProgramLines {
             case PROXMOX -> {
                 String id = name.length() <= MAX_NAME ? name : "%.23s-%08x".formatted(name, name.hashCode());
                 String[] host = endpoint.replaceFirst("^\\w+://([^/]*).*", "$1").split(":(?=\\d+$)", 2);
+                String options = "%s --endpoint %s%s --region %s --path-style true --access-key %s --secret-key %s"
+                        .formatted(
+                                id,
+                                quoted(host[0]),
+                                host.length > 1 ? " --port " + host[1] : "",
+                                quoted(region),
+                                accessKey,
+                                secretKey);
                 yield List.of(
-                        "proxmox-backup-manager s3 endpoint create %s --endpoint %s%s --region %s --path-style true --access-key %s --secret-key %s"
-                                .formatted(
-                                        id,
-                                        quoted(host[0]),
-                                        host.length > 1 ? " --port " + host[1] : "",
-                                        quoted(region),
-                                        accessKey,
-                                        secretKey),
-                        "proxmox-backup-manager datastore create %1$s /mnt/datastore/%1$s --backend type=s3,client=%1$s,bucket=%2$s"
+                        "proxmox-backup-manager s3 endpoint update %1$s 2> /dev/null || proxmox-backup-manager s3 endpoint create %1$s"
+                                .formatted(options),
+                        "proxmox-backup-manager datastore show %1$s 2> /dev/null || proxmox-backup-manager datastore create %1$s /mnt/datastore/%1$s --backend type=s3,client=%1$s,bucket=%2$s"
                                 .formatted(id, bucket));
             }
             // These are the names of the fields in Veeam's English wizard.

@@ -31,9 +31,11 @@ import io.coffer.gateway.store.object.ObjectLookup;
 import io.coffer.gateway.store.object.ObjectService;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -115,14 +117,23 @@ final class SizeRoutes {
         String key = "";
         VersionSelector after = null;
         boolean more = older > 0;
+        // A copy that a rollback has made counts for its original.
+        Set<List<?>> restored = new HashSet<>();
         for (int read = 0; more && read < MAX_ROWS; read += Query.MAX_PAGE) {
             BucketLister.Page<ObjectVersion> page = lister.versions(bucket, "", "", key, after, Query.MAX_PAGE);
             for (Entry<ObjectVersion> entry : page.entries()) {
                 if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)) {
+                    if (!version.key().equals(key)) {
+                        restored.clear();
+                    }
                     key = version.key();
                     after = new VersionSelector.Exact(version.version());
+                    List<?> content = List.of(version.etag(), version.size(), version.modifiedMillis());
                     if (!version.latest() && !version.deleteMarker()) {
-                        found.accept(version.size());
+                        found.accept(restored.contains(content) ? 0 : version.size());
+                    }
+                    if (version.provenance().restoration() != null) {
+                        restored.add(content);
                     }
                 }
             }

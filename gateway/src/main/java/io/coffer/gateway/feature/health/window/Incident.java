@@ -1,8 +1,10 @@
 package io.coffer.gateway.feature.health.window;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.metadata.recovery.WindowState;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,8 @@ public record Incident(
         long acknowledgedMicros,
         @Nullable Losses losses,
         WindowState.@Nullable Shortening shortening) {
-    static final Duration LOSSES_LAST = Duration.ofDays(7);
+    /** Acknowledged losses are remembered for so long, so that they raise no second alarm. */
+    static final Duration REMEMBERED = Duration.ofDays(7);
 
     /** A thief with an operator's key must not end an alarm before its messages have gone out. */
     private static final Duration SHORTEST = Duration.ofMinutes(30);
@@ -26,8 +29,17 @@ public record Incident(
     /**
      * @param beforeMicros the moment before the first of them
      * @param actors descriptions of the main ones, in the order in which they began
+     * @param vitalKey one of the objects whose loss alone is unusual; usually null
      */
-    public record Losses(long beforeMicros, long lastMicros, long objects, long bytes, List<String> actors) {
+    public record Losses(
+            long beforeMicros,
+            long lastMicros,
+            long objects,
+            long bytes,
+            List<String> actors,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String vitalKey) {
         boolean overlaps(Losses other) {
             return beforeMicros <= other.lastMicros && other.beforeMicros <= lastMicros;
         }
@@ -39,17 +51,20 @@ public record Incident(
                     Math.max(lastMicros, later.lastMicros),
                     Math.max(objects, later.objects),
                     Math.max(bytes, later.bytes),
-                    later.objects > objects ? later.actors : actors);
+                    later.objects > objects ? later.actors : actors,
+                    vitalKey == null ? later.vitalKey : vitalKey);
         }
     }
 
     /** The time at which its alarm ends, unless a shortening ends earlier. */
     public long endMillis() {
-        return acknowledgedMicros == 0 ? expiryMillis() : raisedMillis + SHORTEST.toMillis();
+        return acknowledgedMicros == 0 ? Long.MAX_VALUE : raisedMillis + SHORTEST.toMillis();
     }
 
     long expiryMillis() {
-        return losses == null ? Long.MAX_VALUE : raisedMillis + LOSSES_LAST.toMillis();
+        return losses == null || acknowledgedMicros == 0
+                ? Long.MAX_VALUE
+                : Math.max(raisedMillis, TimeUnit.MICROSECONDS.toMillis(losses.lastMicros)) + REMEMBERED.toMillis();
     }
 
     Incident acknowledgedAt(long micros) {

@@ -20,7 +20,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
@@ -45,7 +47,7 @@ public final class Incidents {
     /** Whether the last read has found any. */
     private volatile boolean exist;
 
-    /** @param dueMillis the time of day at which a shortening is expected to apply */
+    /** @param dueMillis the time of day at which a shortening is expected to apply, or the window lets the first of the lost objects go */
     public record Named(Incident incident, Bucket bucket, long dueMillis) {}
 
     /** The incidents that raise alarms. */
@@ -108,13 +110,42 @@ public final class Incidents {
                     ? Optional.of(new Named(
                             incident,
                             window.bucket(),
-                            shortening == null ? 0 : reply.timeOfDay(shortening.dueMillis())))
+                            incident.losses() != null ? releaseMillis(incident.losses(), reply) : dueMillis(reply)))
                     : Optional.empty();
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
                 throw e;
             }
             return Optional.empty();
+        }
+    }
+
+    private static long dueMillis(WindowsReply reply) {
+        WindowState.Shortening waiting = reply.windows().getFirst().state().shortening();
+        return waiting == null ? Long.MAX_VALUE : reply.timeOfDay(waiting.dueMillis());
+    }
+
+    private static long releaseMillis(Incident.Losses losses, WindowsReply reply) {
+        WindowsReply.BucketWindow window = reply.windows().getFirst();
+        WindowState.Shortening waiting = window.state().shortening();
+        long lost = TimeUnit.MICROSECONDS.toMillis(losses.beforeMicros());
+        return Math.min(
+                lost + window.bucket().window().lengthMillis(),
+                Math.max(dueMillis(reply), lost + (waiting == null ? 0 : waiting.lengthMillis())));
+    }
+
+    /** Removes the losses of buckets that are gone with their history, which nobody can acknowledge. */
+    void forgetErased(Set<BucketId> withWindows) throws RefusedException, RequestException {
+        List<Incident> erased = new ArrayList<>();
+        for (Incident one : exist ? all() : List.<Incident>of()) {
+            if (one.losses() != null
+                    && !withWindows.contains(new BucketId(one.bucket()))
+                    && name(one).isEmpty()) {
+                erased.add(one);
+            }
+        }
+        if (!erased.isEmpty()) {
+            change(all -> all.removeAll(erased));
         }
     }
 

@@ -4,18 +4,24 @@ import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.usage.WindowSample;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
-/** The largest hourly losses of a bucket in its past weeks, followed by the largest on any other day. */
-record UsualLosses(List<Long> objects, List<Long> bytes) {
+/**
+ * The largest hourly losses of a bucket in its past weeks, followed by the largest on any other day.
+ *
+ * @param olderBytes the least size that the bucket has had within its window, so that padding hides nothing
+ */
+record UsualLosses(List<Long> objects, List<Long> bytes, long olderBytes) {
     static final long HOUR = 60;
     static final long DAY = 24 * HOUR;
 
     /** The minutes that do not count as the past, so that a slow attack does not become usual while it lasts. */
     static final long RECENT = 12 * HOUR;
 
-    static final UsualLosses NONE = of(List.of());
+    /** Fewer objects than this are never unusual by their number. */
+    static final int FEW = 5;
 
     private static final int FACTOR = 2;
     private static final double SHARE = 0.1;
@@ -25,10 +31,44 @@ record UsualLosses(List<Long> objects, List<Long> bytes) {
     private record Bounds(long trifling, long vast) {}
 
     private static final Bounds OBJECTS = new Bounds(10, 100_000);
+
+    /** restic rewrites its whole index when it prunes, which is many of the files of a small repository. */
+    private static final Bounds OBJECTS_OF_RESTIC = new Bounds(100, 100_000);
+
     private static final Bounds BYTES = new Bounds(100L << 20, 1L << 40);
 
-    static UsualLosses of(List<BucketActivity> hours) {
-        return new UsualLosses(peaks(hours, BucketActivity::losses), peaks(hours, BucketActivity::lostBytes));
+    /** A new repository has so few bytes before its first backup. */
+    private static final long NEARLY_EMPTY = 4096;
+
+    /** @param hours the writes and losses up to the present, in the order of time */
+    static UsualLosses of(List<BucketActivity> hours, long minute, long windowMinutes, WindowSample now) {
+        List<BucketActivity> past = hours.stream()
+                .filter(hour -> hour.minute() < minute - RECENT && !hour.actor().equals(BucketActivity.ROLLBACK))
+                .toList();
+        return new UsualLosses(
+                peaks(past, BucketActivity::losses),
+                peaks(past, BucketActivity::lostBytes),
+                leastBytes(hours, minute - windowMinutes, now.bytes()));
+    }
+
+    /** The first day in which a bucket is filled does not count. */
+    private static long leastBytes(List<BucketActivity> hours, long fromMinute, long present) {
+        NavigableMap<Long, Long> sizes = new TreeMap<>();
+        long size = present;
+        for (BucketActivity hour : hours.reversed()) {
+            size += hour.lostBytes() - hour.writtenBytes();
+            sizes.put(hour.minute(), size);
+        }
+        long filled = sizes.entrySet().stream()
+                .filter(one -> one.getValue() < NEARLY_EMPTY)
+                .mapToLong(one -> one.getKey() + DAY)
+                .reduce(fromMinute, Math::max);
+        return sizes.tailMap(filled).values().stream().reduce(Long.MAX_VALUE, Math::min);
+    }
+
+    /** Whether the losses are too small for any bucket. */
+    static boolean areTrifling(BucketActivity hour) {
+        return hour.losses() < FEW && hour.lostBytes() < BYTES.trifling();
     }
 
     /** A burst may straddle two hours, so each hour is counted with the one before. */
@@ -49,13 +89,23 @@ record UsualLosses(List<Long> objects, List<Long> bytes) {
                         .orElse(0));
     }
 
-    boolean areExceededBy(BucketActivity hour, WindowSample left) {
-        return exceeds(hour.losses(), hour.writes(), left.objects(), OBJECTS, objects)
-                || exceeds(hour.lostBytes(), hour.writtenBytes(), left.bytes(), BYTES, bytes);
+    boolean areExceededBy(BucketActivity hour, WindowSample left, boolean ofRestic) {
+        long lost = hour.losses();
+        long lostBytes = hour.lostBytes();
+        long older = left.objects() + lost - hour.writes();
+        long size = older >= FEW ? older : left.objects() + Math.max(0, lost - hour.writes());
+        long sizeBytes = Math.clamp(left.bytes() + lostBytes - hour.writtenBytes(), 0, olderBytes);
+        // The files of a young bucket may all have come and gone within the hour.
+        boolean isMost = lost >= FEW
+                && ((lost > MOST * (older >= FEW ? older : left.objects() + lost)
+                                && lostBytes >= (1 - MOST) * Math.max(sizeBytes, older >= FEW ? 0 : left.bytes()))
+                        || lostBytes > MOST * olderBytes);
+        return (isMost && lost > FACTOR * objects.getLast())
+                || exceeds(lost, size, ofRestic ? OBJECTS_OF_RESTIC : OBJECTS, objects)
+                || exceeds(lostBytes, sizeBytes, BYTES, bytes);
     }
 
-    private static boolean exceeds(long lost, long written, long left, Bounds bounds, List<Long> peaks) {
-        long size = left + Math.max(0, lost - written);
+    private static boolean exceeds(long lost, long size, Bounds bounds, List<Long> peaks) {
         // One attack must not make the next one usual.
         long usual = lost > MOST * size ? peaks.getLast() : peaks.getFirst();
         return lost >= bounds.trifling() && (lost >= SHARE * size || lost >= bounds.vast()) && lost > FACTOR * usual;

@@ -8,15 +8,21 @@ import io.coffer.common.job.Step;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.ResolvedReply;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.usage.WindowSample;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.KnownTarget;
+import io.coffer.gateway.store.object.ObjectLookup;
 import io.coffer.gateway.store.object.RecoveryWindows;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -100,6 +106,7 @@ public final class WindowWatch implements Step {
                     .filter(this::hasNewLosses)
                     .sorted(Comparator.comparingLong(WindowSample::lossMinute))
                     .forEach(due::addFirst);
+            incidents.forgetErased(present);
             incidents.setShortenings(windows.shortenings());
         }
         List<Incident> known = due.isEmpty() ? List.of() : incidents.all();
@@ -134,34 +141,76 @@ public final class WindowWatch implements Step {
         long from = last == null
                 ? sample.lossMinute() - UsualLosses.HOUR
                 : Math.max(last.lossMinute(), sample.lossMinute() - CATCH_UP);
-        NavigableMap<Long, List<BucketActivity>> minutes =
-                losses(bucket, from - UsualLosses.HOUR, sample.lossMinute() + 1, 1).stream()
-                        .filter(minute -> minute.lastLossMicros() > acknowledged)
-                        .collect(Collectors.groupingBy(BucketActivity::minute, TreeMap::new, Collectors.toList()));
-        for (long minute : minutes.tailMap(from, true).descendingKeySet()) {
-            List<BucketActivity> hour = minutes.subMap(minute - UsualLosses.HOUR, false, minute, true).values().stream()
-                    .flatMap(List::stream)
+        List<BucketActivity> activity = windows.activity(bucket, from - UsualLosses.HOUR, sample.lossMinute() + 1, 1);
+        NavigableMap<Long, List<BucketActivity>> minutes = activity.stream()
+                .filter(minute -> minute.losses() > 0 && minute.lastLossMicros() > acknowledged)
+                .collect(Collectors.groupingBy(BucketActivity::minute, TreeMap::new, Collectors.toList()));
+        NavigableMap<Long, List<BucketActivity>> recent = minutes.tailMap(from, true);
+        if (recent.isEmpty()) {
+            return;
+        }
+        BucketDocumentReply stored =
+                KnownTarget.isTarget(bucket) ? buckets.stored(bucket, DocumentKind.BACKUP_TARGET) : null;
+        KnownTarget target = stored == null ? null : KnownTarget.decode(stored.content());
+        long beforeMicros = Math.max(
+                acknowledged, BucketActivity.sum(recent.firstEntry().getValue()).firstLossMicros() - 1);
+        if (target != null && target.program().equals(KnownTarget.RESTIC) && hasLostConfig(bucket, beforeMicros)) {
+            raise(bucket, recent.lastKey() + 1, true);
+            return;
+        }
+        for (long minute : recent.descendingKeySet()) {
+            List<BucketActivity> hour = activity.stream()
+                    .filter(one -> one.minute() > minute - UsualLosses.HOUR && one.minute() <= minute)
+                    .filter(one -> one.losses() == 0 || one.lastLossMicros() > acknowledged)
                     .toList();
             BucketActivity sum = BucketActivity.sum(hour);
-            if (hour.stream().anyMatch(one -> one.actor().equals(BucketActivity.FORCED_DELETION))
-                    || (UsualLosses.NONE.areExceededBy(sum, sample)
-                            && usual(bucket, minute).areExceededBy(sum, sample))) {
-                raise(bucket, minute + 1);
+            boolean ofRestic = target != null && target.checksNames();
+            if (hour.stream().anyMatch(one -> isAlwaysUnusual(one, target != null))
+                    || (!UsualLosses.areTrifling(sum)
+                            && usual(bucket, minute, sample).areExceededBy(sum, sample, ofRestic))) {
+                raise(bucket, minute + 1, false);
                 return;
             }
         }
     }
 
-    private UsualLosses usual(Bucket bucket, long minute) throws RefusedException, RequestException {
+    /** The newest backups may be a small part of a target. */
+    private static boolean isAlwaysUnusual(BucketActivity one, boolean inTarget) {
+        return one.losses() > 0
+                && (one.actor().equals(BucketActivity.FORCED_DELETION)
+                        || (inTarget && one.actor().equals(BucketActivity.ROLLBACK)));
+    }
+
+    /** Whether the file without which no backup of restic can be read is gone or replaced since a moment. */
+    private boolean hasLostConfig(Bucket bucket, long micros) throws RefusedException, RequestException {
+        if (!bucket.isLive() || bucket.state() != Bucket.State.ACTIVE) {
+            return false;
+        }
+        ObjectLookup lookup = new ObjectLookup(metadata);
+        Bucket past = bucket.at(Math.max(micros, windows.history(bucket).earliestMicros()));
+        ObjectVersion then = lookup.find(past, KnownTarget.RESTIC_CONFIG, VersionSelector.LATEST);
+        ObjectVersion now = lookup.find(bucket, KnownTarget.RESTIC_CONFIG, VersionSelector.LATEST);
+        return then != null && (now == null || !now.etag().equals(then.etag()));
+    }
+
+    private UsualLosses usual(Bucket bucket, long minute, WindowSample sample)
+            throws RefusedException, RequestException {
         Learned known = learned.get(bucket.id());
         if (known == null || known.hour() != minute / UsualLosses.HOUR) {
+            long end = TimeUnit.MILLISECONDS.toMinutes(clock.millis()) + 1;
             known = new Learned(
                     minute / UsualLosses.HOUR,
-                    UsualLosses.of(losses(
-                            bucket,
-                            minute - BucketActivity.LEAST_KEPT.toMinutes(),
-                            minute - UsualLosses.RECENT,
-                            UsualLosses.HOUR)));
+                    UsualLosses.of(
+                            windows.activity(
+                                    bucket,
+                                    minute - BucketActivity.LEAST_KEPT.toMinutes(),
+                                    minute
+                                            + Math.ceilDiv(Math.max(1, end - minute), UsualLosses.HOUR)
+                                                    * UsualLosses.HOUR,
+                                    UsualLosses.HOUR),
+                            minute,
+                            TimeUnit.MILLISECONDS.toMinutes(bucket.window().lengthMillis()),
+                            sample));
             learned.put(bucket.id(), known);
         }
         return known.usual();
@@ -170,11 +219,11 @@ public final class WindowWatch implements Step {
     private List<BucketActivity> losses(Bucket bucket, long from, long to, long step)
             throws RefusedException, RequestException {
         return windows.activity(bucket, from, to, step).stream()
-                .filter(one -> one.losses() > 0 && !one.actor().equals(BucketActivity.ROLLBACK))
+                .filter(one -> one.losses() > 0)
                 .toList();
     }
 
-    private void raise(Bucket bucket, long endMinute) throws RefusedException, RequestException {
+    private void raise(Bucket bucket, long endMinute, boolean ofConfig) throws RefusedException, RequestException {
         List<BucketActivity> byActor =
                 LossOnset.trace(losses(bucket, endMinute - LossOnset.SPAN, endMinute, LossOnset.STEP), endMinute);
         if (byActor.isEmpty()) {
@@ -192,7 +241,12 @@ public final class WindowWatch implements Step {
         incidents.add(
                 bucket.id(),
                 new Incident.Losses(
-                        sum.firstLossMicros() - 1, sum.lastLossMicros(), sum.losses(), sum.lostBytes(), actors));
+                        sum.firstLossMicros() - 1,
+                        sum.lastLossMicros(),
+                        sum.losses(),
+                        sum.lostBytes(),
+                        actors,
+                        ofConfig ? KnownTarget.RESTIC_CONFIG : null));
     }
 
     private String describe(String actor) throws RefusedException, RequestException {
@@ -200,6 +254,7 @@ public final class WindowWatch implements Step {
             case "" -> "replication or other senders";
             case "anonymous" -> "anonymous requests";
             case BucketActivity.LIFECYCLE -> "a lifecycle rule";
+            case BucketActivity.ROLLBACK -> "a rollback";
             case BucketActivity.FORCED_DELETION -> "the forced deletion of the bucket";
             default ->
                 actor.startsWith("arn:")

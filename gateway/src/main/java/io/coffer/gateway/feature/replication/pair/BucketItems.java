@@ -149,7 +149,10 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
         if (!parts.metadata().hasReached(KnownVersions.RELEASE_0_4)) {
             return "its recovery window needs 'coffer admin upgrade finish' at the receiving site";
         }
-        if (millis > Math.max(parts.longestWindow().toMillis(), bucket.window().lengthMillis())) {
+        if (millis
+                > Math.max(
+                        parts.locks().settings().longestWindow().toMillis(),
+                        bucket.window().lengthMillis())) {
             return "its recovery window is too long; raise locks.longest-window at the receiving site, or shorten the window";
         }
         new RecoveryWindows(parts.metadata(), parts.buckets()).change(new WindowCommand.SetWindow(bucket.id(), millis));
@@ -258,6 +261,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     }
 
     private Bucket create(String id, ItemFields wanted) throws PairException, RequestException {
+        parts.locks().require(null, lock(wanted));
         BucketSettings settings = BucketSettings.of(Versioning.ENABLED).with(new BucketSetting.Locks(lock(wanted)));
         for (BucketSetting setting : settings(wanted).values()) {
             settings = settings.with(setting);
@@ -312,6 +316,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
         }
         if (!lock.equals(had)) {
             keepVersions(bucket, false);
+            parts.locks().require(bucket, lock);
             parts.buckets().set(bucket, new BucketSetting.Locks(lock));
         }
     }

@@ -32,6 +32,7 @@ import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.LockBounds;
 import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
@@ -100,7 +101,7 @@ public final class Pairs implements Measured {
             ObjectFlow objects,
             Safeguards safeguards,
             Devices devices,
-            Duration longestWindow,
+            LockBounds locks,
             InstantSource clock,
             SecureRandom secrets) {}
 

@@ -41,9 +41,11 @@ import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.LockBounds;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.gateway.store.remote.Remotes;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import io.coffer.metaserver.memory.MetadataCall;
 import java.nio.ByteBuffer;
@@ -110,7 +112,7 @@ final class PairSite implements AutoCloseable, ObjectFlow {
                 new SecureRandom());
         safeguards = new Safeguards(
                 new Safeguards.Parts(metadata, sealer.sealer(), AuditLog.NONE, "", clock, new SecureRandom()));
-        devices = new Devices(metadata, sealer.sealer(), clock, new SecureRandom());
+        devices = new Devices(metadata, sealer.sealer(), (_, _) -> {}, clock, new SecureRandom());
         pairs = new Pairs(new Pairs.Parts(
                 metadata,
                 buckets,
@@ -123,7 +125,7 @@ final class PairSite implements AutoCloseable, ObjectFlow {
                 this,
                 safeguards,
                 devices,
-                Duration.ofDays(90),
+                new LockBounds(metadata, null, new LockSettings()),
                 clock,
                 new SecureRandom()));
     }

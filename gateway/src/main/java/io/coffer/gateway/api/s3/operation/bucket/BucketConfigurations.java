@@ -21,6 +21,7 @@ import io.coffer.gateway.feature.event.Notifications;
 import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.LockBounds;
 import io.coffer.gateway.store.tier.ClassCatalog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,6 +63,7 @@ public final class BucketConfigurations {
     public record Parts(
             BucketDocuments documents,
             BucketService changes,
+            LockBounds locks,
             AccessLists lists,
             ObjectEncryption encryption,
             ClassCatalog classes,
@@ -151,7 +153,7 @@ public final class BucketConfigurations {
                         Documents::readRequired,
                         MAX_NOTIFICATION_BYTES)
                 .but("ARNs name [event targets](../use/events.md), rules may overlap, and there is no EventBridge");
-        entry("object-lock", new ObjectLockCodec(changes, parts.acts()))
+        entry("object-lock", new ObjectLockCodec(changes, parts.locks(), parts.acts()))
                 .get(
                         "GetObjectLockConfiguration",
                         "s3:GetBucketObjectLockConfiguration",

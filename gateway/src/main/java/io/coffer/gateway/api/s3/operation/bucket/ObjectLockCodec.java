@@ -12,11 +12,13 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.xml.ObjectLockConfiguration;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.LockBounds;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Object Lock, which cannot be switched off again, and the default retention. A configuration is in effect by the time it is reported. */
-record ObjectLockCodec(BucketService changes, S3Acts acts) implements ConfigurationCodec<ObjectLock> {
+record ObjectLockCodec(BucketService changes, LockBounds bounds, S3Acts acts)
+        implements ConfigurationCodec<ObjectLock> {
     @Override
     public ObjectLock parse(ByteBuffer document, Request request) throws RequestException {
         return ObjectLockConfiguration.parse(document).lock();
@@ -38,6 +40,7 @@ record ObjectLockCodec(BucketService changes, S3Acts acts) implements Configurat
             changes.settle(bucket);
             return;
         }
+        bounds.require(bucket, asked);
         acts.run("PutObjectLockConfiguration", request, check -> {
             if (asked.isWeakerThan(before)) {
                 check.protect(Act.WEAKEN_DEFAULT_RETENTION, bucket);

@@ -47,6 +47,9 @@ public final class RestoreObject implements Operation {
         RestoreRequest wish = RestoreRequest.parse(Documents.readRequired(request));
         Bucket bucket = buckets.of(request);
         ObjectVersion version = objects.head(bucket, request.key(), asked, new PermittedVersion(request));
+        if (objects.lookup().restores().of(bucket, version).isEmpty()) {
+            objects.requireRoomToRestore(bucket, version);
+        }
         boolean wasRestored = objects.lookup().restores().begin(bucket, version, wish.days(), wish.retrieval());
         Headers.Builder response = new Headers.Builder();
         ObjectHead.versionId(bucket, version, response);

@@ -1,0 +1,66 @@
+import { Button, Group, Text } from "@mantine/core";
+import { Link } from "react-router";
+import { admin, answer, type Schema, useAdmin } from "../api/admin";
+import { recoveryAddress } from "../buckets/useBuckets";
+import { Acknowledge } from "../recovery/Acknowledge";
+import { about } from "../recovery/queries";
+import { RestoreDialog } from "../recovery/RestoreDialog";
+import { useSession } from "../session/useSession";
+import { shell } from "../ui/Command";
+import { FormDialog, useDialog } from "../ui/Dialog";
+import { showDone } from "../ui/notices";
+import { partsOf } from "./attack";
+import { t } from "./texts";
+
+/** The buttons that answer unusual losses, in the order in which they are needed. */
+export default function LossButtons({ of: cause }: { of: Schema["ListedCause"] }) {
+  const [dialog, open] = useDialog();
+  const { may } = useSession();
+  const { bucket, at } = partsOf(cause);
+  const losses = useAdmin(
+    "get",
+    "/v1/buckets/{bucket}/timeline",
+    { params: { ...about(bucket ?? "").params, query: { from: "1min" } } },
+    { enabled: !!bucket },
+  ).data?.unusualLosses.find(({ before }) => at && Date.parse(before) === Date.parse(at));
+  if (!bucket || !at) return null;
+  const keys = losses?.actors.flatMap((actor) => /^the access key (\S+) \((?!deleted\))/.exec(actor)?.[1] ?? []) ?? [];
+  const disable = (accessKey: string) => (close: () => void) => (
+    <FormDialog
+      title={t.disableKey(accessKey)}
+      submit={t.disable}
+      command={shell("coffer admin key disable", accessKey)}
+      onSubmit={async () => {
+        await answer(admin.POST("/v1/keys/{accessKey}/disable", { params: { path: { accessKey } } }));
+        showDone(t.keyDisabled);
+      }}
+      onClose={close}
+    >
+      <Text>{t.disableText}</Text>
+    </FormDialog>
+  );
+  return (
+    <Group gap="xs" mt="xs">
+      {may("DisableAccessKey") &&
+        keys.map((key) => (
+          <Button key={key} size="xs" color="red" onClick={() => open(disable(key))}>
+            {t.disableKey(key)}
+          </Button>
+        ))}
+      <Button component={Link} to={recoveryAddress(bucket, at)} variant="default" size="xs">
+        {t.lookBefore}
+      </Button>
+      {may("StartRollback") && (
+        <Button
+          variant="default"
+          size="xs"
+          onClick={() => open((close) => <RestoreDialog bucket={bucket} order={{ to: at }} onClose={close} />)}
+        >
+          {t.rollBack}
+        </Button>
+      )}
+      <Acknowledge bucket={bucket} />
+      {dialog}
+    </Group>
+  );
+}

@@ -1,0 +1,180 @@
+package io.coffer.gateway.api.admin.setup;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.gateway.api.admin.identity.KeyPurpose;
+import io.coffer.gateway.api.admin.language.Language;
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.NamedBuckets;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.health.fitness.TargetFitness;
+import io.coffer.gateway.store.metadata.Pages;
+import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.object.KnownTarget;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The routes that show and change the backup targets that the store remembers. Thread-safe. */
+public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTargets targets) {
+    static final Field LONGEST_LOCK = Field.name(
+            "longestLock",
+            "The longest lock that a request can set, such as 400d, or off. With a length, holds are refused.");
+
+    private static final Access CHANGING = Access.FULL.orOwn("admin:SetRecoveryWindow");
+
+    record ListedTarget(
+            String bucket,
+            String program,
+            @Meaning("0 without a window.") long windowSeconds,
+
+            @Meaning("The bucket's own quota; null without one.") @Nullable
+            Long quotaBytes,
+
+            @Meaning("0 without a bound.") long longestLockSeconds,
+
+            @Meaning("The whole days since the last upload; null if there was none in 70 days.") @Nullable
+            Integer daysSinceUpload,
+
+            @Meaning("A sentence for each reason why it is not fit.")
+            List<String> faults) {
+        static ListedTarget of(TargetFitness.State state, Language language) {
+            return new ListedTarget(
+                    state.bucket().qualifiedName(),
+                    state.target().program(),
+                    TimeUnit.MILLISECONDS.toSeconds(state.bucket().window().lengthMillis()),
+                    state.quota() == 0 ? null : state.quota(),
+                    TimeUnit.MILLISECONDS.toSeconds(state.target().longestLockMillis()),
+                    state.uploads().daysAgo().stream().findFirst().orElse(null),
+                    state.faults().stream()
+                            .map(fault -> language.sentences(fault.problem()))
+                            .toList());
+        }
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.route(
+                                "ListBackupTargets",
+                                "GET backup-targets",
+                                Access.READ_ONLY,
+                                "Lists the backup targets with their states. A page may be empty before the last.")
+                        .paged()
+                        .lists(ListedTarget.class, this::list),
+                Route.route(
+                                "AcceptBackupTarget",
+                                "PUT backup-targets/{bucket}",
+                                CHANGING,
+                                "Remembers a bucket as a backup target with its present protection, and makes no key.")
+                        .body(
+                                Field.name(
+                                        "program",
+                                        "One of " + KeyPurpose.names(KeyPurpose.PROGRAMS)
+                                                + ". Default: the known one."),
+                                LONGEST_LOCK)
+                        .answers(ListedTarget.class, this::accept),
+                Route.route(
+                                "ForgetBackupTarget",
+                                "DELETE backup-targets/{bucket}",
+                                CHANGING,
+                                "Makes a backup target an ordinary bucket, which keeps its window, its quota and its keys.")
+                        .does(this::forget),
+                Route.route(
+                                "BoundBackupTargets",
+                                "POST backup-target-bounds",
+                                Access.FULL,
+                                "Remembers the buckets of all backup keys as targets, and gives all present and future targets a quota and a longest lock.")
+                        .does(this::bound));
+    }
+
+    private Page<ListedTarget> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        BucketsReply page = parts.buckets().list(null, "", request.parameter("after"), "", request.limit());
+        return Page.of(
+                targets.survey().examine(page.buckets()).stream()
+                        .map(state -> ListedTarget.of(state, request.language()))
+                        .toList(),
+                page.truncated() ? page.buckets().getLast().qualifiedName() : "");
+    }
+
+    private ListedTarget accept(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Bucket bucket = new NamedBuckets(parts, reach).allowed(request);
+        KnownTarget before = targets.survey().fitness().find(bucket);
+        String program = before != null && !request.has("program")
+                ? before.program()
+                : KeyPurpose.read(request, "program", KeyPurpose.PROGRAMS).text();
+        Duration usual = targets.areBounded() ? KnownTargets.USUAL_LONGEST_LOCK : Duration.ZERO;
+        Duration longest = KnownTargets.longestLock(
+                request, before == null ? usual : Duration.ofMillis(before.longestLockMillis()));
+        boolean checksNames = before != null && before.checksNames() && program.equals(before.program());
+        Bucket stored =
+                targets.replace(request, bucket, before, targets.describe(bucket, program, longest, checksNames));
+        if (before == null && !usual.isZero()) {
+            targets.giveQuota(request, stored);
+        }
+        return targets
+                .survey()
+                .examine(parts.buckets().find(bucket.id()).stream().toList())
+                .stream()
+                .map(state -> ListedTarget.of(state, request.language()))
+                .findFirst()
+                .orElseThrow(() -> new RequestException(RequestError.CONCURRENT_MODIFICATION));
+    }
+
+    private void forget(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Bucket bucket = new NamedBuckets(parts, reach).allowed(request);
+        KnownTarget before = targets.survey().fitness().find(bucket);
+        if (before == null) {
+            throw new AdminException(404, "NoSuchBackupTarget", "the bucket is not known as a backup target");
+        }
+        targets.replace(request, bucket, before, null);
+    }
+
+    private void bound(AdminRequest request) throws RefusedException, RequestException {
+        parts.metadata().requireVersion(KnownVersions.RELEASE_0_5, "The bounds of backup targets");
+        targets.boundNewOnes();
+        String after = "";
+        do {
+            var keys = parts.identities().keys().list(null, null, after, AdminRequest.MAX_LIMIT);
+            for (Map.Entry<Bucket, KeyPurpose> one :
+                    targets.unknownAmong(keys.items()).entrySet()) {
+                Bucket bucket = one.getKey();
+                targets.replace(
+                        request,
+                        bucket,
+                        null,
+                        targets.describe(bucket, one.getValue().text(), Duration.ZERO, false));
+            }
+            after = keys.next();
+        } while (!after.isEmpty());
+        Pages.forEach(parts.buckets().pages(null), bucket -> bound(request, bucket));
+    }
+
+    private void bound(AdminRequest request, Bucket bucket) throws RequestException {
+        try {
+            KnownTarget known = bucket.state() == Bucket.State.ACTIVE
+                    ? targets.survey().fitness().find(bucket)
+                    : null;
+            if (known != null) {
+                targets.giveQuota(request, bucket);
+            }
+            if (known != null && known.longestLockMillis() == 0) {
+                targets.replace(request, bucket, known, known.withLongestLock(KnownTargets.USUAL_LONGEST_LOCK));
+            }
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+}

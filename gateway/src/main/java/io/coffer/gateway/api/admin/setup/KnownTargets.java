@@ -1,0 +1,177 @@
+package io.coffer.gateway.api.admin.setup;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.quota.QuotaHolder;
+import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.access.identity.AccessKeys;
+import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.api.admin.identity.KeyPurpose;
+import io.coffer.gateway.api.admin.identity.ProgramKey;
+import io.coffer.gateway.api.admin.quota.QuotaRoutes;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Scope;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.health.fitness.TargetSurvey;
+import io.coffer.gateway.feature.quota.Quotas;
+import io.coffer.gateway.store.object.KnownTarget;
+import io.coffer.gateway.store.placement.UsableSpace;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Stores the records of backup targets, and gives them their default bounds. The caller has authorised the sender. Thread-safe; blocks. */
+public record KnownTargets(AdminParts parts, TargetSurvey survey, Quotas quotas) {
+    /** A yearly backup, with the month by which Veeam lengthens its locks. */
+    static final Duration USUAL_LONGEST_LOCK = Duration.ofDays(400);
+
+    private static final int QUOTA_PERCENT = 80;
+    private static final long LEAST_QUOTA = 1L << 20;
+
+    /** The quota while no disk has reported its size. */
+    private static final long BLIND_QUOTA = 1L << 40;
+
+    /** The bits of a default quota that are kept, so that it is a round number. */
+    private static final int QUOTA_BITS = 4;
+
+    /** Whether the cluster's version can store the records. */
+    public boolean areOffered() throws RequestException {
+        return parts.metadata().hasReached(KnownVersions.RELEASE_0_5);
+    }
+
+    /** Whether new targets get bounds by default, as in every store that release 0.5.0 or a later one has founded. */
+    public boolean areBounded() throws RequestException {
+        return areOffered() && mark().read().revision() != 0;
+    }
+
+    void boundNewOnes() throws RefusedException, RequestException {
+        mark().update(_ -> "true");
+    }
+
+    private NamedValue<String, RequestException> mark() {
+        return NamedValue.ofText(parts.metadata(), ValueNames.BOUNDED_TARGETS);
+    }
+
+    /** Reads the member {@code longestLock}; zero stands for no bound. */
+    static Duration longestLock(AdminRequest request, Duration otherwise) throws AdminException {
+        if (!request.has("longestLock")) {
+            return otherwise;
+        }
+        String text = request.required("longestLock");
+        if (text.equalsIgnoreCase("off")) {
+            return Duration.ZERO;
+        }
+        Duration longest = Times.duration("longestLock", text, otherwise);
+        if (longest.isZero() || longest.toNanosPart() != 0) {
+            throw AdminException.invalid("'longestLock' must be one or more whole seconds, or off");
+        }
+        return longest;
+    }
+
+    /** The record of a bucket in its present state. */
+    KnownTarget describe(Bucket bucket, String program, Duration longestLock, boolean checksNames)
+            throws RequestException {
+        return new KnownTarget(
+                program, parts.clock().millis(), survey.fitness().losses(bucket), longestLock.toMillis(), checksNames);
+    }
+
+    /**
+     * Stores a record, or removes it with null. Giving up a protection is a protected act.
+     *
+     * @param before the record on which the change is based. ConcurrentModification if another one is stored
+     */
+    Bucket replace(AdminRequest request, Bucket bucket, @Nullable KnownTarget before, @Nullable KnownTarget after)
+            throws RequestException {
+        parts.metadata().requireVersion(KnownVersions.RELEASE_0_5, "The records of backup targets");
+        if (before != null && (after == null || after.isWeakerThan(before))) {
+            request.check().protect(Act.CHANGE_BACKUP_TARGET, bucket, after == null ? -1 : after.losses());
+        }
+        return parts.buckets().change(bucket, DocumentKind.BACKUP_TARGET, stored -> {
+            if (!Objects.equals(before, stored == null ? null : KnownTarget.decode(stored))) {
+                throw new RequestException(RequestError.CONCURRENT_MODIFICATION);
+            }
+            return after == null ? null : after.encode();
+        });
+    }
+
+    /** Gives a bucket without a quota most of the free space. Returns whether it has done so. */
+    boolean giveQuota(AdminRequest request, Bucket bucket) throws RefusedException, RequestException {
+        QuotaHolder holder = new QuotaHolder.OfBucket(bucket.id());
+        if (!quotas.limits(holder).isUnlimited()) {
+            return false;
+        }
+        UsableSpace space = UsableSpace.of(
+                parts.protections().currentMap(), parts.protections().nameOf(bucket));
+        long free = parts.metadata().allowances().uses(bucket).stream()
+                .mapToLong(use -> use.left().bytes())
+                .reduce(space.total() == 0 ? BLIND_QUOTA : space.free(), Math::min);
+        long room = Math.max(LEAST_QUOTA, free / 100 * QUOTA_PERCENT);
+        // A customer learns no more of the free space than from the files for Veeam.
+        long step = Long.highestOneBit(room) >> (request.scope() == Scope.CLUSTER ? QUOTA_BITS : 0);
+        long bytes = room / step * step
+                + parts.buckets().usage(bucket).stream()
+                        .mapToLong(UsageReply::bytesWithKept)
+                        .sum();
+        request.note("quotaBytes", Long.toString(bytes));
+        quotas.change(
+                holder,
+                old -> old.isUnlimited()
+                        ? new QuotaLimits(
+                                new Quantity(bytes, QuotaLimits.UNLIMITED, QuotaLimits.UNSTATED),
+                                QuotaLimits.UNLIMITED,
+                                0,
+                                QuotaRoutes.authority(request))
+                        : old);
+        return true;
+    }
+
+    /** The buckets of the enabled backup keys on a page that are not known as targets, with their programs. A key counts only for the buckets of its own account. */
+    public Map<Bucket, KeyPurpose> unknownAmong(List<AccessKeys.Listed> keys)
+            throws RefusedException, RequestException {
+        Map<Bucket, KeyPurpose> found = new LinkedHashMap<>();
+        for (AccessKeys.Listed listed : keys) {
+            ProgramKey key =
+                    listed.key().enabled() ? ProgramKey.of(listed.key()).orElse(null) : null;
+            if (key == null) {
+                continue;
+            }
+            Account account = parts.metadata()
+                    .query(new AccountQuery.GetAccount(listed.key().account()))
+                    .account();
+            for (String name : key.buckets()) {
+                find(account, name)
+                        .filter(bucket -> !KnownTarget.isTarget(bucket))
+                        .ifPresent(bucket -> found.putIfAbsent(bucket, key.program()));
+            }
+        }
+        return found;
+    }
+
+    Optional<Bucket> find(Account account, String name) throws RequestException {
+        try {
+            return Optional.of(parts.metadata().bucket(name, account.tenant()))
+                    .filter(bucket -> bucket.owner().equals(account.id()));
+        } catch (RequestException e) {
+            if (e.error() != RequestError.NO_SUCH_BUCKET) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+}

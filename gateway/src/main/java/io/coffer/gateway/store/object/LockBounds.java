@@ -1,0 +1,87 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.HoldDuration;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.VersionChange;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.unit.Durations;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.tier.LockSettings;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Refuses a new lock that binds space for longer than the hosts or a backup target allow. The error is InvalidRequest. Thread-safe. */
+public record LockBounds(MetadataService metadata, BucketDocuments documents, LockSettings settings) {
+    /** A client's clock may be as far ahead as its signature. */
+    private static final Duration SKEW = Duration.ofMinutes(15);
+
+    private static final int DAYS_OF_A_YEAR = 365;
+
+    void require(Bucket bucket, ObjectAttributes attributes) throws RequestException {
+        VersionLock lock = attributes.lock();
+        if (lock.mode() != null || lock.hold()) {
+            EventHolds.requireStorable(metadata, attributes);
+            require(bucket, until(lock.untilMillis()), lock.hold(), lock.holdDuration());
+        }
+    }
+
+    void require(Bucket bucket, VersionChange change) throws RequestException {
+        EventHolds.requireStorable(metadata, change);
+        if (change instanceof VersionChange.LegalHold(boolean hold)) {
+            require(bucket, Duration.ZERO, hold, null);
+        } else if (change instanceof VersionChange.Retention retention) {
+            require(
+                    bucket,
+                    until(retention.untilMillis()),
+                    false,
+                    retention.eventHold() == null ? null : retention.eventHold().duration());
+        }
+    }
+
+    /** @param bucket null if it is being created */
+    public void require(@Nullable Bucket bucket, ObjectLock lock) throws RequestException {
+        ObjectLock.DefaultRetention usual = lock.defaultRetention();
+        if (usual != null) {
+            require(
+                    bucket,
+                    Duration.ofDays(usual.days() + (long) DAYS_OF_A_YEAR * usual.years()),
+                    false,
+                    usual.eventHold());
+        }
+    }
+
+    private Duration until(long millis) {
+        return Duration.ofMillis(millis - metadata.idClock().millis()).minus(SKEW);
+    }
+
+    private void require(
+            @Nullable Bucket bucket, Duration retention, boolean legalHold, @Nullable HoldDuration eventHold)
+            throws RequestException {
+        boolean holds = legalHold || eventHold != null;
+        if (holds && !settings.allowHolds()) {
+            throw refusal("A hold has no end, and the setting locks.allow-holds of the hosts forbids it.");
+        }
+        Duration ofHosts = settings.longestRetention().orElse(null);
+        Duration afterRelease = Duration.ofDays(eventHold == null ? 0 : eventHold.nominalDays());
+        if (ofHosts != null && (retention.compareTo(ofHosts) > 0 || afterRelease.compareTo(ofHosts) > 0)) {
+            throw refusal("A retention can last at most " + Durations.print(ofHosts)
+                    + ", which is the setting locks.longest-retention of the hosts.");
+        }
+        KnownTarget target = bucket == null ? null : KnownTarget.of(bucket, documents);
+        Duration ofTarget = Duration.ofMillis(target == null ? 0 : target.longestLockMillis());
+        if (bucket != null && !ofTarget.isZero() && (holds || retention.compareTo(ofTarget) > 0)) {
+            throw refusal(
+                    "A lock in this backup target must end within %s. An operator can change that with 'coffer admin backup-target %s --accept --longest-lock LENGTH'."
+                            .formatted(Durations.print(ofTarget), bucket.qualifiedName()));
+        }
+    }
+
+    private static RequestException refusal(String message) {
+        return new RequestException(RequestError.INVALID_REQUEST, message);
+    }
+}
