@@ -36,6 +36,12 @@ final class ExpiryRuleTest {
     }
 
     @Test
+    void extraBackupsPushNoScheduledOneOut() {
+        assertThat(new ExpiryRule(3, 0, Duration.ofDays(1)).expired(aged(0, 0, 0, 1, 2, 3), ALL, NOW))
+                .containsExactly("3");
+    }
+
+    @Test
     void youngOnesStay() {
         assertThat(new ExpiryRule(0, 3).expired(aged(1, 2, 3, 4), ALL, NOW)).containsExactly("3", "4");
         assertThat(new ExpiryRule(1, 3).expired(aged(1, 2, 3, 4), ALL, NOW)).containsExactly("3", "4");

@@ -65,6 +65,22 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     }
 
     @Test
+    void aBareMDrawsAWarningAndAtATerminalAQuestion() {
+        answers.put("PUT /v1/buckets/b/window", "{}");
+        answers.put("GET /v1/buckets/b/window", "{}");
+        assertThat(run("bucket", "window", "b", "2min")).isZero();
+        assertThat(err.toString()).isEmpty();
+        assertThat(run("bucket", "window", "b", "2m")).isZero();
+        assertThat(err.toString()).contains("2m means minutes");
+
+        requests.clear();
+        type("n");
+        assertThat(run("backup-target", "b", "--for", "restic", "--window", "2m"))
+                .isOne();
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
     void leftKeysFailTheCommandAndTheUndoIsQuoted() {
         answers.put(
                 "GET /v1/buckets/b/rollback",

@@ -195,11 +195,10 @@ public final class Approvals {
         since.update(before -> Math.max(before, now));
     }
 
-    /** The time that must still pass on the lock clock until approvals, which are on, have been so for a span. */
-    public Duration timeUntilAge(long spanMillis) throws RequestException {
+    /** The time on the lock clock for which approvals, which are on, have been so. */
+    public Duration age() throws RequestException {
         long now = exactTime().lockMillis();
-        return Duration.ofMillis(
-                Math.max(0, since.update(start -> start == 0 ? now : start) + LockTime.atMostIn(spanMillis) - now));
+        return Duration.ofMillis(now - since.update(start -> start == 0 ? now : start));
     }
 
     /** Lets a call that has failed be repeated. */

@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -44,8 +45,11 @@ final class DevicesTest {
     private final InstantSource clock = () -> Instant.ofEpochMilli(now);
     private final MetadataService metadata = new MetadataService(group, clock, Random::new, Duration.ofSeconds(10));
     private final Sealer sealer = new Sealer(new byte[32], new SecureRandom());
-    private final Devices one = new Devices(metadata, sealer, (_, _) -> {}, clock, new SecureRandom());
-    private final Devices two = new Devices(metadata, sealer, (_, _) -> {}, clock, new SecureRandom());
+    private final List<String> paused = new CopyOnWriteArrayList<>();
+    private final Devices one =
+            new Devices(metadata, sealer, (holder, _) -> paused.add(holder), clock, new SecureRandom());
+    private final Devices two =
+            new Devices(metadata, sealer, (holder, _) -> paused.add(holder), clock, new SecureRandom());
 
     @BeforeEach
     void enrol() throws RequestException {
@@ -91,6 +95,7 @@ final class DevicesTest {
     void thePauseGrowsAndARecoveryCodeEndsIt() {
         IntStream.range(0, Device.FREE_TRIES).forEach(i -> use(i % 2 == 0 ? one : two, "000000"));
         assertThat(use(one, code(0))).isEqualTo("TooManyTries");
+        assertThat(paused).hasSize(1);
         now += Device.PAUSE.toMillis();
         assertThat(use(one, "000000")).isEqualTo(WRONG);
         now += Device.PAUSE.toMillis();

@@ -15,6 +15,7 @@ import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +69,15 @@ final class LinkPagesTest extends DeliveryFixture {
         assertThat(browse(link(FOLDER)).text())
                 .contains("invoice\ufffdfdp.exe", "<bdi>..</bdi>")
                 .doesNotContain("href=\"./.\"", "href=\"./../\"");
+    }
+
+    @Test
+    void aPageOfLongNamesEndsEarlyAndLeadsToTheRest() {
+        IntStream.range(100, 200).forEach(i -> put("a/" + i + "n".repeat(997), "x"));
+
+        assertThat(browse(link(FOLDER)).text())
+                .contains("<bdi>165n", "after=165n")
+                .doesNotContain("166n");
     }
 
     @Test

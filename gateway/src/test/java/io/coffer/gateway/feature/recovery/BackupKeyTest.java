@@ -97,7 +97,7 @@ final class BackupKeyTest extends RecoveryFixture {
                 restic.send("PUT", NAME, content),
                 inParts(content),
                 restic.send("PUT", NAME, "", "x-amz-copy-source", "laptop/source"),
-                lab.send("PUT", NAME + "?renameObject", "", "x-amz-rename-source", "laptop/source"));
+                lab.send("PUT", NAME + "?renameObject", "", "x-amz-rename-source", "/laptop/source"));
     }
 
     @Test

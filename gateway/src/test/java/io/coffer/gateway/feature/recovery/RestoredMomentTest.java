@@ -106,6 +106,8 @@ final class RestoredMomentTest extends RecoveryFixture {
         put("new", "replaced");
         passDays(5);
         complete(lab, rollback(then, ""));
+        assertThat(values(call(lab, "GET buckets/data/size"), "currentBytes", "olderBytes"))
+                .containsExactly("6", "3");
         lab.ok(
                 "PUT",
                 "/data?lifecycle",

@@ -4,6 +4,7 @@ import static io.coffer.metaserver.machine.TestGroup.BUCKET;
 import static io.coffer.metaserver.machine.TestGroup.OWNER;
 import static io.coffer.metaserver.machine.TestGroup.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.VersionId;
@@ -35,6 +36,7 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.metadata.recovery.RollbackOrder;
 import io.coffer.common.metadata.recovery.WindowCommand;
+import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.ListRevisits;
 import io.coffer.common.metadata.rewrite.Revisit;
 import io.coffer.common.metadata.tier.ClassChange;
@@ -153,6 +155,20 @@ final class ExactRollbackTest {
                 .returns(good.version(), ObjectVersion::version)
                 .returns(good.modifiedMillis(), ObjectVersion::modifiedMillis)
                 .returns(group.nowMillis(), ObjectVersion::writtenMillis);
+    }
+
+    @Test
+    void aReplicaCannotBringADateThatNoClientCouldRead() throws RefusedException {
+        windowed.set(Versioning.ENABLED);
+        ObjectVersion own = put("key", "good");
+        for (long date : List.of(-1L, Long.MAX_VALUE)) {
+            Provenance told =
+                    Provenance.of(Provenance.Source.COFFER, "").restored(new Restoration(1, date, false, false));
+            ObjectVersion given = own.with(OWNER, own.attributes(), told);
+            assertThatThrownBy(() ->
+                            group.tell(new ReplicaCommand.PutReplica(PARTITION, given, null, false, false, false)))
+                    .hasMessageContaining("date");
+        }
     }
 
     @Test

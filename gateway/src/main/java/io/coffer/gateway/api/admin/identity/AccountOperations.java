@@ -233,6 +233,7 @@ final class AccountOperations {
             if (bucket.window().isOn() && history.keptVersions() == 0 && !state.isPinnedBefore(Long.MAX_VALUE)) {
                 windows.change(new WindowCommand.PurgeWindow(
                         bucket.id(), TimeUnit.MILLISECONDS.toMicros(state.deletedMillis())));
+                windows.change(new WindowCommand.AdvanceWindow(bucket.id()));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.recovery;
 
+import io.coffer.common.metadata.LockTime;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.recovery.WindowCommand;
@@ -16,6 +17,7 @@ import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.object.RecoveryWindows;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
@@ -68,24 +70,39 @@ record PurgeRoute(RecoverableBuckets buckets, RecoveryWindows windows, Safeguard
         return new PurgedWindow(bucket.qualifiedName(), Times.moment(until));
     }
 
-    /**
-     * A thief can switch approvals on and provide the approvers, but then waits until the window has no moment from before. A longer window does not bring
-     * such moments back.
-     */
+    /** A thief can switch approvals on and provide the approvers, but then waits as long as for the end of the window that the bucket had then. */
     private void requireLastingApprovals(BucketPast past) throws AdminException, RequestException {
         String rule =
                 "a purge needs the key in the hosts' setting locks.rescue-key, or approvals that have been on for the length of the window";
         if (!safeguards.rule().approvals()) {
             throw new AdminException(409, "PurgeNotAllowed", rule + ", and they are off");
         }
-        long length = past.bucket().window().lengthMillis();
-        long span = TimeUnit.MICROSECONDS.toMillis(past.latestMicros() - past.earliestMicros());
-        if (safeguards.approvals().timeUntilAge(Math.clamp(span, 0, length)).isPositive()) {
-            Duration left = safeguards.approvals().timeUntilAge(length);
+        Duration left = timeUntilAllowed(past);
+        if (left.isPositive()) {
             throw new AdminException(
                     409,
                     "PurgeNotAllowed",
                     rule + ": try again in " + Durations.print(Duration.ofHours(left.toHours() + 1)));
+        }
+    }
+
+    private Duration timeUntilAllowed(BucketPast past) throws RequestException {
+        Duration age = safeguards.approvals().age();
+        Duration history = Duration.of(past.latestMicros() - past.history().earliestMicros(), ChronoUnit.MICROS);
+        return age.minus(history).toSeconds() > 0
+                ? Duration.ZERO
+                : Duration.ofMillis(LockTime.atMostIn(past.bucket().window().lengthMillis()))
+                        .minus(age);
+    }
+
+    /** Call it before a window grows. If a purge is allowed, the moments that have left the window stay out of it, so that the purge stays allowed. */
+    void keepAllowed(BucketPast past) throws RefusedException, RequestException {
+        long earliest = past.earliestMicros();
+        if (past.hasWindow()
+                && safeguards.rule().approvals()
+                && !past.state().isPinnedBefore(earliest)
+                && !timeUntilAllowed(past).isPositive()) {
+            windows.change(new WindowCommand.PurgeWindow(past.bucket().id(), earliest));
         }
     }
 }

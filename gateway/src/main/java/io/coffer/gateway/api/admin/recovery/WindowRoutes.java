@@ -43,6 +43,7 @@ public final class WindowRoutes {
     private final RecoveryWindows windows;
     private final ObjectService objects;
     private final Duration longest;
+    private final PurgeRoute purges;
     private final List<Route> all;
 
     record ShownWindow(
@@ -111,12 +112,8 @@ public final class WindowRoutes {
         this.windows = new RecoveryWindows(parts.metadata(), parts.buckets());
         this.objects = objects;
         this.longest = objects.locks().settings().longestWindow();
-        this.all = Stream.of(
-                        declared(this),
-                        List.of(new PurgeRoute(
-                                        buckets, windows, parts.identities().safeguards())
-                                .route()),
-                        rollbacks)
+        this.purges = new PurgeRoute(buckets, windows, parts.identities().safeguards());
+        this.all = Stream.of(declared(this), List.of(purges.route()), rollbacks)
                 .flatMap(List::stream)
                 .toList();
     }
@@ -225,13 +222,16 @@ public final class WindowRoutes {
             throw new AdminException(
                     409, "BucketDeleted", "the bucket is deleted; 'coffer admin bucket undelete' brings it back");
         }
-        WindowState.Shortening waiting = buckets.pastOf(bucket).state().shortening();
+        BucketPast past = buckets.pastOf(bucket);
+        WindowState.Shortening waiting = past.state().shortening();
         if (waiting != null && waiting.lengthMillis() == length.toMillis()) {
             return show(request, bucket, 0);
         }
         boolean shortens = length.toMillis() < bucket.window().lengthMillis();
         if (shortens) {
             request.check().protect(Act.SHORTEN_WINDOW, bucket);
+        } else if (length.toMillis() > bucket.window().lengthMillis()) {
+            purges.keepAllowed(past);
         }
         long returning = length.isZero() || bucket.window().isOn()
                 ? 0
