@@ -67,6 +67,7 @@ final class ArchitectureTest {
             "alert uses health", // It announces the alarms.
             "acme uses domain", // It orders certificates for custom domains.
             "health uses acme", // Alarms draw on other features.
+            "health uses delivery",
             "health uses domain",
             "health uses durability",
             "health uses history",
@@ -261,6 +262,7 @@ final class ArchitectureTest {
                         "Author",
                         "StoredInventories",
                         "Incidents",
+                        "KnownTarget",
                         "EventRules",
                         "SetAsideEvent",
                         "Remotes",

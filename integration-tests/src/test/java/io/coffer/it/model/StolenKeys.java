@@ -118,6 +118,8 @@ final class StolenKeys {
                     () -> attempt("PUT", anyFile(), "", "x-amz-copy-source", anyFile()),
                     () -> attempt("PUT", anyFile() + "?renameObject", "", "x-amz-rename-source", anyFile()),
                     () -> attempt("PUT", anyFile() + "?append&position=0", "a ransom note"),
+                    () -> attempt(
+                            "PUT", own + random.nextInt() + "?renameObject", "", "x-amz-rename-source", anyFile()),
                     this::spoilInParts,
                     this::lockForGood,
                     () -> attempt("PUT", route + "/window", "{\"length\":\"off\"}"),

@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin;
 
 import io.coffer.common.unit.DataSize;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ final class BackupTargetCommand extends Noun {
     @Option(
             names = "--for",
             paramLabel = "PROGRAM",
-            description = "restic, veeam, proxmox or rclone. A new target needs it.")
+            description = "restic, veeam, proxmox or rclone. Only --accept and --forget do without it.")
     private String program = "";
 
     @Option(
@@ -100,7 +101,7 @@ final class BackupTargetCommand extends Noun {
                 .asLong(quota == null ? 0 : DataSize.parse(quota).bytes());
         JsonNode lock = target.path("longestLockSeconds");
         return (bytes == 0 ? "" : " Quota: " + DataSize.ofBytes(bytes).shortest() + '.')
-                + (lock.asLong(0) == 0 ? "" : " Longest lock: " + WindowCommand.span(lock) + '.');
+                + (lock.isMissingNode() ? "" : " Longest lock: " + WindowCommand.span(lock) + '.');
     }
 
     private int change() throws AdminFailure {
@@ -111,10 +112,23 @@ final class BackupTargetCommand extends Noun {
             throw misuse("--forget stands alone");
         }
         if (forget) {
-            return tell("DELETE", "backup-targets", bucket);
+            tell("DELETE", "backup-targets", bucket);
+            if (!admin.printsJson()) {
+                admin.print(bucket
+                        + " is an ordinary bucket now, without a longest lock. Its window, quota and keys stay.");
+            }
+            return 0;
         }
         Map<String, Object> wanted = given("program", program);
         Optional.ofNullable(longestLock).ifPresent(value -> wanted.put("longestLock", value));
-        return send("PUT", wanted, "backup-targets", bucket);
+        try (AdminClient client = admin.client()) {
+            JsonNode target = client.sendWith("PUT", Map.of(), wanted, "backup-targets", bucket);
+            if (admin.printsJson()) {
+                admin.print(target);
+            } else {
+                HardenCommand.showTargets(admin, List.of(target));
+            }
+        }
+        return 0;
     }
 }

@@ -53,13 +53,13 @@ final class HardenCommand extends Noun {
         } else {
             checks.forEach(one -> admin.print(describe(one)));
             if (checks.valueStream().anyMatch(one -> one.path("id").asString("").equals("backup-targets"))) {
-                showTargets(client.list(Map.of(), "backup-targets"));
+                showTargets(admin, client.list(Map.of(), "backup-targets"));
             }
         }
         return checks.valueStream().anyMatch(one -> is(one, "MISSING"));
     }
 
-    private void showTargets(JsonNode targets) {
+    static void showTargets(AdminCommand admin, Iterable<JsonNode> targets) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         for (JsonNode target : targets) {
             ObjectNode row = rows.addObject();
@@ -77,7 +77,7 @@ final class HardenCommand extends Noun {
                                             .collect(Collectors.joining(" ")));
         }
         if (!rows.isEmpty()) {
-            admin.print("\nBackup targets:");
+            admin.print("");
             admin.print(
                     rows,
                     List.of("bucket", "program", "window", "quotaBytes", "longestLock", "daysSinceUpload", "state"));

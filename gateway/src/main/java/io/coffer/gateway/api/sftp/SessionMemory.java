@@ -89,10 +89,11 @@ final class SessionMemory {
         try {
             while (difference > 0 && turns.size() < neededTurns()) {
                 Turns.Turn turn = pools.uploads().enterHolding(party, turns.size());
-                if (turn == null) {
+                Lease whole = turn == null ? null : withHeap(turn);
+                if (whole == null) {
                     return false;
                 }
-                turns.add(withHeap(turn));
+                turns.add(whole);
             }
         } catch (RequestException e) {
             throw tooManyUploads();
@@ -101,8 +102,8 @@ final class SessionMemory {
         return true;
     }
 
-    /** Waits until the other pools leave room for the bytes of a turn. */
-    private Lease withHeap(Turns.Turn turn) throws FileException {
+    /** Waits until the other pools leave room for the bytes of a turn. A session that has turns gets null instead, because others may wait for it. */
+    private @Nullable Lease withHeap(Turns.Turn turn) throws FileException {
         try {
             for (int attempt = 0; attempt < HEAP_ATTEMPTS; attempt++) {
                 Lease heap = SharedBytes.HEAP.tryHold(party, TURN_BYTES);
@@ -111,6 +112,10 @@ final class SessionMemory {
                         heap.close();
                         turn.close();
                     };
+                }
+                if (!turns.isEmpty()) {
+                    turn.close();
+                    return null;
                 }
                 Thread.sleep(HEAP_PAUSE);
             }

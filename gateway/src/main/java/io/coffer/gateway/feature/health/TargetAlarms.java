@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.health;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.feature.health.fitness.TargetFault;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
+import io.coffer.gateway.feature.health.window.FairOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,9 +19,12 @@ final class TargetAlarms {
     private TargetAlarms() {}
 
     static List<Alarm> of(List<TargetFitness.State> unfit) {
-        List<TargetFitness.State> gravestFirst = unfit.stream()
-                .sorted(Comparator.comparing(state -> state.faults().getFirst().kind()))
-                .toList();
+        List<TargetFitness.State> gravestFirst = FairOrder.of(
+                unfit.stream()
+                        .sorted(Comparator.comparing(
+                                state -> state.faults().getFirst().kind()))
+                        .toList(),
+                TargetFitness.State::customer);
         List<Alarm> alarms = new ArrayList<>();
         for (TargetFitness.State state : gravestFirst.subList(0, Math.min(MAX_NAMED, unfit.size()))) {
             for (TargetFault fault : state.faults()) {

@@ -134,9 +134,7 @@ final class BodyIngest {
 
     /** The object may exist with another storage class than the request has. */
     Target admitAppend(NewObject object, Addition bytes) throws RequestException {
-        if (names.applyTo(object.bucket(), object.key())) {
-            throw HashedNames.refusal("appended to");
-        }
+        names.refuseChange(object.bucket(), object.key(), "appended to");
         return admit(target(object, object.bucket().policy()), bytes, 0, () -> Quantity.ZERO);
     }
 

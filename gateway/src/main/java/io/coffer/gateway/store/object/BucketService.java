@@ -364,6 +364,12 @@ public final class BucketService {
         return buckets.tenantOf(bucket.owner());
     }
 
+    /** That tenant, or else the owner's id. The two cannot be confused. */
+    public String customerOf(Bucket bucket) throws RequestException {
+        String tenant = tenantOf(bucket);
+        return tenant.isEmpty() ? bucket.owner().value() : tenant + ':';
+    }
+
     /** The bucket as it is stored by now, past the cache; empty once it is deleted. */
     public Optional<Bucket> find(BucketId id) throws RequestException {
         return find(new BucketQuery.GetBucketById(id));

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.backup.KnownTarget;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.payload.BodyDigests;
@@ -53,6 +54,21 @@ record HashedNames(BucketDocuments documents, KeyStore keys, ObjectLookup lookup
             throw refusal("encrypted with a customer's key");
         }
         return applies;
+    }
+
+    /** An append spoils a file and a rename hides it, although neither loses its bytes. No backup program needs them, except for restic's temporary names. */
+    void refuseChange(Bucket bucket, String key, String how) throws RequestException {
+        KnownTarget target = KnownTarget.of(bucket, documents);
+        boolean isTemporary = target != null
+                && target.program().equals(KnownTarget.RESTIC)
+                && !DIGEST.matcher(nameOf(key)).matches()
+                && !nameOf(key).equals(nameOf(KnownTarget.RESTIC_CONFIG));
+        if (target != null && !isTemporary) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "The files of a backup target cannot be %s. 'coffer admin backup-target %s --forget' makes it an ordinary bucket."
+                            .formatted(how, bucket.qualifiedName()));
+        }
     }
 
     private static String nameOf(String key) {
@@ -119,6 +135,7 @@ record HashedNames(BucketDocuments documents, KeyStore keys, ObjectLookup lookup
     /** Returns a rename that moves only the version whose bytes were checked. */
     Rename verified(Rename rename) throws RequestException {
         Bucket bucket = rename.bucket();
+        refuseChange(bucket, rename.source(), "renamed");
         if (!applyTo(bucket, rename.key())) {
             return rename;
         }

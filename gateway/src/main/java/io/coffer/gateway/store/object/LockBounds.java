@@ -9,6 +9,7 @@ import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.backup.KnownTarget;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.tier.LockSettings;
@@ -47,12 +48,20 @@ public record LockBounds(MetadataService metadata, BucketDocuments documents, Lo
     public void require(@Nullable Bucket bucket, ObjectLock lock) throws RequestException {
         ObjectLock.DefaultRetention usual = lock.defaultRetention();
         if (usual != null) {
-            require(
-                    bucket,
-                    Duration.ofDays(usual.days() + (long) DAYS_OF_A_YEAR * usual.years()),
-                    false,
-                    usual.eventHold());
+            require(bucket, lengthOf(usual), false, usual.eventHold());
         }
+    }
+
+    /** Whether the default retention of a bucket keeps to a backup target's longest lock, where zero stands for none. */
+    public static boolean admits(Duration longest, Bucket bucket) {
+        ObjectLock.DefaultRetention usual = bucket.settings().partition().lock().defaultRetention();
+        return longest.isZero()
+                || usual == null
+                || (usual.eventHold() == null && lengthOf(usual).compareTo(longest) <= 0);
+    }
+
+    private static Duration lengthOf(ObjectLock.DefaultRetention usual) {
+        return Duration.ofDays(usual.days() + (long) DAYS_OF_A_YEAR * usual.years());
     }
 
     private Duration until(long millis) {
@@ -76,8 +85,12 @@ public record LockBounds(MetadataService metadata, BucketDocuments documents, Lo
         Duration ofTarget = Duration.ofMillis(target == null ? 0 : target.longestLockMillis());
         if (bucket != null && !ofTarget.isZero() && (holds || retention.compareTo(ofTarget) > 0)) {
             throw refusal(
-                    "A lock in this backup target must end within %s. An operator can change that with 'coffer admin backup-target %s --accept --longest-lock LENGTH'."
-                            .formatted(Durations.print(ofTarget), bucket.qualifiedName()));
+                    "A lock in this backup target must end within %s%s. 'coffer admin backup-target %s --accept --longest-lock %s' changes that."
+                            .formatted(
+                                    Durations.print(ofTarget),
+                                    holds ? ", and a hold has no end" : "",
+                                    bucket.qualifiedName(),
+                                    holds ? "off" : "LENGTH"));
         }
     }
 

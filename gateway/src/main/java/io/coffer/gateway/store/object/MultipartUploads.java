@@ -171,6 +171,8 @@ public final class MultipartUploads {
         checkUndisturbed(completion);
         if (completion.upload() != null) {
             ingest.names.verifyParts(completion.bucket(), completion.upload(), completion.parts());
+        } else if (lookup.findAnyUpload(completion.bucket(), completion.key(), completion.id()) != null) {
+            throw ObjectErrors.noSuchUpload(completion.id().toString());
         }
         CompleteReply reply;
         try {

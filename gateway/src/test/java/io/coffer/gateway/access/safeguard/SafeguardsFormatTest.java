@@ -2,7 +2,7 @@ package io.coffer.gateway.access.safeguard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.gateway.store.object.KnownTarget;
+import io.coffer.gateway.store.backup.KnownTarget;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +44,8 @@ final class SafeguardsFormatTest {
     @Test
     void aBackupTarget() {
         assertStored(
-                new KnownTarget("restic", 1, 2, 3, true),
-                "{'program':'restic','sinceMillis':1,'losses':2,'longestLockMillis':3,'checksNames':true}");
+                new KnownTarget("restic", 1, 2, 3, false, true),
+                "{'program':'restic','sinceMillis':1,'losses':2,'longestLockMillis':3,'ofOperator':false,'checksNames':true}");
     }
 
     private static void assertStored(Object value, String golden) {

@@ -31,6 +31,10 @@ final class BackupKeyTest extends RecoveryFixture {
     private static final String NAME = "/laptop/restic/data/" + sha256(GOOD);
     private static final String UNTIL = "x-amz-object-lock-retain-until-date";
 
+    private static final String CENTURY =
+            "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
+                    + "<Mode>COMPLIANCE</Mode><Years>100</Years></DefaultRetention></Rule></ObjectLockConfiguration>";
+
     private Client restic;
 
     @BeforeEach
@@ -117,6 +121,18 @@ final class BackupKeyTest extends RecoveryFixture {
                                 "<ComposeRequest><Component><Name>source</Name></Component></ComposeRequest>")
                         .text())
                 .contains("cannot be composed");
+        restic.ok("PUT", "/laptop/restic/config", "c");
+        for (String path : List.of(NAME, "/laptop/restic/config")) {
+            assertThat(restic.send("PUT", "/laptop/locks/1?renameObject", "", "x-amz-rename-source", path)
+                            .text())
+                    .contains("cannot be renamed");
+        }
+        assertThat(restic.send("PUT", "/laptop/restic/config", "x", "x-amz-write-offset-bytes", "1")
+                        .text())
+                .contains("cannot be appended to");
+        call(lab, "PUT backup-targets/laptop {'program':'proxmox'}");
+        moment();
+        assertThat(restic.send("PUT", NAME, "a ransom note").text()).contains("BadDigest");
         assertThat(restic.ok("GET", NAME, "").text()).isEqualTo(GOOD);
 
         lab.ok("PUT", "/data/" + sha256(GOOD), "an ordinary bucket takes any bytes");
@@ -127,6 +143,8 @@ final class BackupKeyTest extends RecoveryFixture {
 
     @Test
     void pruningRaisesNoAlarmButAnotherConfigDoes() throws Exception {
+        restic.ok("PUT", "/laptop/trial", "x");
+        restic.ok("DELETE", "/laptop/trial", "");
         restic.ok("PUT", "/laptop/restic/config", "the configuration");
         for (int backup = 0; backup < 8; backup++) {
             restic.ok("PUT", "/laptop/restic/data/" + backup, "x".repeat(1000));
@@ -140,6 +158,36 @@ final class BackupKeyTest extends RecoveryFixture {
         assertThat(alarms("UNUSUAL_LOSSES")).isEmpty();
         restic.ok("PUT", "/laptop/restic/config", "a ransom note");
         assertThat(alarms("UNUSUAL_LOSSES")).singleElement().asString().contains("laptop", "restic/config");
+    }
+
+    @Test
+    void renamesCountAsLossesUnlessTheirSourcesAreNew() throws Exception {
+        IntStream.range(0, 12).forEach(i -> put("x", "temporary-" + i));
+        IntStream.range(0, 12)
+                .forEach(i -> lab.ok(
+                        "PUT", "/data/" + i + "?renameObject", "", "x-amz-rename-source", "/data/temporary-" + i));
+        assertThat(alarms("UNUSUAL_LOSSES")).isEmpty();
+        gateways.pass(Duration.ofHours(2));
+        IntStream.range(0, 12)
+                .forEach(i ->
+                        lab.ok("PUT", "/data/locks/" + i + "?renameObject", "", "x-amz-rename-source", "/data/" + i));
+        assertThat(alarms("UNUSUAL_LOSSES")).singleElement().asString().contains("12 objects");
+    }
+
+    @Test
+    void manyAlarmsOfOneCustomerHideNoneOfAnother() throws Exception {
+        Client noisy = gateways.newAccount("noisy");
+        for (int i = 0; i < 21; i++) {
+            call(noisy, "POST backup-targets {'bucket':'decoy-" + i + "','program':'restic','window':'1h'}");
+            noisy.ok("PUT", "/decoy-" + i + "/restic/config", "x".repeat(1000));
+            noisy.ok("DELETE", "/decoy-" + i + "/restic/config", "");
+        }
+        restic.ok("PUT", "/laptop/restic/config", "x");
+        restic.ok("DELETE", "/laptop/restic/config", "");
+        call(operator, "PUT buckets/laptop/quota {'bytes':1}");
+        for (String kind : List.of("UNUSUAL_LOSSES", "BACKUP_TARGET_UNFIT")) {
+            assertThat(alarms(kind)).hasSize(21).anyMatch(alarm -> alarm.startsWith("bucket laptop "));
+        }
     }
 
     @Test
@@ -198,34 +246,27 @@ final class BackupKeyTest extends RecoveryFixture {
         Client veeam = target("vault", "veeam");
         String retention = "<Retention><Mode>COMPLIANCE</Mode><RetainUntilDate>%s</RetainUntilDate></Retention>";
         veeam.ok("PUT", "/vault/a", "x", "x-amz-object-lock-mode", "COMPLIANCE", UNTIL, inDays(400));
-        assertThat(
-                        List.of(
-                                veeam.send(
-                                        "PUT",
-                                        "/vault/b",
-                                        "x",
-                                        "x-amz-object-lock-mode",
-                                        "GOVERNANCE",
-                                        UNTIL,
-                                        inDays(401)),
-                                veeam.send("POST", "/vault/b?uploads", "", "x-amz-object-lock-legal-hold", "ON"),
-                                veeam.send(
-                                        "PUT",
-                                        "/vault/b",
-                                        "",
-                                        "x-amz-copy-source",
-                                        "vault/a",
-                                        "x-amz-object-lock-legal-hold",
-                                        "ON"),
-                                veeam.send("PUT", "/vault/a?retention", retention.formatted(inDays(401))),
-                                veeam.send("PUT", "/vault/a?legal-hold", "<LegalHold><Status>ON</Status></LegalHold>"),
-                                lab.send(
-                                        "PUT",
-                                        "/vault?object-lock",
-                                        "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
-                                                + "<Mode>COMPLIANCE</Mode><Years>100</Years></DefaultRetention></Rule></ObjectLockConfiguration>")))
+        assertThat(List.of(
+                        veeam.send("PUT", "/vault/b", "x", "x-amz-object-lock-mode", "GOVERNANCE", UNTIL, inDays(401)),
+                        veeam.send("POST", "/vault/b?uploads", "", "x-amz-object-lock-legal-hold", "ON"),
+                        veeam.send(
+                                "PUT",
+                                "/vault/b",
+                                "",
+                                "x-amz-copy-source",
+                                "vault/a",
+                                "x-amz-object-lock-legal-hold",
+                                "ON"),
+                        veeam.send("PUT", "/vault/a?retention", retention.formatted(inDays(401))),
+                        veeam.send("PUT", "/vault/a?legal-hold", "<LegalHold><Status>ON</Status></LegalHold>"),
+                        lab.send("PUT", "/vault?object-lock", CENTURY)))
                 .allSatisfy(answer -> assertThat(answer.text()).contains("InvalidRequest", "within 400 d"));
         refused(veeam, "PUT backup-targets/vault {'longestLock':'off'}", "AccessDenied");
+        refused(lab, "PUT backup-targets/laptop {'longestLock':'off'}", "AccessDenied");
+        refused(lab, "DELETE backup-targets/laptop", "AccessDenied");
+        lab.ok("PUT", "/long", "", "x-amz-bucket-object-lock-enabled", "true");
+        lab.ok("PUT", "/long?object-lock", CENTURY);
+        refused(lab, "PUT backup-targets/long {'program':'rclone'}", "BucketUnfit");
 
         call(operator, "PUT backup-targets/vault {'longestLock':'500d'}");
         moment();

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class KeyHistory {
     private static final Pattern LOCK_NAME = Pattern.compile("(?<![a-z])locks?(?![a-z])");
     private static final long MAX_LOCK_BYTES = 4096;
+    private static final long MICROS_PER_MILLI = 1000;
     private static final long MAX_LOCK_MICROS = 30 * 60_000_000L;
 
     private final PartitionScope scope;
@@ -100,13 +101,25 @@ final class KeyHistory {
     /** Counts a version that is removed or hidden. */
     void countLoss(StoredVersion version) {
         if (!version.deleteMarker() && version.sequence() != handedOn && !isLockFile(version)) {
-            count(activity -> {
-                if (activity.losses() == 0) {
-                    Histories.noteLoss(tx, scope.bucket(), activity.minute());
-                }
-                return activity.plusLoss(version.size(), nowMicros);
-            });
+            addLoss(version);
         }
+    }
+
+    /** A renamed object is lost to its readers too, unless it is so new that it had a temporary name. */
+    void countRename(StoredVersion source) {
+        if (ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_5)
+                && nowMicros - source.modifiedMillis() * MICROS_PER_MILLI >= MAX_LOCK_MICROS) {
+            addLoss(source);
+        }
+    }
+
+    private void addLoss(StoredVersion version) {
+        count(activity -> {
+            if (activity.losses() == 0) {
+                Histories.noteLoss(tx, scope.bucket(), activity.minute());
+            }
+            return activity.plusLoss(version.size(), nowMicros);
+        });
     }
 
     /** Backup programs delete their own lock files, and that must not date an attack before the last good backup. */

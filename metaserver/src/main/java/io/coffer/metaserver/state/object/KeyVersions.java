@@ -60,6 +60,14 @@ public final class KeyVersions {
         }
     }
 
+    /** The same for the source of a rename, whose key loses it. */
+    void handOnByRename(StoredVersion source) {
+        handOn(source.sequence());
+        if (history != null) {
+            history.countRename(source);
+        }
+    }
+
     /** Names that new version, once it is stored and the other one is removed. */
     void nameHeir(String heirKey, VersionId heir) {
         if (history != null) {

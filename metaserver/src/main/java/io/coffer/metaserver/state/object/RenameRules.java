@@ -41,7 +41,7 @@ final class RenameRules {
         PutReply reply = add(scope, c, source, () -> ContentRules.share(scope, source.sharedContent()));
         Revisits.noteMove(scope, c.source(), c.key());
         KeyVersions sources = new KeyVersions(scope, c.source());
-        sources.handOn(source.sequence());
+        sources.handOnByRename(source);
         deleteSource(scope, sources, c);
         sources.nameHeir(c.key(), reply.version());
         remember(scope, c.token(), reply, null);

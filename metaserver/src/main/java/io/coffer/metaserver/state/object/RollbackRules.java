@@ -27,7 +27,6 @@ import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class RollbackRules {
     /** A version below more markers is copied. */
     private static final int MAX_REMOVED_MARKERS = 100;
+
+    private static final long MICROS_PER_SECOND = 1_000_000;
 
     private final PartitionScope scope;
     private final RollBackKeys command;
@@ -249,10 +250,10 @@ public final class RollbackRules {
         VersionDate date =
                 new VersionDate(then.modifiedMillis(), then.provenance().restoration());
         boolean sharesSecond = !date.identifies(date.seconds())
-                || date.seconds() >= TimeUnit.MICROSECONDS.toSeconds(command.momentMicros())
+                || date.seconds() >= command.momentMicros() / MICROS_PER_SECOND
                 || (found != null
                         && !found.deleteMarker()
-                        && TimeUnit.MILLISECONDS.toSeconds(found.modifiedMillis()) == date.seconds());
+                        && VersionDate.of(found.modifiedMillis()).seconds() == date.seconds());
         return new Restoration(micros, date.millis(), sharesSecond, wasHidden);
     }
 

@@ -136,7 +136,7 @@ public final class WindowRoutes {
                                 "SetRecoveryWindow",
                                 "PUT buckets/{bucket}/window",
                                 Access.FULL.orOwn("admin:SetRecoveryWindow"),
-                                "Sets the recovery window. A shorter one applies only after the present length has passed. 507 if the bytes from remote tiers would not fit.")
+                                "Sets the recovery window. A shorter one applies only after the present length has passed. 409 NoRoomToReturn if the bytes from remote tiers would not fit.")
                         .body(Field.name("length", "A duration such as 14d, or off.")
                                 .needed())
                         .answers(ShownWindow.class, routes::set),
@@ -233,17 +233,26 @@ public final class WindowRoutes {
         } else if (length.toMillis() > bucket.window().lengthMillis()) {
             purges.keepAllowed(past);
         }
-        long returning = length.isZero() || bucket.window().isOn()
-                ? 0
-                : objects.requireRoomForWindow(
-                        bucket,
-                        parts.buckets().usage(bucket).stream()
-                                .mapToLong(UsageReply::bytes)
-                                .sum());
+        long returning = length.isZero() || bucket.window().isOn() ? 0 : returningBytes(bucket);
         return show(
                 request,
                 windows.change(new WindowCommand.SetWindow(bucket.id(), length.toMillis(), !shortens)),
                 returning);
+    }
+
+    /** A repetition would not help, so the refusal is no error of the server. */
+    private long returningBytes(Bucket bucket) throws AdminException, RefusedException, RequestException {
+        long stored = parts.buckets().usage(bucket).stream()
+                .mapToLong(UsageReply::bytes)
+                .sum();
+        try {
+            return objects.requireRoomForWindow(bucket, stored);
+        } catch (RequestException e) {
+            if (e.error() == RequestError.INSUFFICIENT_STORAGE) {
+                throw new AdminException(409, "NoRoomToReturn", String.valueOf(e.getMessage()));
+            }
+            throw e;
+        }
     }
 
     private void requireBounded(String name, Duration span) throws AdminException {

@@ -28,6 +28,7 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.config.ClusterSettings;
 import io.coffer.gateway.feature.replication.pair.Pairs;
+import io.coffer.gateway.store.backup.KnownTarget;
 import io.coffer.gateway.store.object.RecoveryWindows;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -130,12 +131,20 @@ public record HardeningRoutes(
                                         && (bucket.window().lengthMillis() == 0
                                                 || shrinking.contains(
                                                         bucket.id().value()))
-                                        && bucket.settings().partition().lock().defaultRetention() == null)
+                                        && bucket.settings().partition().lock().defaultRetention() == null
+                                        && !locksItself(bucket))
                                 .map(Bucket::qualifiedName)
                                 .toList(),
                         "These buckets have no default retention, and their recovery window is missing or about to be shortened.",
                         page.truncated() ? "Only the first " + page.buckets().size() + " buckets were checked." : "",
                         "Every bucket has a recovery window or a default retention.");
+    }
+
+    /** Veeam needs no window. Any other target without one has a fault. */
+    private static boolean locksItself(Bucket bucket) {
+        return KnownTarget.isTarget(bucket)
+                && bucket.settings().partition().lock().enabled()
+                && !bucket.window().isOn();
     }
 
     private HardeningCheck newBuckets() throws RequestException {

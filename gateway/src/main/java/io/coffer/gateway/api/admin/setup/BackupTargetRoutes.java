@@ -33,7 +33,7 @@ import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
-import io.coffer.gateway.store.object.KnownTarget;
+import io.coffer.gateway.store.backup.KnownTarget;
 import io.coffer.gateway.store.object.ObjectLookup;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -189,9 +189,11 @@ public record BackupTargetRoutes(
             throw AdminException.denied(
                     "a quota needs the permission admin:SetBucketQuota; leave the quota out, or ask an administrator");
         }
-        if (bucket != null && request.has("longestLock") && !steps.isOpen(request.caller(), SET_WINDOW, name)) {
+        if (bucket != null
+                && request.has("longestLock")
+                && !steps.isOpen(request.caller(), "AcceptBackupTarget", name)) {
             throw AdminException.denied(
-                    "the longest lock of an existing bucket needs the permission admin:SetRecoveryWindow");
+                    "the longest lock of an existing bucket needs the permission admin:SetBackupTarget");
         }
         Duration window = window(request, owner, name, bucket, locks);
         List<String> done = new ArrayList<>();
@@ -282,17 +284,18 @@ public record BackupTargetRoutes(
         KnownTarget known = targets.survey().fitness().find(bucket);
         if (known != null) {
             return request.has("longestLock")
-                    ? targets.replace(request, bucket, known, known.withLongestLock(longestLock))
+                    ? targets.replace(request, bucket, known, KnownTargets.bounded(request, bucket, known, longestLock))
                     : bucket;
         }
+        KnownTarget fresh =
+                KnownTargets.bounded(request, bucket, targets.describe(bucket, program.text(), null), longestLock);
         if (targets.areBounded()) {
             targets.giveQuota(request, bucket);
         }
         boolean checksNames = program == KeyPurpose.RESTIC
                 && parts.buckets().usage(bucket).stream()
                         .allMatch(usage -> usage.versions() + usage.keptVersions() == 0);
-        return targets.replace(
-                request, bucket, null, targets.describe(bucket, program.text(), longestLock, checksNames));
+        return targets.replace(request, bucket, null, checksNames ? fresh.checkingNames() : fresh);
     }
 
     private ProgramLines.Endpoint endpoint(AdminRequest request, String region) {

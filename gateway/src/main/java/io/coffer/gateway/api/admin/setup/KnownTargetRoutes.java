@@ -19,10 +19,12 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
+import io.coffer.gateway.store.backup.KnownTarget;
 import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.metadata.Refusals;
-import io.coffer.gateway.store.object.KnownTarget;
+import io.coffer.gateway.store.object.LockBounds;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +36,7 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
             "longestLock",
             "The longest lock that a request can set, such as 400d, or off. With a length, holds are refused.");
 
-    private static final Access CHANGING = Access.FULL.orOwn("admin:SetRecoveryWindow");
+    private static final Access CHANGING = Access.FULL.orOwn("admin:SetBackupTarget");
 
     record ListedTarget(
             String bucket,
@@ -112,15 +114,21 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
     private ListedTarget accept(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Bucket bucket = new NamedBuckets(parts, reach).allowed(request);
         KnownTarget before = targets.survey().fitness().find(bucket);
+        if (before == null && !request.has("program")) {
+            throw new AdminException(
+                    404,
+                    "NoSuchBackupTarget",
+                    "the bucket is not known as a backup target, so name its program (--for)");
+        }
         String program = before != null && !request.has("program")
                 ? before.program()
                 : KeyPurpose.read(request, "program", KeyPurpose.PROGRAMS).text();
         Duration usual = targets.areBounded() ? KnownTargets.USUAL_LONGEST_LOCK : Duration.ZERO;
-        Duration longest = KnownTargets.longestLock(
-                request, before == null ? usual : Duration.ofMillis(before.longestLockMillis()));
-        boolean checksNames = before != null && before.checksNames() && program.equals(before.program());
-        Bucket stored =
-                targets.replace(request, bucket, before, targets.describe(bucket, program, longest, checksNames));
+        KnownTarget after = targets.describe(bucket, program, before);
+        if (before == null || request.has("longestLock")) {
+            after = KnownTargets.bounded(request, bucket, after, KnownTargets.longestLock(request, usual));
+        }
+        Bucket stored = targets.replace(request, bucket, before, after);
         if (before == null && !usual.isZero()) {
             targets.giveQuota(request, stored);
         }
@@ -142,7 +150,7 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
         targets.replace(request, bucket, before, null);
     }
 
-    private void bound(AdminRequest request) throws RefusedException, RequestException {
+    private void bound(AdminRequest request) throws AdminException, RefusedException, RequestException {
         parts.metadata().requireVersion(KnownVersions.RELEASE_0_5, "The bounds of backup targets");
         targets.boundNewOnes();
         String after = "";
@@ -155,14 +163,22 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
                         request,
                         bucket,
                         null,
-                        targets.describe(bucket, one.getValue().text(), Duration.ZERO, false));
+                        targets.describe(bucket, one.getValue().text(), null));
             }
             after = keys.next();
         } while (!after.isEmpty());
-        Pages.forEach(parts.buckets().pages(null), bucket -> bound(request, bucket));
+        List<Bucket> known = new ArrayList<>();
+        Pages.forEach(parts.buckets().pages(null), bucket -> {
+            if (KnownTarget.isTarget(bucket)) {
+                known.add(bucket);
+            }
+        });
+        for (Bucket bucket : known) {
+            bound(request, bucket);
+        }
     }
 
-    private void bound(AdminRequest request, Bucket bucket) throws RequestException {
+    private void bound(AdminRequest request, Bucket bucket) throws AdminException, RequestException {
         try {
             KnownTarget known = bucket.state() == Bucket.State.ACTIVE
                     ? targets.survey().fitness().find(bucket)
@@ -170,8 +186,10 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
             if (known != null) {
                 targets.giveQuota(request, bucket);
             }
-            if (known != null && known.longestLockMillis() == 0) {
-                targets.replace(request, bucket, known, known.withLongestLock(KnownTargets.USUAL_LONGEST_LOCK));
+            if (known != null
+                    && known.longestLockMillis() == 0
+                    && LockBounds.admits(KnownTargets.USUAL_LONGEST_LOCK, bucket)) {
+                targets.replace(request, bucket, known, known.withLongestLock(KnownTargets.USUAL_LONGEST_LOCK, true));
             }
         } catch (RefusedException e) {
             throw Refusals.toS3(e);

@@ -12,6 +12,7 @@ import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.identity.KeyPurpose;
@@ -26,7 +27,8 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.health.fitness.TargetSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
-import io.coffer.gateway.store.object.KnownTarget;
+import io.coffer.gateway.store.backup.KnownTarget;
+import io.coffer.gateway.store.object.LockBounds;
 import io.coffer.gateway.store.placement.UsableSpace;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -77,18 +79,36 @@ public record KnownTargets(AdminParts parts, TargetSurvey survey, Quotas quotas)
         if (text.equalsIgnoreCase("off")) {
             return Duration.ZERO;
         }
-        Duration longest = Times.duration("longestLock", text, otherwise);
+        Duration longest = text.equals("0") ? Duration.ZERO : Times.duration("longestLock", text, otherwise);
         if (longest.isZero() || longest.toNanosPart() != 0) {
-            throw AdminException.invalid("'longestLock' must be one or more whole seconds, or off");
+            throw AdminException.invalid("'longestLock' must be a length such as 400d, or off for no bound");
         }
         return longest;
     }
 
-    /** The record of a bucket in its present state. */
-    KnownTarget describe(Bucket bucket, String program, Duration longestLock, boolean checksNames)
-            throws RequestException {
+    /**
+     * The record of a bucket in its present state.
+     *
+     * @param before gives it the longest lock and the check of names; null for neither
+     */
+    KnownTarget describe(Bucket bucket, String program, @Nullable KnownTarget before) throws RequestException {
         return new KnownTarget(
-                program, parts.clock().millis(), survey.fitness().losses(bucket), longestLock.toMillis(), checksNames);
+                program,
+                parts.clock().millis(),
+                survey.fitness().losses(bucket),
+                before == null ? 0 : before.longestLockMillis(),
+                before != null && before.ofOperator(),
+                before != null && before.checksNames());
+    }
+
+    /** The record with another longest lock, which the bucket's default retention must keep to. */
+    static KnownTarget bounded(AdminRequest request, Bucket bucket, KnownTarget target, Duration longest)
+            throws AdminException {
+        if (!LockBounds.admits(longest, bucket)) {
+            throw TargetChecks.unfit("the bucket's default retention would outlast a longest lock of "
+                    + Durations.print(longest) + "; give a longer one (--longest-lock), or off");
+        }
+        return target.withLongestLock(longest, target.ofOperator() || request.scope() == Scope.CLUSTER);
     }
 
     /**
@@ -97,7 +117,14 @@ public record KnownTargets(AdminParts parts, TargetSurvey survey, Quotas quotas)
      * @param before the record on which the change is based. ConcurrentModification if another one is stored
      */
     Bucket replace(AdminRequest request, Bucket bucket, @Nullable KnownTarget before, @Nullable KnownTarget after)
-            throws RequestException {
+            throws AdminException, RequestException {
+        if (before != null
+                && before.ofOperator()
+                && request.scope() != Scope.CLUSTER
+                && (after == null || after.locksLongerThan(before))) {
+            throw AdminException.denied(
+                    "an operator has bounded the locks of this target, and only an operator can loosen that");
+        }
         parts.metadata().requireVersion(KnownVersions.RELEASE_0_5, "The records of backup targets");
         if (before != null && (after == null || after.isWeakerThan(before))) {
             request.check().protect(Act.CHANGE_BACKUP_TARGET, bucket, after == null ? -1 : after.losses());

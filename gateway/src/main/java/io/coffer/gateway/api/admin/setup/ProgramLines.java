@@ -60,7 +60,7 @@ final class ProgramLines {
                         // A repository that was attacked may have a stale lock, or no room for a new one.
                         hasRepository
                                 ? "restic snapshots --no-lock"
-                                : "restic cat config --no-lock > /dev/null 2>&1 < /dev/null || restic init");
+                                : "restic cat config --no-lock > /dev/null 2>&1 < /dev/null || restic init || restic snapshots --no-lock");
             // Without no_check_bucket, rclone tries to create the bucket.
             case RCLONE ->
                 List.of(

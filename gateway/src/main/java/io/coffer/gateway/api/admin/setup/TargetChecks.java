@@ -11,8 +11,8 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.health.fitness.TargetFault;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
+import io.coffer.gateway.store.backup.KnownTarget;
 import io.coffer.gateway.store.metadata.QuotaUse;
-import io.coffer.gateway.store.object.KnownTarget;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -69,6 +69,8 @@ record TargetChecks(TargetFitness fitness) {
         }
         if (quotas.isEmpty() && KnownTarget.isTarget(bucket)) {
             warnings.add("The bucket has no quota, so its key can fill the store.");
+        } else if (KnownTarget.isTarget(bucket) && fitness.canFillStore(bucket)) {
+            warnings.add("The quota exceeds the free space, so the key can fill the store.");
         }
         return warnings;
     }

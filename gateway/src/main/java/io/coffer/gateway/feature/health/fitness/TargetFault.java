@@ -19,6 +19,9 @@ public record TargetFault(Kind kind, String detail) {
         LOCK(
                 "Veeam needs Object Lock without a default retention or lifecycle rules.",
                 "Remove the default retention and the lifecycle rules."),
+        BOUND(
+                "Its longest lock is shorter than a day, so Veeam cannot lock its backups.",
+                "Lengthen it with 'coffer admin backup-target %s --accept --longest-lock 400d'."),
         PROTECTION(
                 "Its protection policy %s survives fewer failures than before.",
                 "Convert the bucket back, or accept this with 'coffer admin backup-target %s --accept'."),

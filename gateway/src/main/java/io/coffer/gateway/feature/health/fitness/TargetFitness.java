@@ -15,11 +15,12 @@ import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
+import io.coffer.gateway.store.backup.KnownTarget;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.object.BucketService;
-import io.coffer.gateway.store.object.KnownTarget;
+import io.coffer.gateway.store.placement.UsableSpace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,8 +38,17 @@ public record TargetFitness(
     private static final int NEARLY_FULL_PERCENT = 90;
     private static final Duration SHORTEST_WINDOW = Duration.ofDays(1);
 
-    /** @param quota the bucket's own limit in bytes; 0 for none */
-    public record State(Bucket bucket, KnownTarget target, long quota, Uploads uploads, List<TargetFault> faults) {}
+    /**
+     * @param customer the tenant of its owner, or else the owner
+     * @param quota the bucket's own limit in bytes; 0 for none
+     */
+    public record State(
+            Bucket bucket,
+            String customer,
+            KnownTarget target,
+            long quota,
+            Uploads uploads,
+            List<TargetFault> faults) {}
 
     /** The record as it is stored now; null for any other bucket. */
     public @Nullable KnownTarget find(Bucket bucket) throws RefusedException, RequestException {
@@ -63,6 +73,11 @@ public record TargetFitness(
                 && bucket.window().lengthMillis() < SHORTEST_WINDOW.toMillis()) {
             faults.add(new TargetFault(TargetFault.Kind.WINDOW, ""));
         }
+        if (target.program().equals(KnownTarget.VEEAM)
+                && target.longestLockMillis() > 0
+                && target.longestLockMillis() < SHORTEST_WINDOW.toMillis()) {
+            faults.add(new TargetFault(TargetFault.Kind.BOUND, ""));
+        }
         if (losses(bucket) < target.losses()) {
             faults.add(new TargetFault(TargetFault.Kind.PROTECTION, protections.nameOf(bucket)));
         }
@@ -76,7 +91,15 @@ public record TargetFitness(
             faults.add(new TargetFault(TargetFault.Kind.SILENCE, Long.toString(quietDays)));
         }
         faults.sort(Comparator.comparing(TargetFault::kind));
-        return new State(bucket, target, ownQuota(quotas), uploads, faults);
+        return new State(bucket, buckets.customerOf(bucket), target, ownQuota(quotas), uploads, faults);
+    }
+
+    /** Whether the quotas of a bucket leave it more room than the disks have. */
+    public boolean canFillStore(Bucket bucket) throws RequestException {
+        UsableSpace space = UsableSpace.of(protections.currentMap(), protections.nameOf(bucket));
+        return space.total() > 0
+                && metadata.allowances().uses(bucket).stream()
+                        .allMatch(use -> use.left().bytes() > space.free());
     }
 
     /** The bucket's own limit in bytes; 0 for none. */

@@ -10,7 +10,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.store.object.KnownTarget;
+import io.coffer.gateway.store.backup.KnownTarget;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import io.coffer.common.metadata.usage.UsageFilter;
 import io.coffer.common.metadata.usage.UsageName;
 import io.coffer.common.metadata.usage.UsageQuery;
 import io.coffer.common.metadata.usage.UsageSubject;
+import io.coffer.common.metadata.usage.UsageTotals;
 import io.coffer.common.metadata.usage.UsageTotalsReply;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -65,7 +66,9 @@ public record Uploads(List<Integer> daysAgo) {
             for (UsageTotalsReply.SubjectTotals one : page.subjects()) {
                 if (one.subject().at(UsageSubject.BUCKET).id() == bucket.id().value()) {
                     IntStream.range(0, DAYS)
-                            .filter(ago -> received(one, DAYS - ago) > received(one, DAYS - ago - 1))
+                            .filter(ago -> hasUpload(
+                                    one.totals().get(DAYS - ago - 1),
+                                    one.totals().get(DAYS - ago)))
                             .forEach(days::add);
                 }
             }
@@ -74,8 +77,10 @@ public record Uploads(List<Integer> daysAgo) {
         return new Uploads(days.stream().sorted().toList());
     }
 
-    private static long received(UsageTotalsReply.SubjectTotals subject, int index) {
-        return subject.totals().get(index).traffic().bytesIn();
+    /** The bytes of a request for a setting count as traffic too, but change no size. */
+    private static boolean hasUpload(UsageTotals before, UsageTotals after) {
+        return after.traffic().bytesIn() > before.traffic().bytesIn()
+                && !after.size().equals(before.size());
     }
 
     /** The whole days without an upload since a time. */

@@ -29,6 +29,7 @@ public record Incident(
     /**
      * @param beforeMicros the moment before the first of them
      * @param actors descriptions of the main ones, in the order in which they began
+     * @param customer the tenant or the account whose bucket it is; null before cluster version 8
      * @param vitalKey one of the objects whose loss alone is unusual; usually null
      */
     public record Losses(
@@ -39,20 +40,28 @@ public record Incident(
             List<String> actors,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String customer,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             String vitalKey) {
         boolean overlaps(Losses other) {
             return beforeMicros <= other.lastMicros && other.beforeMicros <= lastMicros;
         }
 
-        /** A later look at the same losses may no longer reach back to their beginning. */
-        Losses continuedBy(Losses later) {
+        /**
+         * A later look at the same losses may no longer reach back to their beginning.
+         *
+         * @param isNew whether these were acknowledged before the later ones
+         */
+        Losses continuedBy(Losses later, boolean isNew) {
             return new Losses(
                     Math.min(beforeMicros, later.beforeMicros),
                     Math.max(lastMicros, later.lastMicros),
                     Math.max(objects, later.objects),
                     Math.max(bytes, later.bytes),
                     later.objects > objects ? later.actors : actors,
-                    vitalKey == null ? later.vitalKey : vitalKey);
+                    later.customer,
+                    isNew || vitalKey == null ? later.vitalKey : vitalKey);
         }
     }
 
@@ -65,6 +74,10 @@ public record Incident(
         return losses == null || acknowledgedMicros == 0
                 ? Long.MAX_VALUE
                 : Math.max(raisedMillis, TimeUnit.MICROSECONDS.toMillis(losses.lastMicros)) + REMEMBERED.toMillis();
+    }
+
+    String customer() {
+        return losses == null || losses.customer == null ? "" : losses.customer;
     }
 
     Incident acknowledgedAt(long micros) {

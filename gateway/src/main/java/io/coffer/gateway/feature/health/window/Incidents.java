@@ -174,7 +174,7 @@ public final class Incidents {
                                     known.bucket(),
                                     again ? clock.millis() : known.raisedMillis(),
                                     again ? 0 : known.acknowledgedMicros(),
-                                    known.losses().continuedBy(found),
+                                    known.losses().continuedBy(found, again),
                                     null));
                     return;
                 }
@@ -198,7 +198,14 @@ public final class Incidents {
                     all.removeIf(one -> one.expiryMillis() <= clock.millis());
                     edit.accept(all);
                     return byKind(all).stream()
-                            .flatMap(kind -> kind.stream().sorted(GRAVEST_FIRST).limit(MAX_STORED))
+                            .flatMap(kind ->
+                                    FairOrder.of(
+                                                    kind.stream()
+                                                            .sorted(GRAVEST_FIRST)
+                                                            .toList(),
+                                                    Incident::customer)
+                                            .stream()
+                                            .limit(MAX_STORED))
                             .toList();
                 })
                 .value();

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.health.window;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.job.Job;
@@ -19,9 +20,9 @@ import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.usage.WindowSample;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.backup.KnownTarget;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
-import io.coffer.gateway.store.object.KnownTarget;
 import io.coffer.gateway.store.object.ObjectLookup;
 import io.coffer.gateway.store.object.RecoveryWindows;
 import java.time.Duration;
@@ -40,6 +41,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 public final class WindowWatch implements Step {
     private static final int BUCKETS_PER_STEP = 100;
     private static final int REST_FACTOR = 4;
+    private static final int MAX_MOMENTS = 10;
     private static final int NAMED_ACTORS = 3;
     private static final int MAX_ACTOR_CHARS = 200;
 
@@ -152,9 +155,9 @@ public final class WindowWatch implements Step {
         BucketDocumentReply stored =
                 KnownTarget.isTarget(bucket) ? buckets.stored(bucket, DocumentKind.BACKUP_TARGET) : null;
         KnownTarget target = stored == null ? null : KnownTarget.decode(stored.content());
-        long beforeMicros = Math.max(
-                acknowledged, BucketActivity.sum(recent.firstEntry().getValue()).firstLossMicros() - 1);
-        if (target != null && target.program().equals(KnownTarget.RESTIC) && hasLostConfig(bucket, beforeMicros)) {
+        if (target != null
+                && target.program().equals(KnownTarget.RESTIC)
+                && hasLostConfig(bucket, momentsBefore(recent, acknowledged))) {
             raise(bucket, recent.lastKey() + 1, true);
             return;
         }
@@ -181,16 +184,40 @@ public final class WindowWatch implements Step {
                         || (inTarget && one.actor().equals(BucketActivity.ROLLBACK)));
     }
 
-    /** Whether the file without which no backup of restic can be read is gone or replaced since a moment. */
-    private boolean hasLostConfig(Bucket bucket, long micros) throws RefusedException, RequestException {
+    /** The moments before the first and the last loss of each minute and actor, as far as they are the earliest or the latest. */
+    private static List<Long> momentsBefore(NavigableMap<Long, List<BucketActivity>> minutes, long acknowledged) {
+        List<Long> all = minutes.values().stream()
+                .flatMap(List::stream)
+                .flatMap(one -> Stream.of(one.firstLossMicros(), one.lastLossMicros()))
+                .map(micros -> Math.max(acknowledged, micros - 1))
+                .distinct()
+                .sorted()
+                .toList();
+        return Stream.concat(all.stream().limit(1), all.stream().skip(Math.max(1, all.size() - MAX_MOMENTS)))
+                .toList();
+    }
+
+    /** Whether the file without which no backup of restic can be read is gone or replaced since one of some moments. A rollback has its own alarm. */
+    private boolean hasLostConfig(Bucket bucket, List<Long> moments) throws RefusedException, RequestException {
         if (!bucket.isLive() || bucket.state() != Bucket.State.ACTIVE) {
             return false;
         }
         ObjectLookup lookup = new ObjectLookup(metadata);
-        Bucket past = bucket.at(Math.max(micros, windows.history(bucket).earliestMicros()));
-        ObjectVersion then = lookup.find(past, KnownTarget.RESTIC_CONFIG, VersionSelector.LATEST);
         ObjectVersion now = lookup.find(bucket, KnownTarget.RESTIC_CONFIG, VersionSelector.LATEST);
-        return then != null && (now == null || !now.etag().equals(then.etag()));
+        if (now != null
+                && now.provenance().restoration() != null
+                && !now.provenance().isReplica()) {
+            return false;
+        }
+        long earliest = windows.history(bucket).earliestMicros();
+        for (long micros : moments) {
+            ObjectVersion then = lookup.find(
+                    bucket.at(Math.max(micros, earliest)), KnownTarget.RESTIC_CONFIG, VersionSelector.LATEST);
+            if (then != null && (now == null || !now.version().equals(then.version()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private UsualLosses usual(Bucket bucket, long minute, WindowSample sample)
@@ -246,6 +273,7 @@ public final class WindowWatch implements Step {
                         sum.losses(),
                         sum.lostBytes(),
                         actors,
+                        metadata.hasReached(KnownVersions.RELEASE_0_5) ? buckets.customerOf(bucket) : null,
                         ofConfig ? KnownTarget.RESTIC_CONFIG : null));
     }
 

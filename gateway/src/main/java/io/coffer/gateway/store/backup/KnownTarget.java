@@ -1,4 +1,4 @@
-package io.coffer.gateway.store.object;
+package io.coffer.gateway.store.backup;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
@@ -17,9 +17,11 @@ import tools.jackson.databind.json.JsonMapper;
  * @param sinceMillis the time at which its state was last accepted
  * @param losses the number of failures that its protection policy survived then
  * @param longestLockMillis 0 for no bound
- * @param checksNames whether {@link HashedNames} apply
+ * @param ofOperator whether an operator has set that bound, so that only an operator can loosen it
+ * @param checksNames whether a name of 64 hexadecimal digits takes only bytes with that SHA-256
  */
-public record KnownTarget(String program, long sinceMillis, int losses, long longestLockMillis, boolean checksNames) {
+public record KnownTarget(
+        String program, long sinceMillis, int losses, long longestLockMillis, boolean ofOperator, boolean checksNames) {
     public static final String RESTIC = "restic";
     public static final String VEEAM = "veeam";
     public static final String RCLONE = "rclone";
@@ -47,14 +49,21 @@ public record KnownTarget(String program, long sinceMillis, int losses, long lon
         return ByteBuffer.wrap(JsonMapper.shared().writeValueAsBytes(this));
     }
 
-    public KnownTarget withLongestLock(Duration longest) {
-        return new KnownTarget(program, sinceMillis, losses, longest.toMillis(), checksNames);
+    public KnownTarget withLongestLock(Duration longest, boolean byOperator) {
+        return new KnownTarget(
+                program, sinceMillis, losses, longest.toMillis(), !longest.isZero() && byOperator, checksNames);
+    }
+
+    public KnownTarget checkingNames() {
+        return new KnownTarget(program, sinceMillis, losses, longestLockMillis, ofOperator, true);
     }
 
     /** Whether this record gives up a protection of the other. */
     public boolean isWeakerThan(KnownTarget other) {
-        boolean locksLonger =
-                other.longestLockMillis != 0 && (longestLockMillis == 0 || longestLockMillis > other.longestLockMillis);
-        return locksLonger || losses < other.losses || !program.equals(other.program);
+        return locksLongerThan(other) || losses < other.losses || !program.equals(other.program);
+    }
+
+    public boolean locksLongerThan(KnownTarget other) {
+        return other.longestLockMillis != 0 && (longestLockMillis == 0 || longestLockMillis > other.longestLockMillis);
     }
 }
