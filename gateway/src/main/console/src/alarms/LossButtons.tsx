@@ -1,6 +1,6 @@
 import { Button, Group, Text } from "@mantine/core";
 import { Link } from "react-router";
-import { admin, answer, type Schema, useAdmin } from "../api/admin";
+import { admin, type Schema, useAdmin } from "../api/admin";
 import { recoveryAddress } from "../buckets/useBuckets";
 import { Acknowledge } from "../recovery/Acknowledge";
 import { about } from "../recovery/queries";
@@ -31,7 +31,7 @@ export default function LossButtons({ of: cause }: { of: Schema["ListedCause"] }
       submit={t.disable}
       command={shell("coffer admin key disable", accessKey)}
       onSubmit={async () => {
-        await answer(admin.POST("/v1/keys/{accessKey}/disable", { params: { path: { accessKey } } }));
+        await admin.POST("/v1/keys/{accessKey}/disable", { params: { path: { accessKey } } });
         showDone(t.keyDisabled);
       }}
       onClose={close}

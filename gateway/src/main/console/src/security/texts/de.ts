@@ -59,6 +59,8 @@ export const de: typeof en = {
     CHANGE_DESTINATION: "Ziel von Alarmen oder Audit-Einträgen ändern",
     CHANGE_OPERATOR: "Rolle oder Rechte eines Betreibers ändern",
     CHANGE_CREDENTIALS: "Zugangsdaten eines Betreibers ändern",
+    CHANGE_BACKUP_TARGET: "Backup-Ziel ändern oder vergessen",
+    PAUSE_DEVICE: "Gerät durch falsche Codes pausieren",
     CHANGE_SAFEGUARDS: "Schutzvorkehrungen ändern",
   },
   safeguards: "Schutzvorkehrungen",

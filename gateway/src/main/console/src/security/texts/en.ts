@@ -57,6 +57,8 @@ export const en = {
     CHANGE_DESTINATION: "Change a destination of alarms or audit records",
     CHANGE_OPERATOR: "Change the role or the permissions of an operator",
     CHANGE_CREDENTIALS: "Change the credentials of an operator",
+    CHANGE_BACKUP_TARGET: "Change or forget a backup target",
+    PAUSE_DEVICE: "Pause a device with wrong codes",
     CHANGE_SAFEGUARDS: "Change the safeguards",
   },
   safeguards: "Safeguards",

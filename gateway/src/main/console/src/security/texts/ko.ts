@@ -58,6 +58,8 @@ export const ko: typeof en = {
     CHANGE_DESTINATION: "경보 또는 감사 기록 대상 변경",
     CHANGE_OPERATOR: "운영자의 역할 또는 권한 변경",
     CHANGE_CREDENTIALS: "운영자의 자격 증명 변경",
+    CHANGE_BACKUP_TARGET: "백업 대상 변경 또는 등록 해제",
+    PAUSE_DEVICE: "잘못된 코드로 기기 일시 중지",
     CHANGE_SAFEGUARDS: "안전장치 변경",
   },
   safeguards: "안전장치",

@@ -188,6 +188,43 @@ final class RecoveryConsoleIT {
     }
 
     @Test
+    void anAttackOnABackupTargetIsTheHeadlineAndHasItsButtons() {
+        JsonNode target = admin(store, "POST", "backup-targets", "{'bucket':'laptop','program':'restic'}");
+        String key = target.path("accessKey").asString();
+        try (Store thief = new Store(
+                store.endpoint(),
+                store.adminEndpoint(),
+                key,
+                target.path("secretKey").asString())) {
+            for (String content : List.of("good", "bad")) {
+                thief.s3().putObject(put -> put.bucket("laptop").key("restic/config"), RequestBody.fromString(content));
+            }
+        }
+        try (Console console = CHROMIUM.signedIn(store).go("/overview")) {
+            console.button("Deactivate the key " + key)
+                    .click(new Locator.ClickOptions()
+                            .setTimeout(Duration.ofMinutes(3).toMillis()));
+            submit(console, "Deactivate");
+            assertThat(console.text("The key is deactivated")).isVisible();
+            assertThat(console.find(AriaRole.REGION, "State of the store")).containsText("Possible attack");
+            console.assertAccessible();
+            console.page()
+                    .getByRole(AriaRole.LISTITEM)
+                    .filter(new Locator.FilterOptions().setHasText("laptop"))
+                    .getByText("Restore that moment")
+                    .click();
+            restore(console, "Restore", "1 file gets its earlier content.");
+            assertThat(store.s3()
+                            .getObjectAsBytes(get -> get.bucket("laptop").key("restic/config"))
+                            .asUtf8String())
+                    .isEqualTo("good");
+            assertThat(console.go("/buckets").row("laptop")).containsText("Unusual losses");
+            assertThat(console.go("/security").row("laptop")).containsText("Fit");
+            console.assertAccessible();
+        }
+    }
+
+    @Test
     void aUserIsOfferedOnlyTheActionsThatItsPoliciesAllow() {
         suffersAnAttack();
         try (Console console = userWith("ann", "'s3:*'")) {
