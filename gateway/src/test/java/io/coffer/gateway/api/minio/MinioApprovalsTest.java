@@ -21,9 +21,13 @@ final class MinioApprovalsTest {
     @Test
     void anApprovalCoversTheContentOfASealedBody() throws Exception {
         MinioFixture.Client ann = store.root.addUser("ann");
-        store.identities
-                .entities()
-                .change(Caller.GATEWAY, store.stored("ann"), user -> user.withOperator(OperatorRole.FULL));
+        store.root.addUser("bob");
+        store.root.addUser("cay");
+        for (String name : List.of("ann", "bob", "cay")) {
+            store.identities
+                    .entities()
+                    .change(Caller.GATEWAY, store.stored(name), user -> user.withOperator(OperatorRole.FULL));
+        }
         Safeguards safeguards = store.identities.safeguards();
         safeguards.replace(SafeguardRule.OFF, new SafeguardRule(true, false, true, 0), "");
         String call = "PUT add-user?accessKey=ann";
@@ -32,7 +36,7 @@ final class MinioApprovalsTest {
         Approval request = safeguards.approvals().list().getFirst().request();
         assertThat(request.asked().arguments()).containsEntry("target", "ann");
         for (String name : List.of("bob", "cay")) {
-            safeguards.approvals().approve(request.id(), new Actor(name, name, true, true));
+            safeguards.approvals().approve(request.id(), new Actor(store.stored(name).id(), name, true, true));
         }
         store.root.sealed(call, "{'secretKey':'another-secret'}").refused(403, "ApprovalRequired");
         assertThat(ann.works()).isTrue();

@@ -146,5 +146,7 @@ class SessionMemoryTest {
 
         assertThat(grown.get()).isTrue();
         assertThat(first.changeUploads(8 << 20)).as("beyond the whole share").isFalse();
+        first.releaseUploads(32 << 20);
+        assertThat(pools.uploads().metrics().value("coffer.admission.running")).isZero();
     }
 }

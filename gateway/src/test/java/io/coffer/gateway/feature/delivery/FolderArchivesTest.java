@@ -39,7 +39,9 @@ final class FolderArchivesTest {
                     .isInstanceOf(RequestException.class);
             filled("mall", 5000, "photo-").close();
         }
-        assertThat(filled("mall", 100_000, "photo-").size()).isEqualTo(100_000);
+        try (FolderArchives.Archive next = filled("mall", 100_000, "photo-")) {
+            assertThat(next.size()).isEqualTo(100_000);
+        }
     }
 
     @Test

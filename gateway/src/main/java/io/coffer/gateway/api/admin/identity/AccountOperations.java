@@ -220,21 +220,26 @@ final class AccountOperations {
                 entity -> identities.entities().deleteWithAll(caller, entity));
     }
 
-    /** A deleted bucket whose window keeps no version has nothing to recover, and need not hold its account up. */
+    /** A deleted bucket whose window keeps no version has nothing to recover, and need not hold its account up. Nothing changes if another bucket does. */
     private void eraseEmptyBuckets(Account account) throws RefusedException, RequestException {
         List<Bucket> all =
                 buckets.listWithDeleted(account.id(), "", "", Query.MAX_PAGE).buckets();
-        if (all.stream().anyMatch(Bucket::isLive)) {
-            return;
-        }
+        List<WindowCommand.PurgeWindow> purges = new ArrayList<>();
         for (Bucket bucket : all) {
-            HistoryReply history = windows.history(bucket);
-            WindowState state = windows.state(bucket.id()).windows().getFirst().state();
-            if (bucket.window().isOn() && history.keptVersions() == 0 && !state.isPinnedBefore(Long.MAX_VALUE)) {
-                windows.change(new WindowCommand.PurgeWindow(
-                        bucket.id(), TimeUnit.MILLISECONDS.toMicros(state.deletedMillis())));
-                windows.change(new WindowCommand.AdvanceWindow(bucket.id()));
+            if (bucket.isLive()) {
+                return;
             }
+            if (bucket.window().isOn()) {
+                WindowState state = windows.state(bucket.id()).windows().getFirst().state();
+                if (windows.history(bucket).keptVersions() > 0 || state.isPinnedBefore(Long.MAX_VALUE)) {
+                    return;
+                }
+                purges.add(new WindowCommand.PurgeWindow(bucket.id(), TimeUnit.MILLISECONDS.toMicros(state.deletedMillis())));
+            }
+        }
+        for (WindowCommand.PurgeWindow purge : purges) {
+            windows.change(purge);
+            windows.change(new WindowCommand.AdvanceWindow(purge.bucket()));
         }
     }
 
