@@ -256,7 +256,11 @@ final class HardenIT {
         admin("second-factor remove --lost");
         codes = enrol("");
         admin("user disable thief");
-        assertThat(missing()).contains("rescue-key");
+        assertThat(missing()).as("a lone root needs a password").contains("rescue-key", "second-factor");
+        try (PseudoTerminal terminal = new PseudoTerminal(home, environment, "admin account password root")) {
+            terminal.answer("New password | a long password\n Once more | a long password");
+            assertThat(terminal.exitCode()).as(terminal.screen()).isZero();
+        }
 
         restart(Map.of());
         assertThat(missing()).doesNotContain("rescue-key", "second-factor", "approvals");
