@@ -36,7 +36,9 @@ final class MinioApprovalsTest {
         Approval request = safeguards.approvals().list().getFirst().request();
         assertThat(request.asked().arguments()).containsEntry("target", "ann");
         for (String name : List.of("bob", "cay")) {
-            safeguards.approvals().approve(request.id(), new Actor(store.stored(name).id(), name, true, true));
+            safeguards
+                    .approvals()
+                    .approve(request.id(), new Actor(store.stored(name).id(), name, true, true));
         }
         store.root.sealed(call, "{'secretKey':'another-secret'}").refused(403, "ApprovalRequired");
         assertThat(ann.works()).isTrue();

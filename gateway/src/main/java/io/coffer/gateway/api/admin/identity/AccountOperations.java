@@ -16,7 +16,6 @@ import io.coffer.common.metadata.identity.OpenIdProvider;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.metadata.quota.QuotaHolder;
-import io.coffer.common.metadata.recovery.HistoryReply;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.gateway.access.federation.Federation;
@@ -230,11 +229,13 @@ final class AccountOperations {
                 return;
             }
             if (bucket.window().isOn()) {
-                WindowState state = windows.state(bucket.id()).windows().getFirst().state();
+                WindowState state =
+                        windows.state(bucket.id()).windows().getFirst().state();
                 if (windows.history(bucket).keptVersions() > 0 || state.isPinnedBefore(Long.MAX_VALUE)) {
                     return;
                 }
-                purges.add(new WindowCommand.PurgeWindow(bucket.id(), TimeUnit.MILLISECONDS.toMicros(state.deletedMillis())));
+                purges.add(new WindowCommand.PurgeWindow(
+                        bucket.id(), TimeUnit.MILLISECONDS.toMicros(state.deletedMillis())));
             }
         }
         for (WindowCommand.PurgeWindow purge : purges) {
