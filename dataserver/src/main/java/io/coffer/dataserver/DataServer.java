@@ -8,7 +8,6 @@ import io.coffer.common.cluster.MemberProgress;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
-import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
@@ -27,8 +26,8 @@ import io.coffer.dataserver.chunk.CorruptionListener;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.coffer.dataserver.chunk.OwnChunks;
 import io.coffer.dataserver.disk.DiskDirectory;
-import io.coffer.dataserver.disk.DiskMissingException;
 import io.coffer.dataserver.disk.DiskRefusedException;
+import io.coffer.dataserver.disk.DriveWatch;
 import io.coffer.dataserver.index.IndexMemory;
 import io.coffer.dataserver.index.IndexPlaces;
 import io.coffer.dataserver.repair.RepairEngine;
@@ -43,9 +42,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
@@ -60,24 +58,20 @@ import org.slf4j.LoggerFactory;
 public final class DataServer implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(DataServer.class);
 
-    private static final String NOT_OPENED = "it has not been opened yet";
-
     private final MetricSet metrics = new MetricSet();
 
-    /** Changes when a disk is mounted later, or is released. */
+    /** Changes when a disk is mounted later, or is released. A failed disk stays, closed, to report its failure until it has a successor. */
     private final List<ChunkDisk> disks;
 
-    /** Changed under its own lock once the server is open. */
-    private final List<Unavailable> unavailable;
-
-    /** The paths whose directory could not be opened. Another attempt costs only a few calls, so they are tried again. */
-    private final Set<String> retried = ConcurrentHashMap.newKeySet();
+    private final UnopenedPaths unopened;
+    private final DiskReturns returns;
 
     /** The configured paths that never came this far, with their causes. */
     private volatile Map<String, String> refused = Map.of();
 
-    private final Opener opener;
-    private final IndexMemory indexMemory;
+    private final DirectoryOpener opener;
+    private final ChunkDisk.Shared shared;
+
     private final LocalChunkStore store;
     private final InProcessChunkStore inProcess;
     private final Maintenance maintenance;
@@ -89,16 +83,16 @@ public final class DataServer implements AutoCloseable, Measured {
 
     private DataServer(
             List<ChunkDisk> disks,
-            List<Unavailable> unavailable,
-            IndexMemory indexMemory,
-            ChunkMemory memory,
+            UnopenedPaths unopened,
+            ChunkDisk.Shared shared,
             DataServerOptions options,
-            Opener opener) {
+            DirectoryOpener opener) {
         Surroundings surroundings = opener.surroundings();
         this.disks = new CopyOnWriteArrayList<>(disks);
-        this.unavailable = new CopyOnWriteArrayList<>(unavailable);
+        this.unopened = unopened;
+        this.returns = new DiskReturns(surroundings.ticker());
         this.opener = opener;
-        this.indexMemory = indexMemory;
+        this.shared = shared;
         this.ticker = surroundings.ticker();
         this.store = new LocalChunkStore(disks, surroundings.corruptions());
         this.inProcess =
@@ -106,15 +100,16 @@ public final class DataServer implements AutoCloseable, Measured {
         this.clock = surroundings.clock();
         this.random = surroundings.random();
         this.threads = surroundings.threads();
-        this.maintenance = new Maintenance(options.maintenance(), ticker, clock, threads);
+        this.maintenance = new Maintenance(options.maintenance(), ticker, clock, threads, this::letGo);
         store.reportRepair(() -> report(0, surroundings.corruptions(), List.of(), 0));
         store.reportUnusable(this::unusable);
-        metrics.gauge("coffer.index.memory.bytes", "Memory of the disks' indexes", indexMemory::usedBytes);
-        metrics.gauge("coffer.chunk.buffer.bytes", "Memory allocated for chunks in transit", memory::allocatedBytes);
+        metrics.gauge("coffer.index.memory.bytes", "Memory of the disks' indexes", shared.indexMemory()::usedBytes);
+        metrics.gauge(
+                "coffer.chunk.buffer.bytes", "Memory allocated for chunks in transit", shared.memory()::allocatedBytes);
         metrics.gauge(
                 "coffer.disks.unopened",
                 "Configured disks that are not mounted, belong to another node or cannot be opened",
-                this.unavailable::size);
+                () -> unopened.all().size());
         metrics.onScrape(this::measureDisks);
     }
 
@@ -148,27 +143,9 @@ public final class DataServer implements AutoCloseable, Measured {
     /**
      * A configured disk that couldn't be opened.
      *
-     * @param missing whether it is looked for again: a disk may be mounted at its path later, or be given to this node
+     * @param missing whether the disk is only absent: it may be mounted at its path later, or be given to this node
      */
     public record Unavailable(String path, String reason, boolean missing) {}
-
-    /** Opens disks of one node. */
-    private record Opener(
-            ClusterId cluster, NodeId node, ChunkDisk.Shared shared, Surroundings surroundings, DiskOpenings openings) {
-        static DiskDirectory directory(
-                DiskConfig config, ClusterId cluster, NodeId node, Surroundings surroundings, DiskOpenings openings)
-                throws DiskRefusedException, IOException {
-            return openings.directory(
-                    config.path(),
-                    () -> DiskDirectory.open(
-                            surroundings.files().apply(config.path()),
-                            config.path(),
-                            new DiskDirectory.Owner(
-                                    cluster, node, config.expected().orElse(null), config.map()),
-                            surroundings.clock().millis(),
-                            surroundings.random()));
-        }
-    }
 
     /**
      * Opens the disks. One that can't be read or written, or that hangs, is left out ({@link #unavailable}).
@@ -218,28 +195,22 @@ public final class DataServer implements AutoCloseable, Measured {
             Surroundings surroundings,
             boolean leavesOut)
             throws DiskRefusedException {
-        List<Unavailable> unavailable = new ArrayList<>();
+        UnopenedPaths unopened = new UnopenedPaths();
         List<DiskDirectory> directories = new ArrayList<>();
         DiskOpenings openings = new DiskOpenings(surroundings.threads());
-        List<String> unopened = new ArrayList<>();
+        DirectoryOpener opener = new DirectoryOpener(cluster, node, surroundings, openings);
         boolean refused = true;
         try {
             for (DiskConfig config : configs) {
                 try {
-                    directories.add(Opener.directory(config, cluster, node, surroundings, openings));
-                } catch (DiskMissingException e) {
-                    // No fault of this program: one line says it all.
-                    LOG.warn("{}. Nothing is written there meanwhile", e.getMessage());
-                    unavailable.add(new Unavailable(config.path(), String.valueOf(e.getMessage()), true));
+                    directories.add(opener.open(config));
                 } catch (IOException e) {
-                    unopened.add(config.path());
-                    unavailable.add(unavailable(config.path(), e));
+                    unopened.add(config.path(), e);
                 } catch (DiskRefusedException e) {
                     if (!leavesOut) {
                         throw e;
                     }
-                    unopened.add(config.path());
-                    unavailable.add(unavailable(config.path(), e));
+                    unopened.add(config.path(), e);
                 }
             }
             for (Map.Entry<DiskDirectory, DiskRefusedException> copy :
@@ -248,13 +219,14 @@ public final class DataServer implements AutoCloseable, Measured {
                     throw copy.getValue();
                 }
                 directories.remove(copy.getKey());
-                closeQuietly(copy.getKey());
-                unavailable.add(unavailable(copy.getKey().path(), copy.getValue()));
+                DirectoryOpener.closeQuietly(copy.getKey());
+                unopened.add(copy.getKey().path(), copy.getValue());
+                unopened.giveUp(copy.getKey().path());
             }
             refused = false;
         } finally {
             if (refused) {
-                directories.forEach(DataServer::closeQuietly);
+                directories.forEach(DirectoryOpener::closeQuietly);
             }
         }
         IndexMemory indexMemory = new IndexMemory(options.indexMemoryBytes());
@@ -272,38 +244,16 @@ public final class DataServer implements AutoCloseable, Measured {
             try {
                 disks.add(opening.get());
             } catch (IOException e) {
-                unavailable.add(unavailable(opening.path(), e));
+                unopened.add(opening.path(), e);
             }
         }
-        DataServer server = new DataServer(
-                disks,
-                unavailable,
-                indexMemory,
-                memory,
-                options,
-                new Opener(cluster, node, shared, surroundings, openings));
-        server.retried.addAll(unopened);
-        return server;
+        return new DataServer(disks, unopened, shared, options, opener);
     }
 
     private DataServer startUpkeep(boolean unregistered) {
         store.refuseChanges(unregistered);
         disks.forEach(maintenance::start);
         return this;
-    }
-
-    private static Unavailable unavailable(String path, Throwable reason) {
-        if (reason instanceof DiskOpenings.HangingException) {
-            LOG.error("{}: going on without it until it does", reason.getMessage());
-            return new Unavailable(path, String.valueOf(reason.getMessage()), true);
-        }
-        if (reason instanceof DiskRefusedException) {
-            LOG.error("disk can't be used: {}", reason.getMessage());
-        } else {
-            LOG.error("disk {} can't be opened: {}", path, reason.getMessage(), reason);
-        }
-        boolean adoptable = reason instanceof DiskRefusedException refused && refused.isAdoptable();
-        return new Unavailable(path, String.valueOf(reason.getMessage()), adoptable);
     }
 
     /** The directories that have the identity of another one, each with its refusal. */
@@ -324,14 +274,6 @@ public final class DataServer implements AutoCloseable, Measured {
         return new DiskRefusedException(one.path(), "is the same disk as " + other.path() + ": one of them is a copy");
     }
 
-    private static void closeQuietly(DiskDirectory directory) {
-        try {
-            directory.close();
-        } catch (IOException e) {
-            LOG.warn("disk {}: its lock may still be held", directory.path(), e);
-        }
-    }
-
     /** The chunks, by calls that block on the disks: for the chunk server, which makes them on each disk's own threads. */
     public LocalChunkStore chunkStore() {
         return store;
@@ -342,7 +284,7 @@ public final class DataServer implements AutoCloseable, Measured {
         return inProcess;
     }
 
-    /** The state and space of the disks that are open. */
+    /** The state and space of the disks that are open, or were closed after a failure. */
     public List<DiskStatus> disks() {
         return store.disks();
     }
@@ -354,14 +296,12 @@ public final class DataServer implements AutoCloseable, Measured {
 
     /** The configured disks that are not open. */
     public List<Unavailable> unavailable() {
-        return List.copyOf(unavailable);
+        return unopened.all();
     }
 
     /** Looks for a disk at a path that was left out at the start, as for one that was missing. */
     public void lookFor(String path) {
-        synchronized (unavailable) {
-            unavailable.add(new Unavailable(path, NOT_OPENED, true));
-        }
+        unopened.await(path);
         MissingDisks begun = search;
         if (begun != null) {
             begun.start();
@@ -375,9 +315,7 @@ public final class DataServer implements AutoCloseable, Measured {
 
     private Map<String, String> unusable() {
         Map<String, String> causes = new HashMap<>(refused);
-        unavailable.stream()
-                .filter(one -> !one.reason().equals(NOT_OPENED))
-                .forEach(one -> causes.put(one.path(), one.reason()));
+        causes.putAll(unopened.causes());
         return causes;
     }
 
@@ -387,7 +325,7 @@ public final class DataServer implements AutoCloseable, Measured {
      * @param unneeded tells whether the cluster can do without a disk that still works
      * @return false if the disk is kept
      */
-    public boolean release(String path, Predicate<DiskId> unneeded) {
+    public synchronized boolean release(String path, Predicate<DiskId> unneeded) {
         for (ChunkDisk disk : List.copyOf(disks)) {
             if (disk.path().equals(path)) {
                 if (disk.status().state() != Disk.State.FAILED && !unneeded.test(disk.id())) {
@@ -398,90 +336,120 @@ public final class DataServer implements AutoCloseable, Measured {
                 maintenance.release(disk);
             }
         }
-        forget(path);
+        unopened.forget(path);
         return true;
     }
 
-    private void forget(String path) {
-        synchronized (unavailable) {
-            unavailable.removeIf(one -> one.path().equals(path));
-            retried.remove(path);
+    /** Closes a failed disk when {@link DriveWatch} finds that due, and looks for it from then on. */
+    private synchronized void letGo(ChunkDisk disk) {
+        boolean readable = disk.health().isReadable();
+        if (search == null || readable && !disk.drive().writesAgain() || !disks.contains(disk)) {
+            return;
         }
+        if (!returns.countFailure(disk.id(), disk.path())) {
+            disk.health().keepOut();
+            if (readable) {
+                return;
+            }
+        }
+        LOG.warn("disk {} is closed, so that its drive can be mounted and checked again", disk.path());
+        disk.health().retire();
+        maintenance.release(disk);
+        lookFor(disk.path());
     }
 
-    private boolean isAwaited(Unavailable one) {
-        return one.missing() || retried.contains(one.path());
+    /** Whether the disk at a path has failed, and can no longer be read. */
+    public boolean hasLost(String path) {
+        return disks.stream()
+                .anyMatch(disk -> disk.path().equals(path) && !disk.health().isReadable());
+    }
+
+    /** Whether the disk at a path has failed too often to be taken back. */
+    public boolean keepsOut(String path) {
+        return disks.stream().anyMatch(disk -> disk.path().equals(path) && returns.keepsOut(disk.id()));
     }
 
     /** Whether a path may still get its disk. */
     boolean awaitsDisks() {
-        return unavailable.stream().anyMatch(this::isAwaited);
+        return !unopened.awaited().isEmpty();
     }
 
-    /** The paths at which there was nothing at the start, a directory that could not be opened, or a disk that hung and has answered since. */
+    /** The paths that can be tried now. */
     List<String> missing() {
-        return unavailable.stream()
-                .filter(this::isAwaited)
-                .map(Unavailable::path)
+        return unopened.awaited().stream()
                 .filter(path -> !opener.openings().hangs(path))
                 .toList();
     }
 
-    /** Opens a disk that was missing; empty if it still is. It isn't served before {@link #join}. */
-    Optional<ChunkDisk> openMissing(DiskConfig config, Optional<DiskClass> predecessor) {
-        DiskDirectory directory;
+    /** Opens the directory of a disk that was missing or had failed; empty if it cannot be used yet. */
+    Optional<DiskDirectory> openDirectory(DiskConfig config) {
         try {
             if (maintenance.isReleasing(config.path())) {
+                if (hasLost(config.path())) {
+                    return Optional.empty();
+                }
                 throw new IOException("the former disk at this path hangs; use another path, or restart the server");
             }
-            directory =
-                    Opener.directory(config, opener.cluster(), opener.node(), opener.surroundings(), opener.openings());
-        } catch (DiskMissingException e) {
-            note(config.path(), e, () -> new Unavailable(config.path(), String.valueOf(e.getMessage()), true));
-            return Optional.empty();
+            return Optional.of(opener.openProbed(config, returns::keepsOut));
         } catch (DiskRefusedException | IOException e) {
-            retried.add(config.path());
-            note(config.path(), e, () -> unavailable(config.path(), e));
+            unopened.note(config.path(), e);
             return Optional.empty();
         }
-        retried.remove(config.path());
-        predecessor.ifPresent(directory.label()::inherit);
-        DiskId id = directory.identity().disk();
-        if (disks.stream().anyMatch(disk -> disk.id().equals(id))) {
-            closeQuietly(directory);
-            return giveUp(config.path(), new IOException("it is a copy of disk " + id));
-        }
-        try {
-            ChunkDisk disk = opener.openings()
-                    .disks(List.of(directory), opener.shared())
-                    .getFirst()
-                    .get();
-            forget(config.path());
-            return Optional.of(disk);
-        } catch (IOException | RuntimeException e) {
-            return giveUp(config.path(), e);
-        }
     }
 
-    /** The disk can't be used until the next start, unless it has only hung. */
-    private Optional<ChunkDisk> giveUp(String path, Exception why) {
-        note(path, why, () -> unavailable(path, why));
-        return Optional.empty();
-    }
-
-    /** Replaces the entry of a path if its cause has changed, so that each cause is logged once. A path that was released stays forgotten. */
-    private void note(String path, Exception why, Supplier<Unavailable> entry) {
-        String cause = String.valueOf(why.getMessage());
-        synchronized (unavailable) {
-            unavailable.replaceAll(
-                    one -> one.path().equals(path) && !one.reason().equals(cause) ? entry.get() : one);
+    /** Opens the disks in some directories side by side, as after the reset of an enclosure. None is served before {@link #join}. */
+    List<ChunkDisk> openDisks(List<DiskDirectory> directories) {
+        Map<String, DiskId> ids = new HashMap<>();
+        List<DiskDirectory> distinct = new ArrayList<>();
+        for (DiskDirectory directory : directories) {
+            DiskId id = directory.identity().disk();
+            if (ids.containsValue(id) || isOpen(id)) {
+                DirectoryOpener.closeQuietly(directory);
+                unopened.note(directory.path(), new IOException("it is a copy of disk " + id));
+                // After a failure the mounts may have shifted. Any other copy grows old, and must never take the place
+                // of its original.
+                if (!hasLost(directory.path())) {
+                    unopened.giveUp(directory.path());
+                }
+            } else {
+                ids.put(directory.path(), id);
+                distinct.add(directory);
+            }
         }
+        List<ChunkDisk> opened = new ArrayList<>();
+        for (DiskOpenings.Opening<ChunkDisk> opening : opener.openings().disks(distinct, shared)) {
+            try {
+                opened.add(opening.get());
+                unopened.forget(opening.path());
+            } catch (IOException e) {
+                unopened.note(opening.path(), e);
+                DiskId id = Objects.requireNonNull(ids.get(opening.path()));
+                if (!returns.countFailure(id, opening.path())) {
+                    disks.stream()
+                            .filter(disk -> disk.id().equals(id))
+                            .forEach(disk -> disk.health().keepOut());
+                }
+            }
+        }
+        return opened;
     }
 
-    /** Serves a disk that was missing. */
-    void join(ChunkDisk disk, Map<VolumeId, Long> epochs) {
-        disks.add(disk);
+    private boolean isOpen(DiskId id) {
+        return disks.stream().anyMatch(disk -> disk.id().equals(id) && maintenance.isOpen(disk));
+    }
+
+    /** Serves a disk that was missing, in the place of the closed one with its id or its path. */
+    synchronized void join(ChunkDisk disk, Map<VolumeId, Long> epochs) {
         store.add(disk, epochs);
+        for (ChunkDisk closed : disks) {
+            if (closed.id().equals(disk.id())) {
+                disks.remove(closed);
+            } else if (closed.path().equals(disk.path())) {
+                disks.remove(closed);
+                store.remove(closed.id());
+            }
+        }
+        disks.add(disk);
         maintenance.start(disk);
     }
 
@@ -557,7 +525,7 @@ public final class DataServer implements AutoCloseable, Measured {
         return new RepairReport(bytesPerSecond, unreported + queue.backlog(), members, counting, bandwidth);
     }
 
-    /** Starts to look for the disks that are missing, and takes them in once they are there. Close it before the repair. */
+    /** Starts to look for the disks that are missing or fail later, and takes them in once they work. Close it before the repair. */
     public AutoCloseable awaitMissingDisks(NodeId node, SystemGroup group) {
         MissingDisks missing = new MissingDisks(this, node, group, threads);
         search = missing;
@@ -576,7 +544,7 @@ public final class DataServer implements AutoCloseable, Measured {
         inProcess.close();
         maintenance.close();
         if (!opener.openings().anyHangs()) { // it would open its index with memory that was freed
-            indexMemory.close();
+            shared.indexMemory().close();
         }
         // A disk that hangs keeps this server in memory, and must not keep the buffers of the repair's callers too.
         store.reportRepair(() -> RepairReport.IDLE);

@@ -1,5 +1,6 @@
 package io.coffer.dataserver;
 
+import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.concurrent.Threads;
@@ -12,6 +13,7 @@ import io.coffer.dataserver.background.DoubtfulMembers;
 import io.coffer.dataserver.background.NodeRegistration;
 import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.dataserver.chunk.ChunkDisk;
+import io.coffer.dataserver.disk.DiskDirectory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes disks in that weren't mounted when the server started: the known one as soon as it is there, or a new one when an operator has called
+ * Takes disks in that weren't mounted when the server started, or have failed since: the known one as soon as it is there, or a new one when an operator has called
  * that one lost. Also takes in a disk of another node when an operator has given it to this one. It has a thread while a disk is missing.
  */
 final class MissingDisks implements AutoCloseable {
@@ -92,19 +94,27 @@ final class MissingDisks implements AutoCloseable {
         try {
             // Asked for, not the newest that was heard of: an old map may not know yet which disk was where.
             ClusterMap map = group.map();
+            join(map);
+            List<DiskDirectory> found = new ArrayList<>();
             for (String path : missing) {
                 DiskConfig config = DiskConfig.of(path, node, map);
                 config.expected()
                         .map(map.disks()::get)
                         .filter(disk -> !disk.isPlaceholder())
                         .ifPresent(disk -> predecessors.put(path, disk.diskClass()));
-                server.openMissing(config, Optional.ofNullable(predecessors.get(path)))
-                        .ifPresent(disk -> {
-                            predecessors.remove(path);
-                            joining.add(disk);
-                        });
+                server.openDirectory(config).ifPresent(directory -> {
+                    Optional.ofNullable(predecessors.remove(path)).ifPresent(directory.label()::inherit);
+                    found.add(directory);
+                });
             }
-            join(map);
+            joining.addAll(server.openDisks(found));
+            if (!joining.isEmpty()) {
+                // A disk may have lost a commit on which a writer still relies (decision 0011), and epochs rise during
+                // a long opening.
+                if (!closing.await(ChunkStore.COMMIT_LEASE.toNanos(), TimeUnit.NANOSECONDS)) {
+                    join(group.map());
+                }
+            }
         } catch (MetadataUnavailableException | RefusedException e) {
             LOG.info("disks that are missing are looked for again later: {}", e.getMessage());
         }

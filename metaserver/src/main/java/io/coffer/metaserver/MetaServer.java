@@ -56,6 +56,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -268,6 +269,11 @@ public final class MetaServer implements Closeable, Measured {
     /** The directories with metadata, the one in use first. */
     public List<CopySet.Status> copies() {
         return requireCopies().status();
+    }
+
+    /** See {@link CopySet#complete}. */
+    public Set<String> completeCopies() {
+        return requireCopies().complete();
     }
 
     private CopySet requireCopies() {

@@ -1,6 +1,7 @@
 package io.coffer.common.io;
 
 import java.io.IOException;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,7 @@ public final class DamagedFileException extends IOException {
     private static final long serialVersionUID = 1L;
 
     /** The system's text of EIO: neither Java nor RocksDB keeps the number. */
-    private static final String BAD_SECTOR = "Input/output error";
+    private static final String BAD_SECTOR = "input/output error";
 
     private final String path;
     private final String problem;
@@ -47,7 +48,7 @@ public final class DamagedFileException extends IOException {
     /** Whether a read has failed on the medium, and not for a passing reason such as a lack of descriptors. */
     public static boolean isBadSector(@Nullable Throwable readFailure) {
         for (Throwable e = readFailure; e != null; e = e.getCause()) {
-            if (String.valueOf(e.getMessage()).contains(BAD_SECTOR)) {
+            if (String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT).contains(BAD_SECTOR)) {
                 return true;
             }
         }

@@ -74,6 +74,10 @@ public final class PendingCalls {
         return any;
     }
 
+    public boolean isEmpty() {
+        return pending.isEmpty();
+    }
+
     /** Makes every pending call one tick older. */
     public Ages tick() {
         int read = 0;

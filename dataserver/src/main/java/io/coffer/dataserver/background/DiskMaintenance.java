@@ -50,6 +50,7 @@ public final class DiskMaintenance {
     private boolean compacting;
     private boolean erasing;
     private double compactBytes;
+    private long sinceDrive;
     private long sinceCursors;
     private long sinceCheck = CHECK_SPACE_NANOS;
     private long sinceObeyed = STORE_OBEYED_NANOS;
@@ -64,6 +65,7 @@ public final class DiskMaintenance {
         this.rates = rates;
         this.scrubbing = new PacedScrub(disk, rates, clock);
         jobs = List.of(
+                job("checking the drive", this::checkDrive),
                 job("inspecting files", this::inspectFiles),
                 job("noting missing chunks", this::noteMissing),
                 job("reporting damaged chunks", this::reportDamaged),
@@ -91,6 +93,15 @@ public final class DiskMaintenance {
     Duration idleTime() {
         boolean busy = erasing || compacting || !freeing.isOver() || !choosing.isOver() || scrubbing.isDueSoon();
         return busy ? Duration.ZERO : Duration.ofNanos(CHECK_SPACE_NANOS - sinceCheck);
+    }
+
+    /** A job of its own, because the others pause after an error. */
+    private void checkDrive(long elapsedNanos) {
+        sinceDrive += elapsedNanos;
+        if (sinceDrive >= CHECK_SPACE_NANOS) {
+            sinceDrive = 0;
+            disk.drive().check();
+        }
     }
 
     private void inspectFiles(long elapsedNanos) {

@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,7 @@ public final class Maintenance implements AutoCloseable {
     private final WallClock clock;
     private final Ticker ticker;
     private final Threads threads;
+    private final Consumer<ChunkDisk> failing;
 
     /** One for each disk, running. */
     private final List<Upkeep> running = new CopyOnWriteArrayList<>();
@@ -47,7 +49,10 @@ public final class Maintenance implements AutoCloseable {
 
     private record Upkeep(ChunkDisk disk, Thread thread) {}
 
-    public Maintenance(MaintenanceRates rates, Ticker ticker, WallClock clock, Threads threads) {
+    /** @param failing is called on a disk's thread after each step, as long as that disk takes no writes */
+    public Maintenance(
+            MaintenanceRates rates, Ticker ticker, WallClock clock, Threads threads, Consumer<ChunkDisk> failing) {
+        this.failing = failing;
         this.rates = rates;
         this.clock = clock;
         this.ticker = ticker;
@@ -72,17 +77,35 @@ public final class Maintenance implements AutoCloseable {
     public void release(ChunkDisk disk) {
         for (Upkeep upkeep : running) {
             if (upkeep.disk().equals(disk)) {
-                released.put(disk, beginClosing(upkeep));
+                released.computeIfAbsent(disk, _ -> beginClosing(upkeep));
                 closeBegun.raise();
             }
         }
     }
 
+    /** Whether a disk is in use, or is still being closed. */
+    public boolean isOpen(ChunkDisk disk) {
+        return running.stream().anyMatch(upkeep -> upkeep.disk().equals(disk));
+    }
+
     /** Whether a released disk may still write to a path. */
     public boolean isReleasing(String path) {
-        return released.values().stream()
-                .anyMatch(closer ->
-                        closer.disk().path().equals(path) && closer.thread().isAlive());
+        return released.keySet().stream().anyMatch(disk -> disk.path().equals(path));
+    }
+
+    /** Forgets the released disks that are closed, and on which no call is left. */
+    private void forgetClosed() {
+        for (Upkeep upkeep : running) {
+            Upkeep closer = released.get(upkeep.disk());
+            if (closer != null
+                    && !closer.thread().isAlive()
+                    && upkeep.disk().hangWatch().calls().isEmpty()) {
+                // The last tick ends a state of hanging.
+                upkeep.disk().hangWatch().tick();
+                running.remove(upkeep);
+                released.remove(upkeep.disk());
+            }
+        }
     }
 
     private void run(ChunkDisk disk, DiskMaintenance maintenance) {
@@ -103,6 +126,9 @@ public final class Maintenance implements AutoCloseable {
                 }
                 long now = ticker.nanos();
                 maintenance.step(now - before);
+                if (!disk.health().isAppendable()) {
+                    failing.accept(disk);
+                }
                 before = now;
                 Duration idle = maintenance.idleTime();
                 // After a change the usual pause follows, in which the index takes the change in.
@@ -117,6 +143,7 @@ public final class Maintenance implements AutoCloseable {
 
     private void watch() {
         while (pause(closed, TICK)) {
+            forgetClosed();
             for (Upkeep upkeep : running) {
                 upkeep.disk().hangWatch().tick();
                 DiskSpeed speed = upkeep.disk().speed();
@@ -142,8 +169,7 @@ public final class Maintenance implements AutoCloseable {
         closeBegun.raise();
         try {
             ends = running.stream()
-                    .map(upkeep ->
-                            released.containsKey(upkeep.disk()) ? released.get(upkeep.disk()) : beginClosing(upkeep))
+                    .map(upkeep -> released.computeIfAbsent(upkeep.disk(), _ -> beginClosing(upkeep)))
                     .toList();
             for (Upkeep end : ends) {
                 awaitEnd(end);

@@ -12,8 +12,10 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.PendingCalls;
 import io.coffer.dataserver.disk.DiskDirectory;
+import io.coffer.dataserver.disk.DiskHealth;
 import io.coffer.dataserver.disk.DiskOptions;
 import io.coffer.dataserver.disk.DiskSpeed;
+import io.coffer.dataserver.disk.DriveWatch;
 import io.coffer.dataserver.disk.HangWatch;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Region;
@@ -503,6 +505,14 @@ public final class ChunkDisk implements AutoCloseable {
 
     public HangWatch hangWatch() {
         return disk.health().hangWatch();
+    }
+
+    public DiskHealth health() {
+        return disk.health();
+    }
+
+    public DriveWatch drive() {
+        return disk.drive();
     }
 
     public DiskSpeed speed() {

@@ -49,6 +49,7 @@ public final class DiskHealth {
 
     private volatile boolean anyUnreadable;
     private volatile boolean indexWaits;
+    private volatile boolean keptOut;
 
     public DiskHealth(String path, HangWatch hangWatch) {
         this.path = path;
@@ -106,9 +107,14 @@ public final class DiskHealth {
         worsen(Condition.FAILED, reason);
     }
 
-    /** The disk counts as failed, but its chunks may still be read. */
-    public void unwritable(String reason) {
-        worsen(Condition.WRITES_FAILED, reason);
+    /** Refuses reads too, because the disk is about to be closed. The reason stays. */
+    public void retire() {
+        state.updateAndGet(old -> new State(Condition.FAILED, old.reason));
+    }
+
+    /** Adds to the reason of a failure that the disk will not be taken back. */
+    public void keepOut() {
+        keptOut = true;
     }
 
     public void readOnly(String reason) {
@@ -199,6 +205,9 @@ public final class DiskHealth {
             return hangWatch.reason();
         }
         State now = state.get();
+        if (keptOut) {
+            return "it keeps failing, and stays out until its server is restarted: " + now.reason;
+        }
         return now.condition == Condition.FULL ? "full: " + now.reason : now.reason;
     }
 }

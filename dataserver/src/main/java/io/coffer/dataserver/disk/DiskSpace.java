@@ -2,7 +2,6 @@ package io.coffer.dataserver.disk;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
-import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
@@ -16,9 +15,6 @@ import java.util.function.LongSupplier;
  * space is polled, so a disk recovers without a restart.
  */
 final class DiskSpace {
-    /** The checks that must fail in a row, some ten seconds apart, before the disk counts as failed. */
-    private static final int MAX_FAILED_CHECKS = 3;
-
     private final FileSystem files;
     private final String path;
     private final DiskHealth health;
@@ -32,7 +28,6 @@ final class DiskSpace {
 
     private long refusedBytes;
     private int checksSinceRefusal;
-    private int failedChecks;
 
     DiskSpace(FileSystem files, String path, DiskHealth health, DiskOptions options, LongSupplier liveBytes)
             throws IOException {
@@ -111,7 +106,7 @@ final class DiskSpace {
     void check() throws ChunkException {
         allocating.lock();
         try {
-            long usable = sampleOrGiveUp().usableBytes();
+            long usable = sample().usableBytes();
             if (++checksSinceRefusal > DataserverLimits.CHECKS_AFTER_REFUSAL) {
                 refusedBytes = 0;
             }
@@ -122,23 +117,6 @@ final class DiskSpace {
             }
         } finally {
             allocating.unlock();
-        }
-    }
-
-    /**
-     * An idle disk that is pulled, or whose file system has shut down, has no write that would reveal it. Only I/O errors count, because a lack of
-     * descriptors fails this call on all disks at once.
-     */
-    private FileSystem.Space sampleOrGiveUp() throws ChunkException {
-        try {
-            FileSystem.Space now = sample();
-            failedChecks = 0;
-            return now;
-        } catch (ChunkException e) {
-            if (DamagedFileException.isBadSector(e) && ++failedChecks >= MAX_FAILED_CHECKS) {
-                health.unwritable("its file system answers with errors: " + e.getMessage());
-            }
-            throw e;
         }
     }
 

@@ -4,13 +4,8 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.io.AccessTimer;
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.io.OpenMode;
-import io.coffer.common.io.StorageFile;
 import io.coffer.common.io.WatchedFileSystem;
-import io.coffer.dataserver.format.DiskIdentity;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +16,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskSpeed {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpeed.class);
-    private static final String PROBE = "probe";
-    private static final int PROBE_BYTES = 1 << 20;
     private static final long PROBE_EVERY_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final AccessTimer timer = new AccessTimer();
@@ -66,32 +59,12 @@ public final class DiskSpeed {
         sinceProbeNanos = 0;
         try {
             if (health.state() == Disk.State.HEALTHY && !directory.isRemoved()) {
-                writeAndRead();
+                DriveProbe.writeAndRead(files);
             } else if (health.isReadable()) {
-                try (StorageFile file = files.open(DiskIdentity.FILE_NAME, OpenMode.READ)) {
-                    read(file, ByteBuffer.allocate(1));
-                }
+                DriveProbe.read(files);
             }
         } catch (IOException e) {
             LOG.debug("the probe of disk {} failed", directory.path(), e);
         }
-    }
-
-    private void writeAndRead() throws IOException {
-        // File systems that compress would not store zeros.
-        byte[] bytes = new byte[PROBE_BYTES];
-        new SplittableRandom(PROBE_BYTES).nextBytes(bytes);
-        try (StorageFile file = files.open(PROBE, OpenMode.CREATE)) {
-            file.write(ByteBuffer.wrap(bytes), 0);
-            file.sync();
-            read(file, ByteBuffer.wrap(bytes));
-        } finally {
-            files.delete(PROBE);
-        }
-    }
-
-    private static void read(StorageFile file, ByteBuffer target) throws IOException {
-        file.dropCache();
-        file.readFully(target, 0);
     }
 }

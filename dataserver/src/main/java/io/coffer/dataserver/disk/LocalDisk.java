@@ -5,7 +5,6 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.NoSpaceException;
-import io.coffer.common.io.PendingCalls;
 import io.coffer.common.io.StorageFile;
 import io.coffer.dataserver.format.DeadRecord;
 import io.coffer.dataserver.format.DiskIdentity;
@@ -44,6 +43,7 @@ public final class LocalDisk implements AutoCloseable {
     private final DiskOptions options;
     private final DiskHealth health;
     private final DiskSpeed speed;
+    private final DriveWatch drive;
     private final DiskSpace space;
     private final SegmentTable table;
     private final OpenSegments openSegments;
@@ -59,6 +59,7 @@ public final class LocalDisk implements AutoCloseable {
         this.options = options;
         health = new DiskHealth(directory.path(), directory.hangWatch());
         speed = new DiskSpeed(directory, health);
+        drive = new DriveWatch(directory, health);
         FileSystem files = speed.files();
         space = new DiskSpace(files, directory.path(), health, options, hooks.liveBytes);
         if (directory.readOnly()) {
@@ -132,6 +133,10 @@ public final class LocalDisk implements AutoCloseable {
 
     public DiskSpeed speed() {
         return speed;
+    }
+
+    public DriveWatch drive() {
+        return drive;
     }
 
     public DiskHealth health() {
@@ -379,10 +384,9 @@ public final class LocalDisk implements AutoCloseable {
 
     /**
      * Looks at the space again: a full disk may have room now. Space that was allocated ahead is given back once it is twice its budget, which
-     * shrinks with the data and with the free space. A disk whose directory was removed is given up.
+     * shrinks with the data and with the free space.
      */
     public void checkSpace() throws ChunkException {
-        health.hangWatch().calls().run(PendingCalls.Kind.READ, this::giveUpIfRemoved);
         space.check();
         if (health.isAppendable() && aheadBytes() > 2 * space.aheadBudget()) {
             table.dropRecycled();
@@ -392,13 +396,6 @@ public final class LocalDisk implements AutoCloseable {
                 }
             });
             space.check();
-        }
-    }
-
-    /** Open files go on working after they were deleted, so no read or write would tell that everything is lost when the process ends. */
-    private void giveUpIfRemoved() {
-        if (directory.isRemoved()) {
-            health.failed("its directory was removed, emptied or unmounted");
         }
     }
 

@@ -63,6 +63,9 @@ public final class StrayChunks implements RepairStep {
     /** The disks that have not been scanned since startup. */
     private final Deque<DiskId> unscanned = new ArrayDeque<>();
 
+    /** The disks whose work was dropped because they had failed. They are scanned when they return. */
+    private final Set<DiskId> failed = new LinkedHashSet<>();
+
     private @Nullable ExtentId scannedUpTo;
 
     /** The volumes that have left a disk and wait for a sweep. */
@@ -104,6 +107,7 @@ public final class StrayChunks implements RepairStep {
                 || map.revision() != seen.revision()
                 || sweeping != null
                 || !unscanned.isEmpty()
+                || failed.stream().anyMatch(this::works)
                 || left.stream().anyMatch(volumeOnDisk -> isAllCurrent(map, volumeOnDisk.volume()));
     }
 
@@ -113,6 +117,7 @@ public final class StrayChunks implements RepairStep {
         if (seen == null || map.revision() != seen.revision()) {
             follow(map);
         }
+        failed.removeIf(returned -> works(returned) && unscanned.add(returned));
         VolumeOnDisk volumeOnDisk = sweeping == null ? next(map) : sweeping;
         DiskId disk = unscanned.peek();
         if (volumeOnDisk == null && disk == null) {
@@ -132,21 +137,32 @@ public final class StrayChunks implements RepairStep {
             }
             lastObstacle = obstacle;
             if (volumeOnDisk != null) {
-                postpone(left, volumeOnDisk, e);
+                postpone(left, volumeOnDisk, volumeOnDisk.disk(), e);
                 sweeping = null;
             } else if (disk != null) {
-                postpone(unscanned, disk, e);
+                postpone(unscanned, disk, disk, e);
                 scannedUpTo = null;
             }
             return IDLE;
         }
     }
 
-    /** Moves an entry to the end of its queue. A failed disk is dropped, and is scanned again after a start that finds it healthy. */
-    private static <T> void postpone(Collection<T> waiting, T failed, ChunkException why) {
-        waiting.remove(failed);
+    /** Moves an entry to the end of its queue, or drops it if its disk cannot be read. */
+    private <T> void postpone(Collection<T> waiting, T entry, DiskId disk, ChunkException why) {
+        waiting.remove(entry);
         if (why.error() != ChunkError.DISK_FAILED) {
-            waiting.add(failed);
+            waiting.add(entry);
+        } else if (!works(disk)) {
+            failed.add(disk);
+        }
+    }
+
+    private boolean works(DiskId disk) {
+        try {
+            return own.disks().stream()
+                    .anyMatch(status -> status.disk().equals(disk) && status.state() != Disk.State.FAILED);
+        } catch (ChunkException e) {
+            return false;
         }
     }
 
@@ -158,6 +174,7 @@ public final class StrayChunks implements RepairStep {
         } else {
             followEpochs(before, map, changes.changed().values());
         }
+        failed.retainAll(map.disks().keySet());
         left.addAll(unfinished);
         unfinished.clear();
         for (VolumeId id : changes.keys().sorted().toList()) {

@@ -271,6 +271,7 @@ public final class OpenStore implements AutoCloseable {
             busy |= disk.reclaim().freeSegments() > 0;
             busy |= disk.compaction().step(1L << 30) > 0;
         }
+        disk.drive().check();
         disk.reclaim().checkSpace();
     }
 

@@ -99,12 +99,12 @@ final class LocalDiskTest {
     void aDiskWhoseDirectoryWasEmptiedIsGivenUp() throws Exception {
         CrashableFileSystem files = new CrashableFileSystem();
         try (LocalDisk disk = started(files, OPTIONS)) {
-            disk.checkSpace();
+            disk.drive().check();
             assertThat(disk.health().isReadable()).isTrue();
             for (String name : files.list("")) {
                 files.deleteRecursively(name);
             }
-            disk.checkSpace();
+            disk.drive().check();
             assertThat(disk.health().reason()).contains("removed, emptied or unmounted");
             assertThat(disk.health().isReadable()).isFalse();
             disk.directory().obey(ClusterMap.of(7, List.of(), List.of(), List.of()));

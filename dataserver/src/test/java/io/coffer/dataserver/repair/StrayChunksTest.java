@@ -18,6 +18,7 @@ import io.coffer.dataserver.disk.DiskDirectory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
@@ -134,6 +135,20 @@ final class StrayChunksTest {
         assertThat(first.store.has(first.address(1))).isTrue();
 
         ofMembers = second.store;
+        sweep();
+        assertThat(first.store.has(first.address(1))).isFalse();
+    }
+
+    @Test
+    void aDiskIsSweptWhenItReturns() throws Exception {
+        first.put(first.address(1), BYTES);
+        second.put(second.address(1), BYTES);
+        ofMembers.remove(first.id());
+        sweep();
+        assertThat(strays.hasWork()).isFalse();
+
+        ofMembers.add(first.disk, Map.of());
+        assertThat(strays.hasWork()).isTrue();
         sweep();
         assertThat(first.store.has(first.address(1))).isFalse();
     }

@@ -139,10 +139,7 @@ public final class ServerCommand implements Callable<Integer> {
         Optional<AddedDisks> added = Optional.ofNullable(file)
                 .map(name -> new AddedDisks(
                         name, config.directories(), () -> config(environment).directories()));
-        if (config.directories().size() > 1 || added.isPresent()) {
-            watchDirectories(server, added, environment, signal);
-        }
-        signal.awaitEnd();
+        watchDirectories(server, added, environment, signal);
         return DONE;
     }
 
@@ -160,7 +157,8 @@ public final class ServerCommand implements Callable<Integer> {
             if (closeIfHung(server) || closeIfFailed(server)) {
                 server = server.startElsewhere(environment);
                 signal.ends(server::close);
-                LOG.warn("the store goes on");
+                ServiceStatus.PROCESS.changed(server.describeEndpoints());
+                LOG.warn("the store goes on: {}", server.describeEndpoints());
             }
         }
     }

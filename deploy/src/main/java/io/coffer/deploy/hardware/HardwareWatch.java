@@ -1,6 +1,7 @@
 package io.coffer.deploy.hardware;
 
 import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.hardware.Condition;
 import io.coffer.common.hardware.Drive;
 import io.coffer.common.hardware.DriveHealth;
@@ -18,10 +19,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -39,8 +42,11 @@ public final class HardwareWatch implements HostHardware, Measured {
     private final Sysfs sysfs;
     private final MetricSet metrics = new MetricSet();
 
-    /** A disk is identified once, because its path leads to another drive after it has died and was unmounted. */
+    /** A failed disk keeps its drive, because its path leads to another one after it was unmounted. */
     private final Map<DiskId, Drive> identified = new ConcurrentHashMap<>();
+
+    /** These disks are identified again when they return, perhaps as another device. Guarded by this. */
+    private final Set<DiskId> failed = new HashSet<>();
 
     /** A slow LED occupies at most one of the threads that answer other nodes. */
     private final Semaphore switching = new Semaphore(1);
@@ -66,7 +72,14 @@ public final class HardwareWatch implements HostHardware, Measured {
     }
 
     synchronized void refresh() {
-        disks.get().forEach(disk -> identified.computeIfAbsent(disk.disk(), _ -> sysfs.under(disk.path())));
+        for (DiskStatus disk : disks.get()) {
+            if (disk.state() == Disk.State.FAILED) {
+                failed.add(disk.disk());
+            } else if (failed.remove(disk.disk())) {
+                identified.remove(disk.disk());
+            }
+            identified.computeIfAbsent(disk.disk(), _ -> sysfs.under(disk.path()));
+        }
         HardwareReport readings = readings();
         Map<DiskId, Drive> known = new HashMap<>(identified);
         known.values().removeIf(Drive.UNKNOWN::equals);

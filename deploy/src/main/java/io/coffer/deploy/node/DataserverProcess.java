@@ -169,7 +169,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
     /** Opens the disks without waiting for those that hang. */
     private DataServer open(DataserverConfig config, DataserverRole role, Node self)
             throws StartException, IOException, InterruptedException {
-        List<DirectoryProbe> hanging = DirectoryProbe.hanging(config.disks(), List.of());
+        List<DirectoryProbe> hanging = DirectoryProbe.hanging(config.disks(), List.of(), false);
         List<String> paths = new ArrayList<>();
         for (String disk : config.disks()) {
             if (hanging.stream().noneMatch(probe -> probe.path().equals(disk))) {

@@ -86,10 +86,17 @@ public final class ServiceStatus {
         }
     }
 
-    /** Names the endpoints that are left after one role of a ready process has ended. */
+    /** Names the endpoints of a ready process after one of its roles has ended, or after a pause. */
     public synchronized void changed(String endpoints) {
         if (ready) {
             systemd.accept("STATUS=ready: " + endpoints);
+        }
+    }
+
+    /** Names the reason for which a process that was ready does not serve, until {@link #changed} is called. */
+    public synchronized void paused(String reason) {
+        if (ready) {
+            systemd.accept("STATUS=" + reason);
         }
     }
 

@@ -56,7 +56,7 @@ public final class DataserverRole {
         return new DiskAdoption(paths, context.cluster(), self, group, dependencies(RealFileSystem::at));
     }
 
-    /** @throws StartException if no disk can be used */
+    /** @throws StartException if no disk can be used, and none can be expected */
     public DataServer open(Disks disks, Duration scrubPeriod, String indexDirectory) throws StartException {
         List<DiskConfig> configs = disks.paths().stream()
                 .map(path -> DiskConfig.of(path, context.node(), disks.map()))
@@ -64,8 +64,10 @@ public final class DataserverRole {
         DataServer data =
                 context.resources().add(open(configs, disks.holdMetadata(), options(scrubPeriod, indexDirectory)));
         // With the metadata alone, inline objects are served, and an operator can declare a missing disk lost.
-        boolean servesWithoutDisk =
-                disks.holdMetadata() && data.unavailable().stream().anyMatch(DataServer.Unavailable::missing);
+        // A member of a cluster waits for its drives, so that the other roles of its host run meanwhile.
+        boolean servesWithoutDisk = disks.holdMetadata()
+                ? data.unavailable().stream().anyMatch(DataServer.Unavailable::missing)
+                : configs.isEmpty() || disks.map().nodes().containsKey(context.node());
         if (data.disks().isEmpty() && !servesWithoutDisk) {
             throw new StartException(
                     "no disk can be used: " + data.unavailable().getFirst().reason());

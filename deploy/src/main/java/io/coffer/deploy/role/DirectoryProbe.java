@@ -29,16 +29,17 @@ public final class DirectoryProbe {
     }
 
     /**
-     * Probes directories side by side, and returns those that have not answered in time. If none answers, there is nothing to go on with, so it
-     * keeps waiting.
+     * Probes directories side by side, and returns those that have not answered in time.
      *
      * @param inside the names of subdirectories, which may be on other disks
+     * @param needsOne whether to keep waiting while none answers
      */
-    public static List<DirectoryProbe> hanging(List<String> paths, List<String> inside) throws InterruptedException {
+    public static List<DirectoryProbe> hanging(List<String> paths, List<String> inside, boolean needsOne)
+            throws InterruptedException {
         List<DirectoryProbe> all =
                 paths.stream().map(path -> new DirectoryProbe(path, inside)).toList();
         List<DirectoryProbe> hanging = unanswered(all);
-        while (!hanging.isEmpty() && hanging.size() == all.size()) {
+        while (needsOne && !hanging.isEmpty() && hanging.size() == all.size()) {
             LOG.error("the start keeps waiting, because no directory answers: {}", String.join(", ", paths));
             hanging = unanswered(all);
         }

@@ -95,17 +95,20 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     private final IsolatedCalls askingCopies = new IsolatedCalls("copy-status", Duration.ofSeconds(2));
 
     private CofferServer(
-            ServerConfig config,
-            Map<String, String> environment,
-            AcceptedLosses accepted,
-            Optional<String> failedMetadata,
-            List<HungDirectory> left)
+            ServerConfig config, Map<String, String> environment, AcceptedLosses accepted, Optional<Failover> failover)
             throws Exception {
         this.config = config;
         this.paths = new CopyOnWriteArrayList<>(config.directories());
-        this.hung = HungDirectory.among(config.directories(), left);
+        this.hung = HungDirectory.among(
+                config.directories(), failover.map(Failover::hung).orElse(List.of()));
         this.directories = StoreDirectories.without(hung, config.directories());
-        failedMetadata.ifPresent(directories::passOver);
+        HungDirectory.without(hung, paths).stream()
+                .filter(path ->
+                        directories.all().stream().noneMatch(used -> used.path().equals(path)))
+                .forEach(path -> hung.add(HungDirectory.failing(path)));
+        if (failover.isPresent()) {
+            failover.get().choose(directories);
+        }
         SecureRandom secure = new SecureRandom();
         boolean started = false;
         Optional<RootCredentials> madeRoot = Optional.empty();
@@ -114,9 +117,8 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             resources.add(TraceSender.start(
                     config.tracing(), "coffer-server", config.s3().address().toString()));
             // A change to other metadata must not depend on a file that may have been edited since the start.
-            DeclaredStart declared =
-                    DeclaredStart.read(failedMetadata.isEmpty() ? config.declaredState() : "", environment);
-            if (failedMetadata.isEmpty()) {
+            DeclaredStart declared = DeclaredStart.read(failover.isEmpty() ? config.declaredState() : "", environment);
+            if (failover.isEmpty()) {
                 StartChecks.requirePossible(config, environment, directories, secure);
             }
             if (isNew) {
@@ -129,7 +131,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                 MetadataMarks.check(directories, accepted.olderMetadata());
             }
             StoreDirectory.Identity identity = directories.identity(UUID::randomUUID);
-            MetaServer meta = resources.add(openMetadata(directories, identity, accepted.olderMetadata()));
+            MetaServer meta = resources.add(openMetadata(directories, identity, accepted.olderMetadata(), failover));
             this.metadata = meta;
             warnOfTimeAhead(meta);
             this.metadataDirectory = directories.first().path();
@@ -206,7 +208,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                             config.backup(),
                             config.storage().scrubPeriod()));
 
-            this.copies = resources.add(MetadataCopies.start(meta, directories, storeKeys, identity.cluster()));
+            this.copies = resources.add(MetadataCopies.start(meta, data, directories, storeKeys, identity.cluster()));
             if (directories.isNew()) {
                 copies.awaitAll(FIRST_COPIES);
             }
@@ -236,18 +238,14 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
      */
     public static CofferServer start(ServerConfig config, Map<String, String> environment, AcceptedLosses accepted)
             throws StartException, InterruptedException {
-        return start(config, environment, accepted, Optional.empty(), List.of());
+        return start(config, environment, accepted, Optional.empty());
     }
 
     private static CofferServer start(
-            ServerConfig config,
-            Map<String, String> environment,
-            AcceptedLosses accepted,
-            Optional<String> failedMetadata,
-            List<HungDirectory> hung)
+            ServerConfig config, Map<String, String> environment, AcceptedLosses accepted, Optional<Failover> failover)
             throws StartException, InterruptedException {
         try {
-            return new CofferServer(config, environment, accepted, failedMetadata, hung);
+            return new CofferServer(config, environment, accepted, failover);
         } catch (StartException | InterruptedException | RuntimeException e) {
             throw e;
         } catch (Exception e) {
@@ -265,10 +263,12 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         return why instanceof IOException && !NoSpaceException.isBehind(why);
     }
 
-    /** Whether the metadata in use are damaged or their disk has failed, and another directory has all of them. */
+    /** Whether the metadata in use are damaged or their disk has failed, and either another directory has all of them or their drive has gone and may return. */
     public boolean canGoOnElsewhere() throws InterruptedException {
         boolean failed = failures(metadata).anyMatch(CofferServer::isOfDisk);
-        return (failed ? metadata.hasCopy() : metadata.hasBetterCopy())
+        return (failed
+                        ? metadata.hasCopy() || data.hasLost(directories.first().pathOf(StoreDirectory.DISK))
+                        : metadata.hasBetterCopy())
                 // Asked last: groups that are being closed look like failed ones.
                 && !closing;
     }
@@ -285,7 +285,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         return true;
     }
 
-    /** Opens the disks of the directories that had hung and answer again, and gives them a new copy of the metadata. */
+    /** Opens the disks of the directories that had hung or failed and answer again, and gives them a new copy of the metadata. */
     public void takeBackHung() {
         for (HungDirectory one : List.copyOf(hung)) {
             directories.takeBack(one).ifPresent(directory -> {
@@ -318,12 +318,13 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         copies.add(directory);
     }
 
-    /** Starts a store in the place of this one, which was closed, at the same addresses and with the metadata of another directory. */
+    /** Starts a store in the place of this one, which was closed, at the same addresses and with the metadata of another directory. If none has them, it waits for their drives. */
     public CofferServer startElsewhere(Map<String, String> environment) throws StartException, InterruptedException {
         ServerConfig same = config.withDirectories(paths)
                 .withS3(new HostPort(config.s3().address().host(), s3().getPort()))
                 .withAdmin(new HostPort(config.admin().address().host(), admin().getPort()));
-        return start(same, environment, AcceptedLosses.NONE, Optional.of(metadataDirectory), hung);
+        Optional<Failover> failover = Optional.of(new Failover(metadataDirectory, metadata.completeCopies(), hung));
+        return Failover.startWhenPossible(paths, () -> start(same, environment, AcceptedLosses.NONE, failover));
     }
 
     /**
@@ -415,7 +416,10 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
 
     /** Opens the metadata in the first directory that has all of them and whose disk lets them be used. */
     private MetaServer openMetadata(
-            StoreDirectories directories, StoreDirectory.Identity identity, boolean olderMetadata)
+            StoreDirectories directories,
+            StoreDirectory.Identity identity,
+            boolean olderMetadata,
+            Optional<Failover> failover)
             throws StartException, IOException, InterruptedException {
         MetaServerConfig alone = MetaServerConfig.alone(new MetaServerIdentity(identity.cluster(), identity.node()))
                 .withRaft(config.recovery().raft());
@@ -423,6 +427,9 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         while (true) {
             String used = directories.first().path();
             try {
+                if (failover.isPresent()) {
+                    failover.get().requireComplete(directories.first());
+                }
                 MetaServer meta =
                         lead(MetaServer.open(alone, directories.metadata(), WallClock.SYSTEM, Ticker.SYSTEM), used);
                 if (!directories.isNew() && meta.hasCopy()) {

@@ -11,12 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A directory that the server runs without, because its disk hung at the start or while its metadata were in use. In the second case, its metadata and
+ * A directory that the server runs without, because its disk hung or gave errors at the start, or hung while its metadata were in use. In the second case, its metadata and
  * chunks stay open until the disk responds, and the restarted server does not touch the directory before they are closed. Thread-safe.
  */
 final class HungDirectory {
@@ -27,32 +26,36 @@ final class HungDirectory {
     private final String path;
     private final IsolatedCalls calls = new IsolatedCalls("hung-directory", DISK_PATIENCE);
 
-    /** Null until its disk has answered and nothing in it is open. */
-    private volatile @Nullable StoreDirectory free;
+    /** Whether its disk has answered, even with an error, and nothing in it is open. */
+    private volatile boolean free;
 
     HungDirectory(String path) {
         this.path = path;
     }
 
-    /** Returns the directories that were known to hang, and those of the others that do not answer now. */
+    /** Returns the known directories that still hang or were refused, and those of the others that do not answer now. */
     static List<HungDirectory> among(List<String> paths, List<HungDirectory> known) throws InterruptedException {
         List<HungDirectory> all = new ArrayList<>(known);
+        all.removeIf(one -> one.free);
         List<String> inside = List.of(StoreDirectory.DISK, StoreDirectory.META, StoreDirectory.KEYS);
-        for (DirectoryProbe probe : DirectoryProbe.hanging(without(known, paths), inside)) {
+        for (DirectoryProbe probe : DirectoryProbe.hanging(without(all, paths), inside, true)) {
             HungDirectory hung = new HungDirectory(probe.path());
-            probe.whenAnswered(hung::inspect);
+            probe.whenAnswered(hung::answered);
             all.add(hung);
         }
         return all;
     }
 
     /** Notes that the disk of a directory that was never opened has answered. */
-    void inspect() {
-        try {
-            free = StoreDirectory.at(path);
-        } catch (StartException e) {
-            refuse(String.valueOf(e.getMessage()));
-        }
+    void answered() {
+        free = true;
+    }
+
+    /** Returns a directory whose disk answers with errors. */
+    static HungDirectory failing(String path) {
+        HungDirectory failing = new HungDirectory(path);
+        failing.answered();
+        return failing;
     }
 
     /**
@@ -84,21 +87,40 @@ final class HungDirectory {
         }
         try {
             data.awaitClosed(directory.pathOf(StoreDirectory.DISK));
-            free = directory;
+            free = true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** The directory, once its disk has answered and the store that left it has given it back. */
+    /** The directory, once its disk answers without errors and the store that left it has given it back. */
     Optional<StoreDirectory> answering() {
-        return Optional.ofNullable(free);
+        try {
+            return free ? calls.call(this::inspect) : Optional.empty();
+        } catch (IOException e) {
+            LOG.debug("{} cannot be read yet", path, e);
+            return Optional.empty();
+        }
+    }
+
+    private Optional<StoreDirectory> inspect() throws IOException {
+        try {
+            StoreDirectory directory = StoreDirectory.at(path);
+            directory.requireReadable();
+            return Optional.of(directory);
+        } catch (StartException e) {
+            if (e.getCause() instanceof IOException failure) {
+                throw failure;
+            }
+            refuse(String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
     }
 
     /** Leaves it out until the process ends. */
     void refuse(String why) {
         LOG.error("{} answers again, but stays left out: {}", path, why);
-        free = null;
+        free = false;
     }
 
     /** For calls that read the directory, which may hang again. */

@@ -6,6 +6,7 @@ import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
+import io.coffer.dataserver.DataServer;
 import io.coffer.deploy.config.StartException;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.consensus.CopySet;
@@ -40,6 +41,7 @@ final class MetadataCopies implements AutoCloseable {
     private final StoreKeys keys;
     private final List<StoreDirectory> others = new CopyOnWriteArrayList<>();
     private final ClusterId cluster;
+    private final DataServer data;
     private final Scheduler.Running job;
     private volatile boolean closed;
 
@@ -52,7 +54,9 @@ final class MetadataCopies implements AutoCloseable {
     private final IsolatedCalls dropping = new IsolatedCalls("metadata-missing", DISK_PATIENCE);
     private final IsolatedCalls repairing = new IsolatedCalls("key-repair", DISK_PATIENCE);
 
-    private MetadataCopies(MetaServer meta, StoreDirectories directories, StoreKeys keys, ClusterId cluster) {
+    private MetadataCopies(
+            MetaServer meta, DataServer data, StoreDirectories directories, StoreKeys keys, ClusterId cluster) {
+        this.data = data;
         this.meta = meta;
         this.directories = directories;
         this.holder = directories.first();
@@ -67,8 +71,9 @@ final class MetadataCopies implements AutoCloseable {
     }
 
     /** Begins to keep copies. The disks are open. */
-    static MetadataCopies start(MetaServer meta, StoreDirectories directories, StoreKeys keys, ClusterId cluster) {
-        return new MetadataCopies(meta, directories, keys, cluster);
+    static MetadataCopies start(
+            MetaServer meta, DataServer data, StoreDirectories directories, StoreKeys keys, ClusterId cluster) {
+        return new MetadataCopies(meta, data, directories, keys, cluster);
     }
 
     /** Keeps a copy in a directory that was left out at the start, too. */
@@ -118,7 +123,9 @@ final class MetadataCopies implements AutoCloseable {
 
     private void keepIn(StoreDirectory directory) throws IOException {
         try {
-            if (directory.clusterOfChunks().equals(Optional.of(cluster))) {
+            if (!directory.clusterOfChunks().equals(Optional.of(cluster))) {
+                directories.noteAbsent(directory);
+            } else if (!data.keepsOut(directory.pathOf(StoreDirectory.DISK))) {
                 directories.requireReplaceable(directory);
                 keys.copyTo(directory);
                 // A call that has hung until after the stop must not lock the directory again.

@@ -42,7 +42,7 @@ final class StoreDirectories {
     /** Those with metadata, by their {@code meta}; empty in a new store. */
     private final Map<FileSystem, StoreDirectory> holders;
 
-    /** Those that were empty at the start of an existing store, and whose disks may be mounted later with metadata. */
+    /** Those of an existing store that were empty or away, and whose disks may be mounted later with metadata. */
     private final Set<StoreDirectory> unseen = ConcurrentHashMap.newKeySet();
 
     private final IsolatedCalls adding = new IsolatedCalls("added-directory", Duration.ofSeconds(2));
@@ -205,7 +205,7 @@ final class StoreDirectories {
     }
 
     /**
-     * Adds a directory that had hung, if it answers again. Lists from {@link #all} show it too. Its metadata will be replaced, so it is refused if a
+     * Adds a directory that had hung or failed, if it answers again. Lists from {@link #all} show it too. Its metadata will be replaced, so it is refused if a
      * start with it would have been: they may be of another store, or have changes that those in use lack.
      */
     Optional<StoreDirectory> takeBack(HungDirectory hung) {
@@ -224,6 +224,7 @@ final class StoreDirectories {
             return Optional.empty();
         }
         LOG.info("{} answers again", hung.path());
+        unseen.add(directory.get());
         all.add(directory.get());
         return directory;
     }
@@ -246,6 +247,11 @@ final class StoreDirectories {
         return directory;
     }
 
+    /** A disk that is away may be used elsewhere meanwhile. */
+    void noteAbsent(StoreDirectory directory) {
+        unseen.add(directory);
+    }
+
     /** Applies the check of {@link #takeBack} to a directory whose disk is there now and may have been mounted after the start. */
     void requireReplaceable(StoreDirectory directory) throws IOException {
         Optional<String> refusal = unseen.contains(directory) ? refusal(directory.path()) : Optional.empty();
@@ -255,11 +261,11 @@ final class StoreDirectories {
         unseen.remove(directory);
     }
 
-    private Optional<String> refusal(String path) {
+    private Optional<String> refusal(String path) throws IOException {
         try {
             StoreDirectories both = at(List.of(first().path(), path));
             if (both.all.size() < 2) {
-                return Optional.of(
+                throw new IOException(
                         "its metadata cannot be compared with those in use, because a disk answers with errors");
             }
             return both.first().path().equals(path)

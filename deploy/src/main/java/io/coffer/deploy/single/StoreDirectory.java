@@ -145,6 +145,17 @@ public final class StoreDirectory {
         });
     }
 
+    /** Whether a directory has files of a store, and its disk delivers them. */
+    static boolean isPresent(String path) {
+        try {
+            StoreDirectory directory = at(path);
+            directory.requireReadable();
+            return !directory.isNew();
+        } catch (StartException e) {
+            return false;
+        }
+    }
+
     /** Whether there are metadata, and what belongs to them. */
     boolean holdsMetadata() throws StartException {
         return reading(() -> {

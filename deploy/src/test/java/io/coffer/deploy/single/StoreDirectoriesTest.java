@@ -129,7 +129,7 @@ class StoreDirectoriesTest {
         assertThat(running.first().path()).endsWith("one");
 
         HungDirectory hung = new HungDirectory(temp.resolve("two").toString());
-        hung.inspect();
+        hung.answered();
         assertThat(running.takeBack(hung)).isEmpty();
         assertThatThrownBy(() -> look("two", "new")).hasMessageStartingWith("can't read " + temp.resolve("two"));
     }
@@ -145,12 +145,12 @@ class StoreDirectoriesTest {
         assertThat(running.takeBack(hung)).as("it still hangs").isEmpty();
 
         writeRecord("one", one, 2, one.toString());
-        hung.inspect();
+        hung.answered();
         assertThat(running.takeBack(hung)).as("each was used without the other").isEmpty();
         assertThat(running.all()).hasSize(1);
 
         writeRecord("one", one, 1, one + " " + two);
-        hung.inspect();
+        hung.answered();
         assertThat(running.takeBack(hung)).isPresent();
         assertThat(running.all()).hasSize(2);
     }

@@ -172,7 +172,7 @@ class LostDiskIT {
                 .toList();
     }
 
-    private static S3Client client(URI endpoint) {
+    static S3Client client(URI endpoint) {
         return S3Client.builder()
                 .endpointOverride(endpoint)
                 .region(Region.US_EAST_1)

@@ -118,12 +118,19 @@ final class Faults {
         }
     }
 
-    /** The disk loses everything that was not synced. It returns with a restart of its host. */
+    /** The disk loses everything that was not synced. The running host must let go of it, and take it back. */
     private void unplug(Host host) throws IOException {
         LoopFileSystem disk = anyDisk(host);
         disk.cut();
         last(6);
-        plugIn(host, disk);
+        disk.unmount();
+        disk.mount();
+        Site site = scene.store.hosts.contains(host) ? scene.store : scene.remote;
+        Waits.until(
+                host.name + " has taken its disk back",
+                () -> site.list("disks").stream()
+                        .noneMatch(one -> one.path("state").asString().equals("FAILED")));
+        host.awaitReady();
     }
 
     /** Runs some work while every disk of the store has less room than the reserve of the metadata, as after clients have filled it. */

@@ -126,8 +126,9 @@ final class Host implements AutoCloseable {
         return Integer.parseInt(announced(SFTP));
     }
 
+    /** A failover to other metadata chooses these ports again, and {@link #awaitReady} learns them. */
     private String announced(Pattern address) {
-        return address.matcher(startLog).results().findFirst().orElseThrow().group(1);
+        return address.matcher(startLog).results().toList().getLast().group(1);
     }
 
     private Path log() {

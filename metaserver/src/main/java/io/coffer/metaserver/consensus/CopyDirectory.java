@@ -29,6 +29,9 @@ final class CopyDirectory {
     boolean member;
     String problem = "";
 
+    /** Whether its copiers were ended for good, because its drive has gone. */
+    volatile boolean retired;
+
     /** How many records were to be written, and which of them was the last that is. */
     private final AtomicLong records = new AtomicLong();
 

@@ -47,12 +47,12 @@ record CopyRecord(UUID directory, long generation, SortedSet<UUID> members) {
      * @throws DamagedFileException if it is damaged
      */
     static Optional<CopyRecord> read(FileSystem directory) throws IOException {
-        if (!directory.exists(FILE)) {
-            return Optional.empty();
-        }
         String path = directory.realPath(FILE).orElse(FILE);
         String text;
         try {
+            if (!directory.exists(FILE)) {
+                return Optional.empty();
+            }
             text = new String(directory.readSmall(FILE, MAX_BYTES), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw DamagedFileException.isBadSector(e)

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +46,8 @@ public final class CopySet implements Closeable {
 
     /** Whether the groups are open, and the other directories know who is a member now. */
     private boolean begun;
+
+    private Set<String> completeWhenAbandoned = Set.of();
 
     private volatile boolean abandoned;
 
@@ -307,28 +311,16 @@ public final class CopySet implements Closeable {
         String path = CopyChoice.pathOf(directory);
         CopyDirectory known = known(path);
         // Asked without the lock: its disk may hang.
-        if (live.path().equals(path) || known != null && known.isThere()) {
+        if (live.path().equals(path) || known != null && !known.retired && known.isThere()) {
             return;
         }
         if (known != null) {
-            synchronized (this) {
-                drop(known, new IOException(CopyDirectory.GONE));
-                if (known.member) {
-                    return;
-                }
-                known.copiers.forEach((name, copier) -> {
-                    copier.retire();
-                    Optional.ofNullable(groups.get(name)).ifPresent(copies -> copies.remove(copier));
-                });
-            }
-            if (!ended(known)) {
-                // A hung operation on the old disk would continue in the new files, which have the same names.
-                throw new IOException("the disk that was there before doesn't answer yet");
+            if (!retire(known)) {
+                return;
             }
             synchronized (this) {
                 others.remove(known);
             }
-            known.lock.close();
         }
         CopyDirectory added = set(directory, false);
         try {
@@ -353,7 +345,28 @@ public final class CopySet implements Closeable {
         }
     }
 
-    /** Gives up the copies that aren't where they were: what is written to a file that was deleted is nowhere. */
+    /** Closes all files of a copy, so that its drive can be mounted again. Returns false if the live directory cannot note the loss. */
+    private boolean retire(CopyDirectory gone) throws IOException {
+        synchronized (this) {
+            drop(gone, new IOException(CopyDirectory.GONE));
+            if (gone.member) {
+                return false;
+            }
+            gone.retired = true;
+            gone.copiers.forEach((name, copier) -> {
+                copier.retire();
+                Optional.ofNullable(groups.get(name)).ifPresent(copies -> copies.remove(copier));
+            });
+        }
+        if (!ended(gone)) {
+            // A hung operation on the old disk would continue in the new files, which have the same names.
+            throw new IOException("the disk that was there before doesn't answer yet");
+        }
+        gone.lock.close();
+        return true;
+    }
+
+    /** Gives up the copies that aren't where they were, or whose drive has gone: what is written to a file that was deleted is nowhere. */
     public void dropMissing() {
         repairRecords();
         List<CopyDirectory> all;
@@ -362,16 +375,11 @@ public final class CopySet implements Closeable {
         }
         for (CopyDirectory other : all) {
             try {
-                if (other.isThere()) {
-                    continue;
+                if (!other.isThere()) {
+                    retire(other);
                 }
             } catch (IOException e) {
-                continue; // its copies tell what is wrong with it
-            }
-            synchronized (this) {
-                if (other.member) {
-                    drop(other, new IOException(CopyDirectory.GONE));
-                }
+                LOG.debug("the copy in {} is looked at again later", other.path(), e);
             }
         }
     }
@@ -539,6 +547,7 @@ public final class CopySet implements Closeable {
             if (!abandoned && others.stream().noneMatch(other -> other.member)) {
                 return false;
             }
+            completeWhenAbandoned = complete();
             abandoned = true;
             groups.values().forEach(GroupCopies::abandon);
             all = List.copyOf(others);
@@ -553,6 +562,16 @@ public final class CopySet implements Closeable {
             other.lock.close();
         }
         return true;
+    }
+
+    /** The paths of the directories that have every acknowledged entry, also after the set was closed or abandoned. */
+    public synchronized Set<String> complete() {
+        return abandoned
+                ? completeWhenAbandoned
+                : status().stream()
+                        .filter(one -> one.role() != Role.BEHIND)
+                        .map(Status::path)
+                        .collect(Collectors.toSet());
     }
 
     boolean isAbandoned() {

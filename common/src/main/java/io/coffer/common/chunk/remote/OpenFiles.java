@@ -97,10 +97,22 @@ final class OpenFiles implements AutoCloseable {
             }
         }
         if (!idle.isEmpty()) {
-            Threads.PLATFORM
-                    .unstarted("close-files", () -> idle.forEach(OpenFiles::close))
-                    .start();
+            closeLater(idle);
         }
+    }
+
+    /** Closes a file that has failed. Its readers would otherwise keep it open, and its drive could not be mounted again. */
+    synchronized void forget(String path) {
+        Open failed = open.remove(path);
+        if (failed != null) {
+            closeLater(List.of(failed));
+        }
+    }
+
+    private static void closeLater(List<Open> files) {
+        Threads.PLATFORM
+                .unstarted("close-files", () -> files.forEach(OpenFiles::close))
+                .start();
     }
 
     private static void close(Open file) {

@@ -83,7 +83,7 @@ final class HardwareAlarms {
                     AlarmKind.DISK_FAILED,
                     disk,
                     "The disk has failed" + because,
-                    "Mount a new disk at its path, and declare the old one lost.");
+                    "Check the drive and its connection. If it is broken, mount a new disk at its path, and declare the old one lost.");
         }
     }
 

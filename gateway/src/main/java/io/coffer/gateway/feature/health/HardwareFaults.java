@@ -237,7 +237,7 @@ final class HardwareFaults {
             if (!isSingleNode()) {
                 fault.remedy = alarm.kind() == AlarmKind.DISK_MISSING
                         ? "Mount it again. If it is broken, " + replace
-                        : Wording.sentence(replace);
+                        : "Check the drive and its connection. If it is broken, " + replace;
             } else {
                 fault.remedy +=
                         " With the package's service, 'coffer disk add --format SERIAL --replace %s' replaces it."

@@ -205,7 +205,7 @@ final class DiskOperations {
         }
     }
 
-    /** Not of a disk that its node has now. A dataserver without any disk doesn't run, so nobody has said that this one failed. */
+    /** Not of a disk that its node has now. If the node is down, nobody may have said that this one failed. */
     private static boolean mayBeLost(ClusterMap map, Disk disk) {
         return !disk.isInUse(map.nodes().get(disk.node()));
     }

@@ -1,0 +1,96 @@
+package io.coffer.deploy.single;
+
+import io.coffer.common.io.IsolatedCalls;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.ServiceStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The knowledge that a closed store hands to the one that starts in its place, in the same process.
+ *
+ * @param failed the directory whose metadata were in use
+ * @param complete the paths of the metadata that have every acknowledged change. A copy whose drive was the first to go does not know that it is
+ *     old, and may be the first to return
+ * @param hung the directories that the closed store ran without
+ */
+record Failover(String failed, Set<String> complete, List<HungDirectory> hung) {
+    private static final Logger LOG = LoggerFactory.getLogger(Failover.class);
+
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    /** The drives of an enclosure return one by one, so the next start waits until none has returned during so many polls. */
+    private static final int QUIET_POLLS = 10;
+
+    /** One attempt to start the store. */
+    interface Start {
+        CofferServer run() throws StartException, InterruptedException;
+    }
+
+    /** Repeats a start for as long as it fails while drives are away. */
+    static CofferServer startWhenPossible(List<String> paths, Start start) throws StartException, InterruptedException {
+        Map<String, IsolatedCalls> calls = new HashMap<>();
+        paths.forEach(path -> calls.put(path, new IsolatedCalls("absent-directory", POLL)));
+        while (true) {
+            Set<String> absent = absent(calls);
+            try {
+                return start.run();
+            } catch (StartException e) {
+                absent.addAll(absent(calls));
+                if (absent.isEmpty()) {
+                    throw e;
+                }
+                String waiting = "the store waits for the drives of " + String.join(", ", absent);
+                LOG.error("{}: {}", waiting, e.getMessage());
+                ServiceStatus.PROCESS.paused(waiting);
+                awaitDrives(calls, absent);
+            }
+        }
+    }
+
+    private static void awaitDrives(Map<String, IsolatedCalls> calls, Set<String> first) throws InterruptedException {
+        Set<String> absent = first;
+        int quiet = 0;
+        while (!absent.isEmpty() && quiet < QUIET_POLLS) {
+            Thread.sleep(POLL);
+            Set<String> now = absent(calls);
+            quiet = now.equals(absent) && now.size() < calls.size() ? quiet + 1 : 0;
+            absent = now;
+        }
+    }
+
+    private static Set<String> absent(Map<String, IsolatedCalls> calls) {
+        Set<String> absent = new TreeSet<>();
+        calls.forEach((path, own) -> {
+            try {
+                if (!own.call(() -> StoreDirectory.isPresent(path))) {
+                    absent.add(path);
+                }
+            } catch (IOException e) {
+                absent.add(path);
+            }
+        });
+        return absent;
+    }
+
+    /** Chooses the metadata among the directories that are there. Empty mount points must not become a new store. */
+    void choose(StoreDirectories directories) throws StartException {
+        if (directories.isNew()) {
+            throw new StartException("no directory of the store is mounted");
+        }
+        directories.passOver(failed);
+    }
+
+    void requireComplete(StoreDirectory directory) throws IOException {
+        if (!complete.contains(directory.pathOf(StoreDirectory.META))) {
+            throw new IOException("they lack changes that were acknowledged while their drive was away");
+        }
+    }
+}
