@@ -1,5 +1,7 @@
 package io.coffer.metaserver.consensus;
 
+import java.util.Optional;
+import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.io.FileSystem;
 import java.io.IOException;
@@ -17,6 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /** A directory of a {@link CopySet}. Its mutable state is guarded by the set. */
 final class CopyDirectory {
     static final String GONE = "its files aren't there";
+
+    private static final String LOCK = "lock";
 
     final FileSystem files;
     final UUID id;
@@ -42,6 +46,34 @@ final class CopyDirectory {
         this.id = id;
         this.lock = lock;
         this.member = member;
+    }
+
+    /** Locks a directory. */
+    static CopyDirectory open(FileSystem directory, boolean member) throws IOException {
+        directory.createDirectories("");
+        FileSystem.Lock lock;
+        try {
+            lock = directory.lock(LOCK);
+        } catch (AlreadyLockedException e) {
+            throw new AlreadyLockedException("the metadata directory " + CopyChoice.pathOf(directory));
+        }
+        try {
+            Optional<UUID> known = CopyRecord.readIntact(directory).map(CopyRecord::directory);
+            // A refilled directory gets a new id, because its contents may have been copied from a member.
+            return new CopyDirectory(directory, known.filter(id -> member).orElseGet(UUID::randomUUID), lock, member);
+        } catch (IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    /** Ends its copiers, and returns whether all have ended: a disk that hangs is not waited for. */
+    boolean endCopiers() {
+        boolean ended = true;
+        for (GroupCopier copier : copiers.values()) {
+            ended &= copier.close();
+        }
+        return ended;
     }
 
     String path() {

@@ -32,7 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class CopySet implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CopySet.class);
-    private static final String LOCK = "lock";
     private static final Duration CATCHING_UP = Duration.ofMillis(5);
 
     private final RaftSettings settings;
@@ -85,7 +84,7 @@ public final class CopySet implements Closeable {
      * @throws IOException if another process uses one of them, or the live one can't be used
      */
     public static CopySet open(CopyChoice choice, RaftSettings settings) throws IOException {
-        CopySet set = new CopySet(settings, set(choice.complete().getFirst(), true));
+        CopySet set = new CopySet(settings, CopyDirectory.open(choice.complete().getFirst(), true));
         try {
             set.generation = generationOf(set.live.files);
             for (FileSystem directory :
@@ -107,7 +106,7 @@ public final class CopySet implements Closeable {
 
     private void include(FileSystem directory, boolean member) throws IOException {
         try {
-            others.add(set(directory, member));
+            others.add(CopyDirectory.open(directory, member));
             generation = Math.max(generation, generationOf(directory));
         } catch (AlreadyLockedException e) {
             throw e;
@@ -129,24 +128,6 @@ public final class CopySet implements Closeable {
 
     private static long generationOf(FileSystem directory) throws IOException {
         return CopyRecord.readIntact(directory).map(CopyRecord::generation).orElse(0L);
-    }
-
-    private static CopyDirectory set(FileSystem directory, boolean member) throws IOException {
-        directory.createDirectories("");
-        FileSystem.Lock lock;
-        try {
-            lock = directory.lock(LOCK);
-        } catch (AlreadyLockedException e) {
-            throw new AlreadyLockedException("the metadata directory " + CopyChoice.pathOf(directory));
-        }
-        try {
-            Optional<UUID> known = CopyRecord.readIntact(directory).map(CopyRecord::directory);
-            // A refilled directory gets a new id, because its contents may have been copied from a member.
-            return new CopyDirectory(directory, known.filter(id -> member).orElseGet(UUID::randomUUID), lock, member);
-        } catch (IOException | RuntimeException e) {
-            lock.close();
-            throw e;
-        }
     }
 
     /** The directory to open the groups in. */
@@ -322,7 +303,7 @@ public final class CopySet implements Closeable {
                 others.remove(known);
             }
         }
-        CopyDirectory added = set(directory, false);
+        CopyDirectory added = CopyDirectory.open(directory, false);
         try {
             CopyRecord record;
             synchronized (this) {
@@ -358,7 +339,7 @@ public final class CopySet implements Closeable {
                 Optional.ofNullable(groups.get(name)).ifPresent(copies -> copies.remove(copier));
             });
         }
-        if (!ended(gone)) {
+        if (!gone.endCopiers()) {
             // A hung operation on the old disk would continue in the new files, which have the same names.
             throw new IOException("the disk that was there before doesn't answer yet");
         }
@@ -552,7 +533,7 @@ public final class CopySet implements Closeable {
             groups.values().forEach(GroupCopies::abandon);
             all = List.copyOf(others);
         }
-        if (!all.stream().allMatch(CopySet::ended)) {
+        if (!all.stream().allMatch(CopyDirectory::endCopiers)) {
             return false;
         }
         synchronized (this) {
@@ -592,18 +573,10 @@ public final class CopySet implements Closeable {
             all = new ArrayList<>(others);
         }
         for (CopyDirectory other : all) {
-            if (ended(other)) {
+            if (other.endCopiers()) {
                 other.lock.close();
             }
         }
         live.lock.close();
-    }
-
-    private static boolean ended(CopyDirectory directory) {
-        boolean ended = true;
-        for (GroupCopier copier : directory.copiers.values()) {
-            ended &= copier.close();
-        }
-        return ended;
     }
 }
