@@ -86,7 +86,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     private final MetaServer metadata;
     private final String metadataDirectory;
     private final StoreDirectories directories;
-    private final List<HungDirectory> hung;
+    private final List<AbsentDirectory> hung;
     private final DataServer data;
     private final MetadataCopies copies;
     private volatile boolean closing;
@@ -99,13 +99,13 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             throws Exception {
         this.config = config;
         this.paths = new CopyOnWriteArrayList<>(config.directories());
-        this.hung = HungDirectory.among(
+        this.hung = AbsentDirectory.among(
                 config.directories(), failover.map(Failover::hung).orElse(List.of()));
         this.directories = StoreDirectories.without(hung, config.directories());
-        HungDirectory.without(hung, paths).stream()
+        AbsentDirectory.without(hung, paths).stream()
                 .filter(path ->
                         directories.all().stream().noneMatch(used -> used.path().equals(path)))
-                .forEach(path -> hung.add(HungDirectory.failing(path)));
+                .forEach(path -> hung.add(AbsentDirectory.failing(path)));
         if (failover.isPresent()) {
             failover.get().choose(directories);
         }
@@ -215,7 +215,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             resources.add(MetadataMarks.start(meta, directories.all()));
             directories.founded();
             metaserver.startBackups(gateway, paths, storeKeys::belongings, StoreRestore::verify);
-            this.endpoints = gateway.listen(storeKeys.files(), HungDirectory::withDeadline);
+            this.endpoints = gateway.listen(storeKeys.files(), AbsentDirectory::withDeadline);
             declared.apply(context, gateway.gateway(), key);
             gateway.logStartNotes();
             started = true;
@@ -281,13 +281,13 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         LOG.error("the disk of the metadata in use does not answer: starting again without {}", metadataDirectory);
         resources.remove(metadata);
         close();
-        hung.add(HungDirectory.leave(directories, metadata, data));
+        hung.add(AbsentDirectory.leave(directories, metadata, data));
         return true;
     }
 
     /** Opens the disks of the directories that had hung or failed and answer again, and gives them a new copy of the metadata. */
     public void takeBackHung() {
-        for (HungDirectory one : List.copyOf(hung)) {
+        for (AbsentDirectory one : List.copyOf(hung)) {
             directories.takeBack(one).ifPresent(directory -> {
                 hung.remove(one);
                 use(directory);

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *     old, and may be the first to return
  * @param hung the directories that the closed store ran without
  */
-record Failover(String failed, Set<String> complete, List<HungDirectory> hung) {
+record Failover(String failed, Set<String> complete, List<AbsentDirectory> hung) {
     private static final Logger LOG = LoggerFactory.getLogger(Failover.class);
 
     private static final Duration POLL = Duration.ofSeconds(2);

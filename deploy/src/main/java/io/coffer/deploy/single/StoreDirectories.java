@@ -127,8 +127,8 @@ final class StoreDirectories {
     }
 
     /** The same without those that hang. No store is founded then, because they may hold one. */
-    static StoreDirectories without(List<HungDirectory> hung, List<String> paths) throws StartException {
-        StoreDirectories answering = at(HungDirectory.without(hung, paths));
+    static StoreDirectories without(List<AbsentDirectory> hung, List<String> paths) throws StartException {
+        StoreDirectories answering = at(AbsentDirectory.without(hung, paths));
         if (answering.isNew() && !hung.isEmpty()) {
             throw new StartException(hung.getFirst().path() + " does not answer, and no other directory has a store");
         }
@@ -208,7 +208,7 @@ final class StoreDirectories {
      * Adds a directory that had hung or failed, if it answers again. Lists from {@link #all} show it too. Its metadata will be replaced, so it is refused if a
      * start with it would have been: they may be of another store, or have changes that those in use lack.
      */
-    Optional<StoreDirectory> takeBack(HungDirectory hung) {
+    Optional<StoreDirectory> takeBack(AbsentDirectory hung) {
         Optional<StoreDirectory> directory = hung.answering();
         if (directory.isEmpty()) {
             return directory;

@@ -112,7 +112,7 @@ class StoreDirectoriesTest {
     void noStoreIsFoundedWhileADirectoryHangs() throws Exception {
         String one = temp.resolve("one").toString();
         List<String> paths = List.of(one, temp.resolve("two").toString());
-        assertThatThrownBy(() -> StoreDirectories.without(List.of(new HungDirectory(one)), paths))
+        assertThatThrownBy(() -> StoreDirectories.without(List.of(new AbsentDirectory(one)), paths))
                 .isInstanceOf(StartException.class)
                 .hasMessageStartingWith(one + " does not answer");
     }
@@ -128,7 +128,7 @@ class StoreDirectoriesTest {
         assertThat(running.all()).containsExactly(running.first());
         assertThat(running.first().path()).endsWith("one");
 
-        HungDirectory hung = new HungDirectory(temp.resolve("two").toString());
+        AbsentDirectory hung = new AbsentDirectory(temp.resolve("two").toString());
         hung.answered();
         assertThat(running.takeBack(hung)).isEmpty();
         assertThatThrownBy(() -> look("two", "new")).hasMessageStartingWith("can't read " + temp.resolve("two"));
@@ -141,7 +141,7 @@ class StoreDirectoriesTest {
         UUID two = UUID.randomUUID();
         writeRecord("two", two, 2, two.toString());
         StoreDirectories running = look("two");
-        HungDirectory hung = new HungDirectory(temp.resolve("one").toString());
+        AbsentDirectory hung = new AbsentDirectory(temp.resolve("one").toString());
         assertThat(running.takeBack(hung)).as("it still hangs").isEmpty();
 
         writeRecord("one", one, 2, one.toString());

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * A directory that the server runs without, because its disk hung or gave errors at the start, or hung while its metadata were in use. In the second case, its metadata and
  * chunks stay open until the disk responds, and the restarted server does not touch the directory before they are closed. Thread-safe.
  */
-final class HungDirectory {
-    private static final Logger LOG = LoggerFactory.getLogger(HungDirectory.class);
+final class AbsentDirectory {
+    private static final Logger LOG = LoggerFactory.getLogger(AbsentDirectory.class);
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(20);
     private static final Duration DISK_PATIENCE = Duration.ofSeconds(10);
 
@@ -29,17 +29,17 @@ final class HungDirectory {
     /** Whether its disk has answered, even with an error, and nothing in it is open. */
     private volatile boolean free;
 
-    HungDirectory(String path) {
+    AbsentDirectory(String path) {
         this.path = path;
     }
 
     /** Returns the known directories that still hang or were refused, and those of the others that do not answer now. */
-    static List<HungDirectory> among(List<String> paths, List<HungDirectory> known) throws InterruptedException {
-        List<HungDirectory> all = new ArrayList<>(known);
+    static List<AbsentDirectory> among(List<String> paths, List<AbsentDirectory> known) throws InterruptedException {
+        List<AbsentDirectory> all = new ArrayList<>(known);
         all.removeIf(one -> one.free);
         List<String> inside = List.of(StoreDirectory.DISK, StoreDirectory.META, StoreDirectory.KEYS);
         for (DirectoryProbe probe : DirectoryProbe.hanging(without(all, paths), inside, true)) {
-            HungDirectory hung = new HungDirectory(probe.path());
+            AbsentDirectory hung = new AbsentDirectory(probe.path());
             probe.whenAnswered(hung::answered);
             all.add(hung);
         }
@@ -52,8 +52,8 @@ final class HungDirectory {
     }
 
     /** Returns a directory whose disk answers with errors. */
-    static HungDirectory failing(String path) {
-        HungDirectory failing = new HungDirectory(path);
+    static AbsentDirectory failing(String path) {
+        AbsentDirectory failing = new AbsentDirectory(path);
         failing.answered();
         return failing;
     }
@@ -64,10 +64,10 @@ final class HungDirectory {
      * @param metadata abandoned and still open
      * @param data closed, except for disks that hang
      */
-    static HungDirectory leave(StoreDirectories directories, MetaServer metadata, DataServer data)
+    static AbsentDirectory leave(StoreDirectories directories, MetaServer metadata, DataServer data)
             throws InterruptedException {
         StoreDirectory left = directories.first();
-        HungDirectory hung = new HungDirectory(left.path());
+        AbsentDirectory hung = new AbsentDirectory(left.path());
         Threads.PLATFORM
                 .unstarted("close-hung", () -> hung.close(left, metadata, data))
                 .start();
@@ -133,7 +133,7 @@ final class HungDirectory {
     }
 
     /** The paths that are not those of hung directories. */
-    static List<String> without(List<HungDirectory> hung, List<String> paths) {
+    static List<String> without(List<AbsentDirectory> hung, List<String> paths) {
         return paths.stream()
                 .filter(path -> hung.stream().noneMatch(one -> one.path.equals(path)))
                 .toList();
