@@ -72,7 +72,7 @@ final class PolicyMemoryTest {
     @Test
     void aSenderThatFillsItsShareGetsOneDecisionAtATimeFromALargeBucketPolicy() throws RequestException {
         Identity sender = sender("campus", 1, 1500);
-        memory.hold(sender);
+        Lease own = memory.hold(sender);
         Bucket bucket = TestValues.bucket(
                 new BucketId(1),
                 "b",
@@ -92,6 +92,7 @@ final class PolicyMemoryTest {
             assertThatThrownBy(() -> memory.hold(sender, bucket, policy)).isInstanceOf(RequestException.class);
         }
         memory.hold(sender, bucket, policy).close();
+        own.close();
     }
 
     @Test

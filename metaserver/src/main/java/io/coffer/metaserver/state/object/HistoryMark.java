@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param arrivedMicros the time at which it joined the bucket, which differs from its date for a replica; 0 if that was before the window
  * @param original the {@link StoredVersion#identity} that it has taken over in a rollback; 0 if no rollback has written it
  * @param handedOn whether its bytes count for another version, as after an append, a rename or a rollback
- * @param previous its neighbour in a list of {@link SharedBytes}; null for none, as is {@code next}
+ * @param previous its neighbour in a list of {@link SharingVersions}; null for none, as is {@code next}
  */
 public record HistoryMark(
         long arrivedMicros,

@@ -59,7 +59,7 @@ final class KeyHistory {
     /** Links the version that was handed on to its heir, unless it has stayed live. */
     void nameHeir(VersionPlace heir) {
         if (handedOnPlace != null && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_5)) {
-            new SharedBytes(scope).join(handedOnPlace, heir);
+            new SharingVersions(scope).join(handedOnPlace, heir);
         }
     }
 
@@ -84,7 +84,7 @@ final class KeyHistory {
     /** Keeps a removed version with its references. */
     void keep(StoredVersion removed) {
         VersionPlace place = new VersionPlace(key, removed.sequence(), nowMicros);
-        StoredVersion kept = removed.mark().hasSharers() ? new SharedBytes(scope).keep(place, removed) : removed;
+        StoredVersion kept = removed.mark().hasSharers() ? new SharingVersions(scope).keep(place, removed) : removed;
         if (removed.sequence() == handedOn) {
             kept = kept.withMark(kept.mark().asHandedOn());
             handedOnPlace = place;

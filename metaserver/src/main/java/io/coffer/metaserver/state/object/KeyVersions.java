@@ -389,7 +389,7 @@ public final class KeyVersions {
         }
         if (history == null) {
             if (version.mark().hasSharers()) {
-                new SharedBytes(scope).leave(version);
+                new SharingVersions(scope).leave(version);
             }
             ContentRules.retire(scope, key, version);
         } else {

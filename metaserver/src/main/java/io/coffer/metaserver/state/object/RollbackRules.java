@@ -51,7 +51,7 @@ public final class RollbackRules {
     /** The newest version before this change. */
     private final @Nullable StoredVersion found;
 
-    /** Before cluster version 8, copies get no locks and join no list of {@link SharedBytes}. */
+    /** Before cluster version 8, copies get no locks and join no list of {@link SharingVersions}. */
     private final boolean isExact;
 
     private RollbackRules(PartitionScope scope, RollBackKeys command, String key) {
@@ -274,7 +274,7 @@ public final class RollbackRules {
     private void countOnce(StoredVersion then, long heir) {
         if (isExact) {
             byte[] row = past.keptRow(then.sequence());
-            new SharedBytes(scope)
+            new SharingVersions(scope)
                     .join(
                             new VersionPlace(key, then.sequence(), row == null ? 0 : HistoryRows.microsOf(row)),
                             VersionPlace.live(key, heir));

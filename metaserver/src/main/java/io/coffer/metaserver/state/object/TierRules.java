@@ -108,7 +108,7 @@ public final class TierRules {
                 versions.replace(
                         version.withAttributes(change.to().onto(version.attributes(), change.name())),
                         ObjectChange.Kind.CLASS_SET);
-                new SharedBytes(scope)
+                new SharingVersions(scope)
                         .changeClass(
                                 VersionPlace.live(change.key(), version.sequence()),
                                 attributes -> change.to().onto(attributes, change.name()));

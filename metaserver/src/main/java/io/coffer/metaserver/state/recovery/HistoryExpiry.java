@@ -12,7 +12,7 @@ import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.HistoryRows;
-import io.coffer.metaserver.state.object.SharedBytes;
+import io.coffer.metaserver.state.object.SharingVersions;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Rows;
@@ -114,7 +114,7 @@ public final class HistoryExpiry {
             }
             tx.delete(HistoryRows.KEPT, row);
             scope.count(entry.getKey(), usage -> usage.plusKept(-1, -kept.countedBytes()));
-            new SharedBytes(scope).leave(kept);
+            new SharingVersions(scope).leave(kept);
             ContentRules.retire(scope, entry.getKey(), kept);
         }
     }

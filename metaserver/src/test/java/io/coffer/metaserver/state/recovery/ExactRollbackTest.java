@@ -85,7 +85,7 @@ final class ExactRollbackTest {
     void checkRows() {
         try (Snapshot rows = group.snapshot()) {
             RowInvariants.check(rows);
-            SharedBytesInvariants.check(rows, PARTITION);
+            SharingVersionsInvariants.check(rows, PARTITION);
         }
     }
 

@@ -134,7 +134,7 @@ final class RecoveryWindowSeededTest {
                 if (i % 20 == 0) {
                     try (Snapshot rows = group.snapshot()) {
                         RowInvariants.check(rows);
-                        SharedBytesInvariants.check(rows, PARTITION);
+                        SharingVersionsInvariants.check(rows, PARTITION);
                     }
                 }
             }

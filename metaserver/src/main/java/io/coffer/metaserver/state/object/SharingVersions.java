@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariants: each version has all bytes of its predecessors, in the same storage class. The last one counts, and so does a live one whose
  * successor has another key, because a split may part them. A list ends at the border of its partition.
  */
-public final class SharedBytes {
+public final class SharingVersions {
     /** The most versions that one change visits in each direction. Beyond that, bytes count again. */
     private static final int MAX_STEPS = 100;
 
@@ -31,7 +31,7 @@ public final class SharedBytes {
         }
     }
 
-    public SharedBytes(PartitionScope scope) {
+    public SharingVersions(PartitionScope scope) {
         this.scope = scope;
     }
 

@@ -15,8 +15,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The lists of versions that share bytes, in a group with one partition. */
-final class SharedBytesInvariants {
-    private SharedBytesInvariants() {}
+final class SharingVersionsInvariants {
+    private SharingVersionsInvariants() {}
 
     static void check(Reader reader, PartitionRef partition) {
         Map<VersionPlace, StoredVersion> all = new HashMap<>();
