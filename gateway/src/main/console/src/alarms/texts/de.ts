@@ -48,6 +48,7 @@ export const de: typeof en = {
     DISK_READ_ONLY: "Platte schreibgeschützt",
     DISK_FAILING: "Laufwerk droht auszufallen",
     CHASSIS_FAULT: "Störung im Gehäuse",
+    DISKS_SHARE_DRIVE: "Platten auf demselben Laufwerk",
     HARDWARE_UNMONITORED: "Hardware nicht überwacht",
     DISK_SLOW: "Platte langsam",
     REPAIR_BLOCKED: "Reparatur blockiert",

@@ -47,6 +47,7 @@ export const en = {
     DISK_READ_ONLY: "Disk read-only",
     DISK_FAILING: "Drive failing",
     CHASSIS_FAULT: "Chassis fault",
+    DISKS_SHARE_DRIVE: "Disks on one drive",
     HARDWARE_UNMONITORED: "Hardware not monitored",
     DISK_SLOW: "Disk slow",
     REPAIR_BLOCKED: "Repair blocked",

@@ -48,6 +48,7 @@ export const ko: typeof en = {
     DISK_READ_ONLY: "디스크 읽기 전용",
     DISK_FAILING: "드라이브 고장 징후",
     CHASSIS_FAULT: "섀시 장애",
+    DISKS_SHARE_DRIVE: "같은 드라이브에 있는 디스크",
     HARDWARE_UNMONITORED: "하드웨어 모니터링 중단",
     DISK_SLOW: "디스크 느림",
     REPAIR_BLOCKED: "복구 중단됨",

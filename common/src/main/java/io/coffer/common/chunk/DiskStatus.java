@@ -1,6 +1,7 @@
 package io.coffer.common.chunk;
 
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.id.DiskClass;
@@ -22,6 +23,7 @@ import java.util.Map;
  * @param members the bytes of each volume that has any on the disk; empty if the node's release does not report them
  * @param accessMicros the recent time that the disk has needed for one access; 0 if it is unknown
  * @param diskClass the class that the disk remembers, which counts only at its first registration and in a restore
+ * @param drive equal for the disks of the node that are parts of one drive; empty if it is unknown
  */
 public record DiskStatus(
         DiskId disk,
@@ -36,7 +38,8 @@ public record DiskStatus(
         RepairReport repair,
         Map<VolumeId, MemberBytes> members,
         long accessMicros,
-        DiskClass diskClass) {
+        DiskClass diskClass,
+        String drive) {
     public DiskStatus {
         members = Map.copyOf(members);
     }
@@ -65,7 +68,8 @@ public record DiskStatus(
                 RepairReport.IDLE,
                 Map.of(),
                 0,
-                DiskClass.DEFAULT);
+                DiskClass.DEFAULT,
+                "");
     }
 
     public DiskStatus withRepair(RepairReport report) {
@@ -82,7 +86,8 @@ public record DiskStatus(
                 report,
                 members,
                 accessMicros,
-                diskClass);
+                diskClass,
+                drive);
     }
 
     public DiskStatus withMembers(Map<VolumeId, MemberBytes> bytes) {
@@ -99,7 +104,8 @@ public record DiskStatus(
                 repair,
                 bytes,
                 accessMicros,
-                diskClass);
+                diskClass,
+                drive);
     }
 
     public DiskStatus withAccessMicros(long micros) {
@@ -116,7 +122,8 @@ public record DiskStatus(
                 repair,
                 members,
                 micros,
-                diskClass);
+                diskClass,
+                drive);
     }
 
     public DiskStatus withClass(DiskClass other) {
@@ -133,12 +140,32 @@ public record DiskStatus(
                 repair,
                 members,
                 accessMicros,
+                other,
+                drive);
+    }
+
+    public DiskStatus withDrive(String other) {
+        return new DiskStatus(
+                disk,
+                path,
+                state,
+                totalBytes,
+                freeBytes,
+                liveBytes,
+                sequence,
+                reason,
+                obeyedRevision,
+                repair,
+                members,
+                accessMicros,
+                diskClass,
                 other);
     }
 
-    /** The disk as its node registers it. A cluster of an earlier version would refuse a class. */
-    public Disk toDisk(NodeId node, boolean withClass) {
+    /** The disk as its node registers it, without the fields that a cluster of this version would refuse. */
+    public Disk toDisk(NodeId node, int clusterVersion) {
         return new Disk(disk, node, path, state, totalBytes, freeBytes)
-                .withClass(withClass ? diskClass : DiskClass.DEFAULT);
+                .withClass(clusterVersion >= KnownVersions.RELEASE_0_4 ? diskClass : DiskClass.DEFAULT)
+                .withDrive(clusterVersion >= KnownVersions.RELEASE_0_5 ? drive : "");
     }
 }

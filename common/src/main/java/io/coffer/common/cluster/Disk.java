@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param path the mount point on its node, for display
  * @param draining whether an operator is emptying this disk alone; placement asks {@link ClusterMap#isDraining}, which includes its node
  * @param slow whether it is much slower than its peers, so that reads and writes prefer other disks
+ * @param drive equal for the disks of a node that are parts of one drive; empty for a disk that counts as a drive of its own
  */
 public record Disk(
         DiskId id,
@@ -25,7 +26,8 @@ public record Disk(
         long freeBytes,
         boolean draining,
         boolean slow,
-        DiskClass diskClass) {
+        DiskClass diskClass,
+        String drive) {
     /** A disk is nearly full when its free space is below its size divided by this number. */
     private static final int NEARLY_FULL_FRACTION = 50;
 
@@ -58,7 +60,7 @@ public record Disk(
 
     /** A disk of the default class that is neither slow nor being drained. */
     public Disk(DiskId id, NodeId node, String path, State state, long totalBytes, long freeBytes) {
-        this(id, node, path, state, totalBytes, freeBytes, false, false, DiskClass.DEFAULT);
+        this(id, node, path, state, totalBytes, freeBytes, false, false, DiskClass.DEFAULT, "");
     }
 
     /** Represents an unknown disk at a path, so that the empty mount point does not become a new disk until an operator allows it. */
@@ -102,19 +104,23 @@ public record Disk(
     }
 
     public Disk withReport(State newState, long newTotalBytes, long newFreeBytes) {
-        return new Disk(id, node, path, newState, newTotalBytes, newFreeBytes, draining, slow, diskClass);
+        return new Disk(id, node, path, newState, newTotalBytes, newFreeBytes, draining, slow, diskClass, drive);
     }
 
     public Disk withDraining(boolean other) {
-        return new Disk(id, node, path, state, totalBytes, freeBytes, other, slow, diskClass);
+        return new Disk(id, node, path, state, totalBytes, freeBytes, other, slow, diskClass, drive);
     }
 
     public Disk withSlow(boolean other) {
-        return new Disk(id, node, path, state, totalBytes, freeBytes, draining, other, diskClass);
+        return new Disk(id, node, path, state, totalBytes, freeBytes, draining, other, diskClass, drive);
     }
 
     public Disk withClass(DiskClass other) {
-        return new Disk(id, node, path, state, totalBytes, freeBytes, draining, slow, other);
+        return new Disk(id, node, path, state, totalBytes, freeBytes, draining, slow, other, drive);
+    }
+
+    public Disk withDrive(String other) {
+        return new Disk(id, node, path, state, totalBytes, freeBytes, draining, slow, diskClass, other);
     }
 
     public ValueMessages.Disk toMessage() {
@@ -128,6 +134,7 @@ public record Disk(
                 .setDraining(draining)
                 .setSlow(slow)
                 .setDiskClass(diskClass.stored())
+                .setDrive(drive)
                 .build();
     }
 
@@ -141,6 +148,7 @@ public record Disk(
                 m.getFreeBytes(),
                 m.getDraining(),
                 m.getSlow(),
-                DiskClass.fromStored(m.getDiskClass()));
+                DiskClass.fromStored(m.getDiskClass()),
+                m.getDrive());
     }
 }

@@ -6,12 +6,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The nested failure domains of every disk, derived from the locations of the nodes. Immutable. */
+/** The nested failure domains of every disk, derived from the locations of the nodes. The narrowest is its drive, which it may share with other disks. Immutable. */
 public final class FailureDomains {
     private static final int LEVELS = FailureDomain.values().length;
 
@@ -23,6 +26,8 @@ public final class FailureDomains {
 
     /** The disks that accept members now, or will when their node returns from a short absence. */
     private final List<Disk> serving = new ArrayList<>();
+
+    private final Set<NodeId> withSharedDrives = new HashSet<>();
 
     private final ClusterMap map;
 
@@ -38,11 +43,18 @@ public final class FailureDomains {
         this.filter = filter;
         Map<String, Integer> numbers = new HashMap<>();
         Map<NodeId, int[]> ofNodes = new HashMap<>();
+        Map<Map.Entry<NodeId, String>, Integer> drives = new HashMap<>();
         for (Disk disk : map.disks().values()) {
             Node node = map.nodes().get(disk.node());
             int[] path = ofNodes.computeIfAbsent(disk.node(), _ -> path(node, numbers))
                     .clone();
-            path[depth(FailureDomain.DISK)] = domains.size();
+            Integer shared = disk.drive().isEmpty()
+                    ? null
+                    : drives.putIfAbsent(Map.entry(disk.node(), disk.drive()), domains.size());
+            if (shared != null) {
+                withSharedDrives.add(disk.node());
+            }
+            path[depth(FailureDomain.DISK)] = shared == null ? domains.size() : shared;
             domains.put(disk.id(), path);
             if (node == null || !includes(disk.id()) && !isLeavingClass(disk, node)) {
                 continue;
@@ -119,6 +131,11 @@ public final class FailureDomains {
         return path == null ? -1 : path[depth(level)];
     }
 
+    /** Whether some disks of a node are parts of one drive. */
+    public boolean hasSharedDrive(NodeId node) {
+        return withSharedDrives.contains(node);
+    }
+
     /** How many of the other disks are in a disk's domain of a level. */
     public int neighbours(FailureDomain level, DiskId disk, Collection<DiskId> others) {
         return neighbours(disk, others)[depth(level)];
@@ -161,7 +178,32 @@ public final class FailureDomains {
             }
         }
         FailureDomain level = kind.across() == null ? widest : kind.across();
-        return new Spread(this, kind, level, maxPerDomain(kind, level), widest);
+        boolean acrossDrives = level == FailureDomain.DISK;
+        int width = kind.scheme().width();
+        int perDomain = acrossDrives ? width : maxPerDomain(kind, level);
+        int perDrive = maxPerDrive(level, perDomain, width);
+        return new Spread(this, kind, level, acrossDrives ? perDrive : perDomain, perDrive, widest);
+    }
+
+    /**
+     * A drive gets one member of a volume, or as few as possible if the volume would otherwise not fit. Disks that are drained or declared lost do
+     * not count, because their successors must be able to take all their members.
+     */
+    private int maxPerDrive(FailureDomain level, int maxPerDomain, int width) {
+        int most = 1;
+        if (!withSharedDrives.isEmpty()) {
+            List<DiskId> staying = expected.stream()
+                    .flatMap(id -> Stream.ofNullable(map.disks().get(id)))
+                    .filter(disk -> disk.state() != Disk.State.FAILED || !disk.path().isEmpty())
+                    .map(Disk::id)
+                    .filter(id -> includes(id) && !map.isDraining(id))
+                    .toList();
+            int possible = Math.min(width, room(level, maxPerDomain, staying));
+            while (room(level, maxPerDomain, most, staying) < possible) {
+                most++;
+            }
+        }
+        return most;
     }
 
     /**
@@ -187,6 +229,21 @@ public final class FailureDomains {
                 .sum();
     }
 
+    /** The same with a maximum for each drive too. */
+    int room(FailureDomain level, int maxPerDomain, int maxPerDrive, Collection<DiskId> disks) {
+        if (withSharedDrives.isEmpty()) {
+            return room(level, maxPerDomain, disks);
+        }
+        Map<Integer, Integer> onDrive = new HashMap<>();
+        List<DiskId> counted = new ArrayList<>();
+        for (DiskId disk : disks) {
+            if (onDrive.merge(domain(FailureDomain.DISK, disk), 1, Integer::sum) <= maxPerDrive) {
+                counted.add(disk);
+            }
+        }
+        return room(level, maxPerDomain, counted);
+    }
+
     private Collection<Integer> sizes(FailureDomain level, Collection<DiskId> disks) {
         Map<Integer, Integer> sizes = new HashMap<>();
         disks.forEach(disk -> sizes.merge(domain(level, disk), 1, Integer::sum));
@@ -209,9 +266,13 @@ public final class FailureDomains {
         Spread spread = spread(kind);
         FailureDomain level = spread.level();
         int width = kind.scheme().width();
-        int room = room(level, spread.maxPerDomain(), disks);
+        int room = spread.room(disks);
         if (room >= width) {
             return Optional.empty();
+        }
+        if (level == FailureDomain.DISK && room < disks.size()) {
+            return Optional.of("%s needs %s, counting at most %d on each drive; %s"
+                    .formatted(kind.scheme(), count(width, level), spread.maxPerDrive(), are(room)));
         }
         if (level == FailureDomain.DISK || kind.across() == null && disks.size() < width) {
             return Optional.of(

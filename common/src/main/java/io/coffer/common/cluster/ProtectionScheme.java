@@ -2,8 +2,10 @@ package io.coffer.common.cluster;
 
 import io.coffer.common.codec.Messages;
 import io.coffer.proto.metadata.ValueMessages;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
@@ -192,6 +194,18 @@ public sealed interface ProtectionScheme
         // With two disks more than the code is wide, two lost disks can be rebuilt at once.
         ErasureCoded coded = new ErasureCoded(4, 2);
         return disks >= coded.width() + coded.losses() ? coded : automaticCopies(disks);
+    }
+
+    /**
+     * The number of a host's disks from which a scheme is chosen automatically. The parts of a drive count once. If the host has only one drive,
+     * they all count, because copies on them still protect against damaged sectors and file systems.
+     *
+     * @param drives the {@link Disk#drive} of some or all of the disks
+     */
+    static int countedDisks(int disks, Collection<String> drives) {
+        List<String> known = drives.stream().filter(drive -> !drive.isEmpty()).toList();
+        int separate = disks - known.size() + Set.copyOf(known).size();
+        return separate > 1 ? separate : disks;
     }
 
     /** A copy on each of up to three disks. */

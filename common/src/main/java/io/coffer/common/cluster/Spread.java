@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The placement rule for one kind of volume in one cluster: all members pass the kind's {@link DiskFilter}, and no failure domain of one level has more
- * than a maximum number of them. Among the placements that satisfy the rule, less crowded ones are preferred. Immutable.
+ * than a maximum number of them, nor has any drive. Among the placements that satisfy the rule, less crowded ones are preferred. Immutable.
  *
  * <p>Domains are nested, and the cost of a member only rises with its neighbours. Greedily choosing the least crowded disk therefore never
  * reaches a dead end and yields the best placement, whichever disk comes first (the placements are the bases of a laminar matroid).
@@ -28,17 +28,19 @@ public final class Spread {
 
     private final FailureDomain level;
     private final int maxPerDomain;
+    private final int maxPerDrive;
 
     /** The levels in the order in which it matters to spread over them. */
     private final List<FailureDomain> priorities;
 
     /** @param widest the widest level at which the cluster can tolerate the failure of a domain; wider levels matter least */
-    Spread(FailureDomains domains, VolumeKind kind, FailureDomain level, int maxPerDomain, FailureDomain widest) {
+    Spread(FailureDomains domains, VolumeKind kind, FailureDomain level, int maxPerDomain, int maxPerDrive, FailureDomain widest) {
         this.kind = kind;
         this.parts = List.of();
         this.domains = domains;
         this.level = level;
         this.maxPerDomain = maxPerDomain;
+        this.maxPerDrive = maxPerDrive;
         this.priorities = Stream.concat(
                         Stream.of(FailureDomain.values()).filter(other -> other.compareTo(widest) >= 0),
                         Stream.of(FailureDomain.values()).filter(other -> other.compareTo(widest) < 0))
@@ -53,6 +55,7 @@ public final class Spread {
         this.domains = first.domains;
         this.level = first.level;
         this.maxPerDomain = first.maxPerDomain;
+        this.maxPerDrive = first.maxPerDrive;
         this.priorities = first.priorities;
     }
 
@@ -98,6 +101,16 @@ public final class Spread {
         return maxPerDomain;
     }
 
+    /** The maximum number of a volume's members on the disks of one drive. */
+    public int maxPerDrive() {
+        return maxPerDrive;
+    }
+
+    /** Counts the members of one volume that the rule allows on some disks. */
+    public int room(Collection<DiskId> disks) {
+        return domains.room(level, maxPerDomain, maxPerDrive, disks);
+    }
+
     /** Whether a disk is in the class and in one of the sites that the members must be in. */
     public boolean isInside(DiskId disk) {
         return ruleOf(disk).domains.includes(disk);
@@ -111,7 +124,15 @@ public final class Spread {
                     && others.stream().filter(rule::isInside).count()
                             < rule.kind.scheme().width();
         }
-        return isInside(disk) && !others.contains(disk) && domains.neighbours(level, disk, others) < maxPerDomain;
+        return isInside(disk) && !others.contains(disk) && freePlaces(disk, others) > 0;
+    }
+
+    /** The further members that both the domain and the drive of a disk may take; negative if one of them has too many. */
+    private int freePlaces(DiskId disk, Collection<DiskId> members) {
+        int[] neighbours = domains.neighbours(disk, members);
+        return Math.min(
+                maxPerDomain - neighbours[FailureDomains.depth(level)],
+                maxPerDrive - neighbours[FailureDomains.depth(FailureDomain.DISK)]);
     }
 
     /** Whether the members of a volume, in the order of their slots, satisfy the rule. */
@@ -119,16 +140,19 @@ public final class Spread {
         int slot = 0;
         for (DiskId disk : members) {
             Spread rule = at(slot++);
-            if (!rule.isInside(disk) || domains.neighbours(rule.level, disk, members) > rule.maxPerDomain) {
+            if (!rule.isInside(disk) || rule.freePlaces(disk, members) < 0) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Whether two disks are in one domain of the rule's level. */
-    public boolean together(DiskId one, DiskId other) {
-        return domains.neighbours(ruleOf(one).level, one, List.of(other)) > 0;
+    /** Whether a member may move to a disk. It may stay in its present domain even if that is overfull, as long as the drive has a place. */
+    public boolean admitsMove(DiskId leaving, DiskId disk, Collection<DiskId> others) {
+        Spread rule = ruleOf(disk);
+        return admits(disk, others)
+                || (domains.neighbours(rule.level, disk, List.of(leaving)) > 0
+                        && domains.neighbours(FailureDomain.DISK, disk, others) < rule.maxPerDrive);
     }
 
     /** Scores how close a disk is to the other members of a volume. Lower is better; only the order of the scores is meaningful. */

@@ -1,6 +1,7 @@
 package io.coffer.common.hardware;
 
 import io.coffer.proto.rpc.HardwareMessages;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,6 +12,9 @@ import java.util.stream.Stream;
  */
 public record Drive(String device, String model, String serial, String slot) {
     public static final Drive UNKNOWN = new Drive("", "", "", "");
+
+    /** The NVMe controllers of Google, Azure and VMware, which present independent disks as their namespaces. */
+    private static final Pattern VIRTUAL_CONTROLLER = Pattern.compile("nvme_card|MSFT NVMe|VMware");
 
     public Drive {
         device = DeviceText.of(device, DeviceText.NAME_CHARS);
@@ -24,6 +28,18 @@ public record Drive(String device, String model, String serial, String slot) {
         return serial.isEmpty() || other.serial.isEmpty()
                 ? !device.isEmpty() && device.equals(other.device)
                 : serial.equals(other.serial);
+    }
+
+    /**
+     * A text that is equal for the paths and namespaces of one drive; empty without a serial number. The volumes of a controller may share a
+     * serial number too, and differ only in their worldwide names.
+     */
+    public String identity(String worldwideName) {
+        boolean isNamespace =
+                device.startsWith("nvme") && !VIRTUAL_CONTROLLER.matcher(model).lookingAt();
+        return serial.isEmpty() || isNamespace
+                ? serial
+                : (serial + " " + DeviceText.of(worldwideName, DeviceText.SENTENCE_CHARS)).strip();
     }
 
     /** The model, serial number and slot as a phrase; empty if none is known. */

@@ -97,6 +97,11 @@ public interface FileSystem {
 
     Space space() throws IOException;
 
+    /** A text that the file systems of one drive have in common; empty if the drive is unknown. It never waits for the drive. */
+    default String drive() {
+        return "";
+    }
+
     /** This file system seen from one of its directories; nothing is created. */
     FileSystem subdirectory(String path);
 

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A directory of the machine's own file system. Files it creates are readable by their owner alone. */
@@ -50,7 +51,11 @@ public final class RealFileSystem implements FileSystem {
     /** How many users of this disk count its space, each a part. */
     private final IntSupplier sharers;
 
-    private RealFileSystem(Path root, Optional<Libc> libc, LongUnaryOperator keptBytes, IntSupplier sharers) {
+    private final Supplier<String> drive;
+
+    private RealFileSystem(
+            Path root, Optional<Libc> libc, LongUnaryOperator keptBytes, IntSupplier sharers, Supplier<String> drive) {
+        this.drive = drive;
         this.sharers = sharers;
         this.root = root;
         this.libc = libc;
@@ -63,7 +68,7 @@ public final class RealFileSystem implements FileSystem {
     }
 
     public static RealFileSystem at(Path directory) {
-        return new RealFileSystem(directory.toAbsolutePath().normalize(), Libc.instance(), total -> 0, () -> 1);
+        return new RealFileSystem(directory.toAbsolutePath().normalize(), Libc.instance(), total -> 0, () -> 1, () -> "");
     }
 
     /**
@@ -72,12 +77,22 @@ public final class RealFileSystem implements FileSystem {
      * @param bytes computes the space from the size of the disk, which may not be mounted yet
      */
     public RealFileSystem keeping(LongUnaryOperator bytes) {
-        return new RealFileSystem(root, libc, bytes, sharers);
+        return new RealFileSystem(root, libc, bytes, sharers, drive);
     }
 
     /** The same tree to one of so many who use this disk alike, which is asked each time: {@link #space} tells its part. */
     public RealFileSystem sharedBy(IntSupplier users) {
-        return new RealFileSystem(root, libc, keptBytes, users);
+        return new RealFileSystem(root, libc, keptBytes, users, drive);
+    }
+
+    /** The same tree with a source for {@link #drive}. */
+    public RealFileSystem onDrive(Supplier<String> identity) {
+        return new RealFileSystem(root, libc, keptBytes, sharers, identity);
+    }
+
+    @Override
+    public String drive() {
+        return drive.get();
     }
 
     /** Equal for trees that are on one device, or will be, where they aren't there yet; empty where devices can't be told apart. */
@@ -100,7 +115,7 @@ public final class RealFileSystem implements FileSystem {
     }
 
     static RealFileSystem portable(Path directory) {
-        return new RealFileSystem(directory.toAbsolutePath().normalize(), Optional.empty(), total -> 0, () -> 1);
+        return new RealFileSystem(directory.toAbsolutePath().normalize(), Optional.empty(), total -> 0, () -> 1, () -> "");
     }
 
     /**
@@ -394,7 +409,7 @@ public final class RealFileSystem implements FileSystem {
 
     @Override
     public FileSystem subdirectory(String path) {
-        return new RealFileSystem(resolve(path), libc, keptBytes, sharers);
+        return new RealFileSystem(resolve(path), libc, keptBytes, sharers, drive);
     }
 
     @Override

@@ -71,6 +71,11 @@ public final class WatchedFileSystem implements FileSystem {
     }
 
     @Override
+    public String drive() {
+        return files.drive();
+    }
+
+    @Override
     public Space space() throws IOException {
         return calls.call(READ, files::space);
     }

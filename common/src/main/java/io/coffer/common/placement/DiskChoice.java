@@ -151,14 +151,20 @@ public final class DiskChoice {
         return usableByNode;
     }
 
-    /** A usable disk of a node that is not among some members. All such disks are equally far from the members, so it speaks for them. */
-    Optional<Disk> anyFree(NodeId node, List<DiskId> members) {
+    /**
+     * Whether a usable disk of a node, other than some members, is far enough from them. Unless disks share a drive, all are equally far, so the
+     * first speaks for them.
+     */
+    boolean hasFree(NodeId node, List<DiskId> members, Predicate<DiskId> isFarEnough) {
         for (Disk disk : usableByNode.getOrDefault(node, List.of())) {
             if (!members.contains(disk.id())) {
-                return Optional.of(disk);
+                boolean suits = isFarEnough.test(disk.id());
+                if (suits || !domains.hasSharedDrive(node)) {
+                    return suits;
+                }
             }
         }
-        return Optional.empty();
+        return false;
     }
 
     /** Whether a disk may get members whose moves can wait. Those to a slow disk, or to a node that is about to be stopped, would hold up their volumes. */

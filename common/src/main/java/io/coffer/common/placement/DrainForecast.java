@@ -92,7 +92,7 @@ public final class DrainForecast {
                 members.stream().filter(disk -> !disk.equals(leaving)).toList();
         List<Disk> allowed = staying.stream()
                 .filter(disk -> spread.isInside(disk.id()) && !others.contains(disk.id()))
-                .filter(disk -> spread.admits(disk.id(), others) || spread.together(disk.id(), leaving))
+                .filter(disk -> spread.admitsMove(leaving, disk.id(), others))
                 .toList();
         Optional<Disk> target = allowed.stream()
                 .filter(disk -> disk.hasRoom() && (disk.totalBytes() == 0 || left(disk) >= slot.bytes()))

@@ -171,10 +171,10 @@ public final class RebalancePlanner {
         return onDisk.getOrDefault(route.source(), List.of()).stream().anyMatch(volume -> {
             int index = volume.disks.indexOf(route.source());
             return index >= 0
-                    && choice.anyFree(route.target(), volume.disks)
-                            .filter(disk -> addedCrowding(volume, index, disk.id(), mayCrowd)
-                                    .isPresent())
-                            .isPresent();
+                    && choice.hasFree(
+                            route.target(),
+                            volume.disks,
+                            disk -> addedCrowding(volume, index, disk, mayCrowd).isPresent());
         });
     }
 

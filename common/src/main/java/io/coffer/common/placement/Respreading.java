@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -63,16 +64,16 @@ final class Respreading {
         boolean breaksRule = !spread.admits(leaving, others);
         long crowding = spread.crowding(leaving, others);
         long bytes = volume.bytes;
+        Predicate<DiskId> isBetter =
+                disk -> (breaksRule || spread.crowding(disk, others) < crowding) && spread.admits(disk, others);
         Stream<Disk> allowed = choice.usableByNode().entrySet().stream()
-                .filter(node -> choice.anyFree(node.getKey(), disks)
-                        .filter(disk -> (breaksRule || spread.crowding(disk.id(), others) < crowding)
-                                && spread.admits(disk.id(), others))
-                        .isPresent())
+                .filter(node -> choice.hasFree(node.getKey(), disks, isBetter))
                 .flatMap(node -> node.getValue().stream())
                 .filter(disk -> (breaksRule ? disk.hasRoom() : isWorthwhile(leaving, disk, bytes))
                         && !disks.contains(disk.id())
                         && (breaksRule || !room.hasRemains(disk.id(), volume.volume))
-                        && room.isAmple(disk, bytes));
+                        && room.isAmple(disk, bytes)
+                        && isBetter.test(disk.id()));
         return choice.best(spread, others, allowed);
     }
 

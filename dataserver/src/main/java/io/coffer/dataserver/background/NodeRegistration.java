@@ -97,9 +97,10 @@ public final class NodeRegistration {
     /** Registers a disk that has appeared since the start. Can be repeated when it failed. */
     public void add(NodeId node, DiskStatus status)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        boolean withClass = !status.diskClass().isDefault()
-                && group.ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_4;
-        group.tell(new RegisterDisk(status.toDisk(node, withClass), status.sequence()));
+        int version = status.diskClass().isDefault() && status.drive().isEmpty()
+                ? KnownVersions.FIRST
+                : group.ask(new ClusterQuery.GetClusterId()).version();
+        group.tell(new RegisterDisk(status.toDisk(node, version), status.sequence()));
     }
 
     private void fence(ClusterMap map, NodeId node, DiskId disk) {

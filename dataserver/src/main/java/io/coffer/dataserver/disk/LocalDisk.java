@@ -411,6 +411,7 @@ public final class LocalDisk implements AutoCloseable {
                         health.reason(),
                         directory.obeyedRevision())
                 .withClass(directory.label().diskClass())
+                .withDrive(directory.files().drive())
                 .withAccessMicros(speed.timer().accessMicros());
     }
 

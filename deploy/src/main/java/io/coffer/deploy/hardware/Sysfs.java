@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Identifies drives from the tables of Linux. It needs no rights, touches no file system of a disk and wakes no drive. Thread-safe. */
-final class Sysfs {
+public final class Sysfs {
     private static final Pattern PHYSICAL = Pattern.compile("sd[a-z]+|nvme\\d+n\\d+");
     private static final Pattern ATA_PORT = Pattern.compile("/ata(\\d+)/");
     private static final String ENCLOSURE_LINK = "enclosure_device:";
@@ -27,6 +27,10 @@ final class Sysfs {
     /** @param root the directory that contains {@code sys} and {@code proc} */
     Sysfs(Path root) {
         this.root = root;
+    }
+
+    public static Sysfs ofHost() {
+        return new Sysfs(AgentFiles.ofHost().root());
     }
 
     /** The SATA, SAS and NVMe drives. A drive with several paths or namespaces appears once for each. */
@@ -56,6 +60,16 @@ final class Sysfs {
         return members.stream().allMatch(members.getFirst()::isSame)
                 ? members.getFirst()
                 : new Drive(name(block.get()), "", "", "");
+    }
+
+    /** The {@link Drive#identity} of the drive under a directory; empty if it is unknown, or if there are several. */
+    public String identityUnder(String directory) {
+        List<String> identities = blockDevice(directory).stream()
+                .flatMap(block -> members(whole(block)))
+                .map(block -> describe(block).identity(text(block.resolve("wwid")) + text(block.resolve("device/wwid"))))
+                .distinct()
+                .toList();
+        return identities.size() == 1 ? identities.getFirst() : "";
     }
 
     private Optional<Path> blockDevice(String directory) {

@@ -4,19 +4,24 @@ import io.coffer.common.io.MountPoints;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.dataserver.DiskConfig;
 import io.coffer.dataserver.format.DiskIdentity;
+import io.coffer.deploy.hardware.Sysfs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Detects disk directories that share a file system. They fail together, and each reports only its share of the space. */
+/** Detects disk directories that share a file system or a drive. They fail together, and those of one file system each report a share of its space. */
 final class SharedFileSystems {
     private static final Logger LOG = LoggerFactory.getLogger(SharedFileSystems.class);
 
+    /** The drive is a part of it, because a new drive may get the device number of a dead one. */
+    private record Device(Object number, String drive) {}
+
     /** The device of each disk that is there. */
-    private final Map<String, Object> devices = new ConcurrentHashMap<>();
+    private final Map<String, Device> devices = new ConcurrentHashMap<>();
 
     private SharedFileSystems() {}
 
@@ -51,8 +56,9 @@ final class SharedFileSystems {
     }
 
     /** Where devices can't be told apart, each directory has its own. */
-    private static Object device(String path) {
-        return RealFileSystem.at(path).device().orElse(path);
+    private static Device device(String path) {
+        return new Device(
+                RealFileSystem.at(path).device().orElse(path), Sysfs.ofHost().identityUnder(path));
     }
 
     /**
@@ -60,19 +66,33 @@ final class SharedFileSystems {
      * missing counts from then on.
      */
     RealFileSystem at(String path) {
-        return RealFileSystem.at(path).sharedBy(() -> users(path));
+        AtomicBoolean opened = new AtomicBoolean();
+        return RealFileSystem.at(path).onDrive(() -> drive(path)).sharedBy(() -> {
+            if (!opened.getAndSet(true)) {
+                note(path);
+            }
+            return with(path).size();
+        });
     }
 
     /** Looks at nobody else's directory, as that may hang. */
-    private int users(String path) {
-        if (!devices.containsKey(path) && devices.putIfAbsent(path, device(path)) == null) {
+    private void note(String path) {
+        Device now = device(path);
+        Device before = devices.get(path);
+        if (before == null || !before.drive.equals(now.drive)) {
+            devices.put(path, now);
             warn(with(path));
         }
-        return with(path).size();
+    }
+
+    /** Directories on one file system stand for separate drives, as in a trial. */
+    private String drive(String path) {
+        Device device = devices.get(path);
+        return device == null || with(path).size() > 1 ? "" : device.drive;
     }
 
     private List<String> with(String path) {
-        Object device = devices.get(path);
+        Device device = devices.get(path);
         return device == null
                 ? List.of(path)
                 : devices.entrySet().stream()

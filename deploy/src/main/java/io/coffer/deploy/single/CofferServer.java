@@ -165,8 +165,9 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             ChunkStores stores = node -> node.equals(identity.node()) ? Optional.of(data.chunks()) : Optional.empty();
             int classed = classedDirectories(group.map(), disks);
             int usable = usableDirectories(group.map(), classed);
+            List<String> drives = StoreProtection.drives(disks, group.map(), data.disks());
             StoreProtection protection = new StoreProtection(
-                    meta.client(), config.storage().protection(), usable, classed > 0, directories.isNew());
+                    meta.client(), config.storage().protection(), usable, drives, classed > 0, directories.isNew());
             String policy = protection.scheme().toString();
             ClusterBootstrap.Ready ready = new ClusterBootstrap(meta.client(), WallClock.SYSTEM, secure)
                     .run(identity.cluster(), node(identity), data.disks(), policy);

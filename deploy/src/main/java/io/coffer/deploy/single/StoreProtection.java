@@ -1,5 +1,7 @@
 package io.coffer.deploy.single;
 
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
@@ -14,6 +16,9 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
@@ -34,24 +39,38 @@ final class StoreProtection {
     /**
      * @param configured empty if the configuration names none
      * @param directories the number of those in the default class
+     * @param drives the result of {@link #drives}
      * @param hasClasses whether there are others
      * @throws StartException if the store can't have the configured scheme
      */
-    StoreProtection(MetadataClient client, String configured, int directories, boolean hasClasses, boolean isNew)
+    StoreProtection(MetadataClient client, String configured, int directories, List<String> drives, boolean hasClasses, boolean isNew)
             throws StartException, RequestException {
         this.metadata = new MetadataService(client, WallClock.SYSTEM::now, ThreadLocalRandom::current, TIMEOUT);
         this.defaultPolicy = NamedValue.ofText(metadata, ValueNames.DEFAULT_POLICY);
         this.noted = Optional.of(defaultPolicy.read().value()).filter(text -> !text.isEmpty());
+        int counted = ProtectionScheme.countedDisks(directories, drives);
         if (isNew) {
-            this.scheme = ofNewStore(configured, directories, hasClasses);
+            this.scheme = ofNewStore(configured, configured.isEmpty() ? counted : directories, hasClasses);
         } else if (configured.isEmpty()) {
             this.scheme = noted.map(ProtectionScheme::parse)
                     .filter(ProtectionScheme.ErasureCoded.class::isInstance)
-                    .orElse(ProtectionScheme.automaticCopies(directories));
+                    .orElse(ProtectionScheme.automaticCopies(counted));
         } else {
             this.scheme = ProtectionScheme.parse(configured);
             requirePossibleCode(directories, hasClasses);
         }
+    }
+
+    /** The drive that placement assumes for each of these paths in the default class. The map decides for the disks that it knows. */
+    static List<String> drives(List<String> paths, ClusterMap map, List<DiskStatus> open) {
+        Map<String, String> byPath = new HashMap<>();
+        map.disks().values().stream()
+                .filter(disk -> disk.diskClass().isDefault() && paths.contains(disk.path()))
+                .forEach(disk -> byPath.put(disk.path(), disk.drive()));
+        open.stream()
+                .filter(disk -> disk.diskClass().isDefault() && !map.disks().containsKey(disk.disk()))
+                .forEach(disk -> byPath.put(disk.path(), disk.drive()));
+        return List.copyOf(byPath.values());
     }
 
     /** @throws StartException if there are too few directories for the configured scheme */

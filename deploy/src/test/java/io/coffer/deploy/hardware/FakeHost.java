@@ -57,6 +57,16 @@ public final class FakeHost {
         link("sys/class/block/" + name + "1", device + "/block/" + name + "/" + name + "1");
     }
 
+    /** Adds a namespace of an NVMe controller. */
+    public void nvme(String name, String model, String serial) throws IOException {
+        String controller = "sys/devices/pci0000:00/nvme/" + name.replaceFirst("n\\d+$", "");
+        write(controller + "/model", model + "\n");
+        write(controller + "/serial", serial + "\n");
+        write(controller + "/" + name + "/wwid", "eui." + devices++ + "\n");
+        block(name, controller + "/" + name);
+        link("sys/block/" + name + "/device", controller);
+    }
+
     void block(String name, String path) throws IOException {
         link("sys/block/" + name, path);
         link("sys/class/block/" + name, path);

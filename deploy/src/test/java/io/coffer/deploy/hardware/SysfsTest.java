@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.hardware.Drive;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,5 +69,39 @@ final class SysfsTest {
     void aSystemWithoutTheTablesHasNoDrives(@TempDir Path empty) {
         assertThat(new Sysfs(empty).drives()).isEmpty();
         assertThat(new Sysfs(empty).under("/disks/1")).isEqualTo(Drive.UNKNOWN);
+    }
+
+    @Test
+    void partitionsPathsAndNamespacesHaveTheIdentityOfTheirDrive() throws IOException {
+        host.sata("sdc", "Z1Z0AAAA", "Slot 05");
+        host.block("dm-0", "sys/devices/virtual/block/dm-0");
+        for (String path : List.of("sda", "sdc")) {
+            host.write("sys/block/" + path + "/device/wwid", "naa.5000a\n");
+            host.link("sys/block/dm-0/slaves/" + path, "sys/class/block/" + path);
+        }
+        host.nvme("nvme0n1", "INTEL", "PHLJ0001");
+        host.nvme("nvme0n2", "INTEL", "PHLJ0001");
+        assertThat(identity("dm-0")).isEqualTo(identity("sda1")).isEqualTo("Z1Z0AAAA naa.5000a");
+        assertThat(identity("nvme0n1")).isEqualTo(identity("nvme0n2")).isEqualTo("PHLJ0001");
+
+        host.link("sys/block/dm-0/slaves/sdb", "sys/class/block/sdb");
+        assertThat(identity("dm-0")).isEmpty();
+    }
+
+    @Test
+    void theVolumesOfAControllerAreSeparateDrives() throws IOException {
+        for (String volume : List.of("sdc", "sdd")) {
+            host.sata(volume, "RAID", "Slot 07");
+            host.write("sys/block/" + volume + "/device/wwid", "naa." + volume);
+        }
+        host.nvme("nvme0n1", "MSFT NVMe Accelerator v1.0", "SN: 000001");
+        host.nvme("nvme0n2", "MSFT NVMe Accelerator v1.0", "SN: 000001");
+        assertThat(identity("sdc")).isNotEqualTo(identity("sdd"));
+        assertThat(identity("nvme0n1")).isNotEqualTo(identity("nvme0n2"));
+    }
+
+    private String identity(String device) throws IOException {
+        host.mount(device, "/disks/" + device);
+        return sysfs.identityUnder("/disks/" + device);
     }
 }

@@ -30,7 +30,7 @@ final class StoreProtectionTest {
     private final MemoryMetadata metadata = new MemoryMetadata(System::currentTimeMillis);
 
     private String start(String configured, int directories, boolean isNew) throws Exception {
-        StoreProtection protection = new StoreProtection(metadata, configured, directories, false, isNew);
+        StoreProtection protection = new StoreProtection(metadata, configured, directories, List.of(), false, isNew);
         protection.note();
         return protection.scheme().toString();
     }

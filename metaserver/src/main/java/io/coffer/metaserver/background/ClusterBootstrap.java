@@ -16,6 +16,7 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.cluster.ClusterCommand.InitializeCluster;
+import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterId;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
@@ -108,9 +109,9 @@ public final class ClusterBootstrap {
         if (!node.equals(map.nodes().get(node.id()))) {
             calls.tell(GroupId.SYSTEM, new RegisterNode(node));
         }
-        boolean hasClasses = calls.hasReached(KnownVersions.RELEASE_0_4);
+        int version = calls.ask(GroupId.SYSTEM, new GetClusterId()).version();
         for (DiskStatus status : disks) {
-            Disk disk = status.toDisk(node.id(), hasClasses);
+            Disk disk = status.toDisk(node.id(), version);
             if (!map.disks().containsKey(status.disk())) {
                 LOG.info("registering disk {} at {}", disk.id(), disk.path());
             }

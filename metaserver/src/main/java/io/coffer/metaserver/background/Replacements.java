@@ -329,7 +329,7 @@ final class Replacements {
                         staying,
                         disk -> allowed.test(disk)
                                 && !taken.contains(disk.id())
-                                && (spread.admits(disk.id(), others) || spread.together(disk.id(), leaving)),
+                                && spread.admitsMove(leaving, disk.id(), others),
                         map.isGone(volume.members().get(index).location()) ? this::delay : _ -> 0);
     }
 

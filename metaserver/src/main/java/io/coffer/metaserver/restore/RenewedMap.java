@@ -96,7 +96,8 @@ final class RenewedMap {
                             disk.freeBytes(),
                             known != null && known.draining(),
                             false,
-                            classOf(disk, known)));
+                            classOf(disk, known),
+                            driveOf(disk, known)));
             if (known == null) {
                 tx.put(
                         ClusterRows.DISK_REPORTS,
@@ -117,6 +118,13 @@ final class RenewedMap {
             return known.diskClass();
         }
         return ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4) ? disk.diskClass() : DiskClass.DEFAULT;
+    }
+
+    private String driveOf(DiskStatus disk, @Nullable Disk known) {
+        if (known != null) {
+            return known.drive();
+        }
+        return ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_5) ? disk.drive() : "";
     }
 
     /** Chunks name no class. The majority decides, because a member may still have to leave a disk whose class was changed. */

@@ -86,6 +86,13 @@ final class ProtectionRowsFormatTest {
     }
 
     @Test
+    void theDriveOfADiskHasItsBytes() {
+        Disk disk = Disk.placeholder(new NodeId(new UUID(0, 0)), "").withDrive("S");
+        assertThat(HexFormat.of().formatHex(disk.toMessage().toByteArray())).endsWith("82020153");
+        assertThat(InUseFrom.of(disk.toMessage())).isEqualTo(KnownVersions.RELEASE_0_5);
+    }
+
+    @Test
     void defaultsHaveTheirBytes() {
         assertBytes(ClusterRows.DEFAULT_POLICY, "a", "61");
         Account account = new Account(new AccountId("000123456789"), "c", "n", "", false, false, 0);

@@ -116,6 +116,7 @@ public final class ChunkCodec {
                     .setObeyedRevision(status.obeyedRevision())
                     .setAccessMicros(status.accessMicros())
                     .setDiskClass(status.diskClass().stored())
+                    .setDrive(status.drive())
                     .setMembers(MemberBytes.toMessage(status.members()))
                     .setRepair(status.repair().toMessage());
         }
@@ -137,7 +138,8 @@ public final class ChunkCodec {
                         RepairReport.fromMessage(status.getRepair()),
                         MemberBytes.fromMessage(status.getMembers()),
                         status.getAccessMicros(),
-                        DiskClass.fromStored(status.getDiskClass())))
+                        DiskClass.fromStored(status.getDiskClass()),
+                        status.getDrive()))
                 .toList();
     }
 

@@ -79,6 +79,7 @@ public final class RpcCodec {
                     .setObeyedRevision(disk.obeyedRevision())
                     .setAccessMicros(disk.accessMicros())
                     .setDiskClass(disk.diskClass().stored())
+                    .setDrive(disk.drive())
                     .setMembers(MemberBytes.toMessage(disk.members()))
                     .setRepair(disk.repair().toMessage()));
         }
@@ -103,7 +104,8 @@ public final class RpcCodec {
                                 RepairReport.fromMessage(disk.getRepair()),
                                 MemberBytes.fromMessage(disk.getMembers()),
                                 disk.getAccessMicros(),
-                                DiskClass.fromStored(disk.getDiskClass()))),
+                                DiskClass.fromStored(disk.getDiskClass()),
+                                disk.getDrive())),
                 m.getMillis(),
                 known(m.getOldestVersion(), m.getNewestVersion()),
                 m.hasSelf() ? Optional.of(Node.fromMessage(m.getSelf())) : Optional.empty());

@@ -107,6 +107,7 @@ final class Dialogue {
                 .put("directory", verdict.directory().map(Object::toString).orElse(""))
                 .put("reason", verdict.reason()));
         say("\n" + Table.of(rows, List.of("device", "serial", "bytes", "action", "directory", "reason")));
+        DiskSurvey.sharedDrives(verdicts).forEach(warning -> warn("drives", warning));
     }
 
     /** Tells of a step before it changes the host. */

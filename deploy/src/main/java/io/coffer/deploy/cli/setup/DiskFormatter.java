@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,14 +32,38 @@ final class DiskFormatter {
         List<BlockDevice> found = devices.stream()
                 .filter(device -> !serial.isEmpty() && device.serial().equals(serial))
                 .toList();
-        if (found.size() != 1) {
-            throw new SetupException(
-                    found.isEmpty()
-                            ? "no disk has the serial number '" + serial + "'; --dry-run lists them"
-                            : "several devices have the serial number '" + serial + "': format and mount them below "
-                                    + MOUNTS + " yourself");
+        if (found.isEmpty()) {
+            throw new SetupException("no disk has the serial number '" + serial + "'; --dry-run lists them");
+        }
+        for (BlockDevice device : found) {
+            Optional<String> paths = separatePaths(device, found);
+            if (paths.isPresent()) {
+                throw new SetupException("the disk " + serial + " is not formatted, because " + paths.get());
+            }
+        }
+        if (found.size() > 1) {
+            throw new SetupException("several devices have the serial number '%s' (%s). %s"
+                    .formatted(
+                            serial,
+                            names(found),
+                            found.stream().anyMatch(device -> device.wwn().isEmpty())
+                                    ? "They may be paths to one drive, which must be formatted only once: find that out, and mount each drive below "
+                                            + MOUNTS + " yourself"
+                                    : "They are separate namespaces or volumes: format and mount them below " + MOUNTS
+                                            + " yourself"));
         }
         return found.getFirst();
+    }
+
+    /** The problem and its remedy if a device is one of several paths. Linux would not notice that another path is in use. */
+    static Optional<String> separatePaths(BlockDevice device, List<BlockDevice> devices) {
+        return Optional.of(device.pathsAmong(devices))
+                .filter(paths -> paths.size() > 1)
+                .map(paths -> names(paths) + " are paths to one drive: let multipathd combine them, or disconnect all but one");
+    }
+
+    private static String names(List<BlockDevice> devices) {
+        return devices.stream().map(BlockDevice::path).collect(Collectors.joining(", "));
     }
 
     private String uuid(BlockDevice device) throws IOException {
@@ -91,13 +116,16 @@ final class DiskFormatter {
     Path mountPointFor(BlockDevice device, Set<Path> occupied) throws SetupException, IOException {
         List<Entry> entries = fstab();
         String own = "UUID=" + uuid(device);
-        List<String> names = device.tree()
-                .flatMap(part -> Stream.of(
-                        part.path(),
-                        "UUID=" + part.uuid(),
-                        "LABEL=" + part.label(),
-                        "/dev/disk/by-uuid/" + part.uuid()))
-                .toList();
+        List<String> names = new ArrayList<>();
+        for (BlockDevice part : device.tree().toList()) {
+            // The name of a multipath device is a link itself.
+            names.addAll(List.of(
+                    part.path(),
+                    withoutLinks(part.path()),
+                    "UUID=" + part.uuid(),
+                    "LABEL=" + part.label(),
+                    "/dev/disk/by-uuid/" + part.uuid()));
+        }
         for (Entry entry : entries) {
             if (entry.source.equals(own)) {
                 requireFree(entry.mountPoint, occupied, device);

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -63,6 +65,11 @@ final class DiskSurvey {
 
         Verdict in(DiskClass chosen) {
             return new Verdict(device, directory, bytes, action, reason, Optional.of(chosen));
+        }
+
+        /** Empty if the drive is unknown. */
+        String drive() {
+            return device.map(BlockDevice::drive).orElse("");
         }
 
         DiskClass classOrDefault() {
@@ -162,6 +169,7 @@ final class DiskSurvey {
                 verdicts.add(new Verdict(
                         Optional.of(device), Optional.empty(), device.bytes(), Action.LEAVE, whyLeft(device)));
             } else {
+                requireOnePathMounted(device);
                 boolean taken = false;
                 for (Path directory : own) {
                     Verdict verdict = taken && named.isEmpty()
@@ -191,6 +199,35 @@ final class DiskSurvey {
                 && verdict.action == Action.LEAVE
                 && verdict.directory.filter(occupied::contains).isPresent());
         return verdicts;
+    }
+
+    /** Linux mounts ext4 through two paths at once, and each mount then overwrites the other. */
+    private void requireOnePathMounted(BlockDevice device) throws SetupException {
+        List<BlockDevice> mounted = devices.stream()
+                .filter(other -> other.equals(device)
+                        || !device.allMountPoints().containsAll(other.allMountPoints()))
+                .toList();
+        Optional<String> paths = DiskFormatter.separatePaths(device, mounted);
+        if (paths.isPresent()) {
+            throw new SetupException("the disk " + device.serial() + " is mounted twice, so unmount it. " + paths.get());
+        }
+    }
+
+    /** A warning for each drive of which several parts are taken. */
+    static List<String> sharedDrives(List<Verdict> verdicts) {
+        return verdicts.stream()
+                .filter(verdict -> verdict.action != Action.LEAVE && !verdict.drive().isEmpty())
+                .collect(Collectors.groupingBy(Verdict::drive, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(parts -> parts.size() > 1)
+                .map(parts -> "%s are parts of the drive %s, so they fail together"
+                        .formatted(
+                                parts.stream()
+                                        .map(part -> part.directory.orElseThrow().toString())
+                                        .collect(Collectors.joining(", ")),
+                                parts.getFirst().device.orElseThrow().serial()))
+                .toList();
     }
 
     /** Replaces {@link #ALL} with the blank disks, and with those that an interrupted run has formatted. */
@@ -355,11 +392,13 @@ final class DiskSurvey {
                 .skip(1)
                 .filter(child -> !child.type().equals("part"))
                 .findFirst()
-                .map(holder -> "it is in use by " + holder.path() + " (" + holder.type() + ")");
+                .map(holder -> "it is in use by " + holder.path() + " (" + holder.type() + ")")
+                .or(() -> Optional.of("its partitions are mapped; 'kpartx -d " + device.path() + "' releases them")
+                        .filter(_ -> device.isMultipath() && !device.children().isEmpty()));
     }
 
-    private static String whyLeft(BlockDevice device) {
-        Optional<String> use = use(device);
+    private String whyLeft(BlockDevice device) {
+        Optional<String> use = use(device).or(() -> DiskFormatter.separatePaths(device, devices));
         if (use.isPresent()) {
             List<String> mounts = device.allMountPoints();
             if (mounts.isEmpty()

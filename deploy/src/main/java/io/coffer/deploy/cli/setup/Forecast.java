@@ -56,7 +56,8 @@ record Forecast(
                                 Disk.State.HEALTHY,
                                 disk.bytes(),
                                 disk.bytes())
-                        .withClass(disk.classOrDefault()));
+                        .withClass(disk.classOrDefault())
+                        .withDrive(disk.drive()));
             }
             if (host < GroupSize.FOR_TWO_LOSSES) {
                 nodes.add(new Node(

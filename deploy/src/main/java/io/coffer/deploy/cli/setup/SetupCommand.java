@@ -80,8 +80,11 @@ public final class SetupCommand extends HostCommand {
         SharedAddressChecks.ofNew(shared, plan, dialogue);
         plan = chooseDisks(plan, Optional.empty(), answers, dialogue);
         List<DiskSurvey.Verdict> disks = plan.disks();
-        int inDefaultClass = (int)
-                disks.stream().filter(disk -> disk.classOrDefault().isDefault()).count();
+        List<String> drives = disks.stream()
+                .filter(disk -> disk.classOrDefault().isDefault())
+                .map(DiskSurvey.Verdict::drive)
+                .toList();
+        int inDefaultClass = ProtectionScheme.countedDisks(drives.size(), drives);
 
         int count = hostCount(answers, dialogue);
         ProtectionScheme scheme = dialogue.ask(

@@ -226,7 +226,7 @@ final class FakeHost implements AutoCloseable {
     }
 
     private ObjectNode deviceAt(String path) {
-        return (ObjectNode) devices.valueStream()
+        return (ObjectNode) devices.findParents("name").stream()
                 .filter(device -> device.path("name").asString().equals(path))
                 .findFirst()
                 .orElseThrow();

@@ -146,15 +146,15 @@ final class SetupCommandTest {
         host.device("MEMBER")
                 .putArray("children")
                 .addObject()
-                .put("name", "/dev/mapper/mpatha")
-                .put("type", "mpath");
+                .put("name", "/dev/mapper/secret")
+                .put("type", "crypt");
         assertRefused("it is read-only", "--yes", "--wipe", "LOCKED");
         assertRefused("no disk has the serial number ''", "--yes", "--wipe", "");
-        assertRefused("it is in use by /dev/mapper/mpatha", "--yes", "--wipe", "MEMBER");
+        assertRefused("it is in use by /dev/mapper/secret", "--yes", "--wipe", "MEMBER");
         assertRefused("it is a system disk", "--yes", "--wipe", "SYSTEM");
         assertRefused("it is mounted at", "--yes", "--wipe", "MOUNTED");
         assertRefused("--wipe USED erases it", "--yes", "--format", "USED");
-        assertRefused("several devices", "--yes", "--format", "TWIN");
+        assertRefused("may be paths to one drive", "--yes", "--format", "TWIN");
         assertRefused("no disk has the serial number 'sdb'", "--yes", "--format", "sdb");
         host.write("etc/fstab", "UUID=1234 /old ext4 defaults 0 2\n");
         assertRefused("remove that line first", "--yes", "--wipe", "USED");
@@ -526,5 +526,54 @@ final class SetupCommandTest {
         JsonNode plan = host.setup("--dry-run", "--json", "--disk-class=auto").json();
         assertThat(plan.findValuesAsString("diskClass")).containsExactly("default", "flash");
         assertThat(plan.toString()).contains("the metadata would be on a hard disk");
+    }
+
+    private ObjectNode device(String name, String serial, String wwn) {
+        return host.device(serial).put("name", "/dev/" + name).put("wwn", wwn);
+    }
+
+    private void mount(ObjectNode device, int number) throws IOException {
+        device.put("mountpoint", Files.createDirectories(host.root.resolve("disks/" + number)).toString());
+    }
+
+    @Test
+    void twoPathsToOneDriveAreNeitherFormattedNorTakenTwice() throws IOException {
+        ObjectNode first = device("path1", "SAS", "0x5000c");
+        ObjectNode second = device("path2", "SAS", "0x5000c");
+        assertRefused("/dev/path1, /dev/path2 are paths to one drive: let multipathd", "--yes", "--format", "all");
+        mount(first, 1);
+        assertRefused("are paths to one drive", "--yes", "--wipe", "SAS");
+        assertThat(host.setup("--dry-run").out()).containsOnlyOnce(" take ").doesNotContain("--format SAS");
+        mount(second, 2);
+        assertRefused("is mounted twice", "--yes");
+    }
+
+    @Test
+    void aMultipathDeviceIsFormattedOnceInPlaceOfItsPaths() throws IOException {
+        for (String path : List.of("path1", "path2")) {
+            device(path, "SAS", "0x5000c")
+                    .put("fstype", "mpath_member")
+                    .putArray("children")
+                    .addObject()
+                    .put("name", "/dev/mapper/mpatha")
+                    .put("type", "mpath")
+                    .put("size", 1L << 40);
+        }
+        host.setup("--yes", "--format", "all");
+        host.setup("--yes", "--format", "all");
+        assertThat(host.commands)
+                .filteredOn(command -> command.matches("(mkfs.xfs -q|mount) .*"))
+                .hasSize(2)
+                .allMatch(command -> command.contains(" /dev/mapper/mpatha"));
+    }
+
+    @Test
+    void thePlanCountsTheNamespacesOfADriveOnce() throws IOException {
+        for (int i = 0; i < 4; i++) {
+            mount(device("nvme" + i / 2 + "n" + (i % 2 + 1), "DRIVE-" + i / 2, "eui." + i), i);
+        }
+        JsonNode plan = host.setup("--dry-run", "--json", "--hosts", "1").json();
+        assertThat(plan.path("protection").asString()).isEqualTo("replica-2");
+        assertThat(plan.path("checks").toString()).contains("disks/1 are parts of the drive DRIVE-0", "DRIVE-1");
     }
 }

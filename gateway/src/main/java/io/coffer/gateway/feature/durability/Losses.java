@@ -97,7 +97,7 @@ public record Losses(
         List<DiskId> disks = domains.serving().stream().map(Disk::id).toList();
         int[] placesLost = new int[atMost + 1];
         for (List<DiskId> group : split(domains, level.compareTo(spread.level()) < 0 ? level : spread.level(), disks)) {
-            int places = domains.room(spread.level(), spread.maxPerDomain(), group);
+            int places = spread.room(group);
             List<List<DiskId>> largestFirst = split(domains, level, group).stream()
                     .sorted(Comparator.<List<DiskId>>comparingInt(List::size).reversed())
                     .toList();
@@ -105,13 +105,13 @@ public record Losses(
             for (int here = 1; here <= Math.min(atMost, largestFirst.size()); here++) {
                 List<DiskId> left =
                         largestFirst.stream().skip(here).flatMap(List::stream).toList();
-                int lost = places - domains.room(spread.level(), spread.maxPerDomain(), left);
+                int lost = places - spread.room(left);
                 for (int all = here; all <= atMost; all++) {
                     placesLost[all] = Math.max(placesLost[all], before[all - here] + lost);
                 }
             }
         }
-        int surplus = domains.room(spread.level(), spread.maxPerDomain(), disks)
+        int surplus = spread.room(disks)
                 - kind.scheme().width();
         int borne = 0;
         while (borne < atMost && placesLost[borne + 1] <= surplus) {

@@ -79,6 +79,8 @@ public enum AlarmKind {
     DISK_FAILING(Severity.WARNING),
     /** A [power supply, fan or temperature is faulty](docs/operate/hardware.md#a-power-supply-fan-or-temperature-is-faulty). */
     CHASSIS_FAULT(Severity.WARNING),
+    /** Several members of a volume are on [partitions or namespaces of one drive](docs/concepts/placement.md#disks-that-share-a-drive). */
+    DISKS_SHARE_DRIVE(Severity.WARNING),
     /** The hardware agent [has stopped, finds no drive or cannot read the sensors](docs/operate/hardware.md#the-hardware-is-not-monitored). */
     HARDWARE_UNMONITORED(Severity.WARNING),
     /** [Several hosts hold a shared address](docs/deploy/shared-address.md#an-address-has-no-holder-or-several). */

@@ -83,6 +83,7 @@ public record Findings(
                         HardwareAlarms.of(this),
                         ClassAlarms.of(this),
                         HostAlarms.of(this),
+                        SharedDriveAlarms.of(this),
                         UnusablePathAlarms.of(map, hardware),
                         DrainAlarms.of(map, dataservers),
                         AddressAlarms.of(sharedAddresses, map, millis),

@@ -2,6 +2,7 @@ package io.coffer.gateway.store.placement;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
@@ -68,40 +69,53 @@ public record UsableSpace(long total, long free) {
         List<Disk> disks = domains.within(kind.filter()).serving();
         int members = Math.min(
                 kind.scheme().width(),
-                domains.room(
-                        spread.level(),
-                        spread.maxPerDomain(),
-                        disks.stream().map(Disk::id).toList()));
+                spread.room(disks.stream().map(Disk::id).toList()));
         if (members < kind.scheme().writeQuorum()) {
             return NONE;
         }
-        Collection<List<Disk>> groups = disks.stream()
-                .collect(Collectors.groupingBy(disk -> domains.domain(spread.level(), disk.id())))
-                .values();
-        long total = slotBytes(groups, spread.maxPerDomain(), members, Disk::totalBytes);
-        long free = slotBytes(
-                groups,
-                spread.maxPerDomain(),
-                members,
-                disk -> disk.state() == Disk.State.HEALTHY ? disk.freeBytes() : 0);
+        Collection<Collection<List<Disk>>> groups = split(domains, spread.level(), disks).stream()
+                .map(group -> split(domains, FailureDomain.DISK, group))
+                .toList();
+        long total = slotBytes(groups, spread, members, Disk::totalBytes);
+        long free = slotBytes(groups, spread, members, disk -> disk.state() == Disk.State.HEALTHY ? disk.freeBytes() : 0);
         // As many members as a read needs hold exactly the bytes of the objects.
         return new UsableSpace(
                 total * kind.scheme().readQuorum(), free * kind.scheme().readQuorum());
     }
 
-    /** The most bytes that each slot can have, summed over all volumes; found by bisection. */
-    private static long slotBytes(Collection<List<Disk>> domains, int most, int members, ToLongFunction<Disk> bytes) {
+    private static Collection<List<Disk>> split(FailureDomains domains, FailureDomain level, List<Disk> disks) {
+        return disks.stream()
+                .collect(Collectors.groupingBy(disk -> domains.domain(level, disk.id())))
+                .values();
+    }
+
+    /**
+     * The most bytes that each slot can have, summed over all volumes; found by bisection.
+     *
+     * @param domains the disks of each drive of each domain
+     */
+    private static long slotBytes(
+            Collection<Collection<List<Disk>>> domains, Spread spread, int members, ToLongFunction<Disk> bytes) {
+        long all = domains.stream()
+                .flatMap(Collection::stream)
+                .flatMap(List::stream)
+                .mapToLong(bytes)
+                .sum();
         long fits = 0;
-        long tooMuch = domains.stream().flatMap(List::stream).mapToLong(bytes).sum() / members + 1;
+        long tooMuch = all / members + 1;
         while (tooMuch - fits > 1) {
             long slot = fits + (tooMuch - fits) / 2;
             long taken = 0;
-            for (List<Disk> domain : domains) {
-                taken += Math.min(
-                        most * slot,
-                        domain.stream()
-                                .mapToLong(disk -> Math.min(slot, bytes.applyAsLong(disk)))
-                                .sum());
+            for (Collection<List<Disk>> domain : domains) {
+                long inDomain = 0;
+                for (List<Disk> drive : domain) {
+                    long onDrive = 0;
+                    for (Disk disk : drive) {
+                        onDrive += Math.min(slot, bytes.applyAsLong(disk));
+                    }
+                    inDomain += Math.min(spread.maxPerDrive() * slot, onDrive);
+                }
+                taken += Math.min(spread.maxPerDomain() * slot, inDomain);
             }
             if (taken >= members * slot) {
                 fits = slot;

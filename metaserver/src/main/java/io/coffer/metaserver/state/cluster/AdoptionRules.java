@@ -81,7 +81,8 @@ final class AdoptionRules {
                         disk.freeBytes(),
                         disk.draining(),
                         false,
-                        disk.diskClass()));
+                        disk.diskClass(),
+                        disk.drive()));
         if (!disk.path().isEmpty()) {
             NodeRules.put(tx, Disk.placeholder(disk.node(), disk.path()));
         }

@@ -180,7 +180,8 @@ public final class NodeRules {
                 tx,
                 disk.withDraining(existing != null && existing.draining())
                         .withSlow(existing != null && existing.slow())
-                        .withClass(existing == null ? disk.diskClass() : existing.diskClass()));
+                        .withClass(existing == null ? disk.diskClass() : existing.diskClass())
+                        .withDrive(driveOf(disk, existing)));
         if (existing != null) {
             DiskReport report = tx.get(ClusterRows.DISK_REPORTS, ClusterRows.diskReport(disk.id()));
             VolumeRules.markBehind(tx, map, disk.id(), missingSince(report, c.sequence()));
@@ -191,6 +192,13 @@ public final class NodeRules {
                 ClusterRows.diskReport(disk.id()),
                 new DiskReport(c.sequence(), stamp.nowMillis()));
         return Reply.DONE;
+    }
+
+    /** A disk that was first registered without a drive stays so, because an upgrade must not move data. */
+    private static String driveOf(Disk reported, @Nullable Disk existing) {
+        return existing != null && (existing.drive().isEmpty() || reported.drive().isEmpty())
+                ? existing.drive()
+                : reported.drive();
     }
 
     /** Returns the time since which a starting disk may lack chunks that it had acknowledged. */
