@@ -135,10 +135,10 @@ public final class GatewayProcess implements RoleProcess {
             RegionCheck.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
             RootAccountKey.ensure(role.gateway(), metadata, environment.variables());
             resources.add(context.scheduler().connect(metadata, context.node()));
-            addresses.ifPresent(signal -> role.gateway()
-                    .sharedAddresses()
-                    .takePart(signal, () -> role.gateway().health().notServing().isEmpty()));
+            addresses.ifPresent(role.gateway().sharedAddresses()::takePart);
             this.endpoints = role.listen(node.keys(), UnaryOperator.identity());
+            addresses.ifPresent(signal ->
+                    signal.listens(() -> role.gateway().health().notServing().isEmpty()));
             metadata.watch()
                     .listen(new RestoreWatch(
                             node.identity().node(), metadata.watch().current(), end));
@@ -166,7 +166,6 @@ public final class GatewayProcess implements RoleProcess {
                 .findFirst()
                 .map(path -> new AddressSignal(
                         node.identity().node(),
-                        node.directory(),
                         RealFileSystem.at(path),
                         LocalNetwork.SYSTEM,
                         Ticker.SYSTEM));

@@ -30,6 +30,10 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag(Suite.CLUSTER)
 class SharedAddressIT {
     private static final String NAME = "s3.example.test";
+    private static final int SETTLED_PRIORITY = 150;
+
+    /** Twice the time in which keepalived takes an address from a lower priority. */
+    private static final Duration TAKEOVER = Duration.ofSeconds(8);
 
     private final List<PackagedHost> all = new ArrayList<>();
     private final AtomicInteger backups = new AtomicInteger();
@@ -52,14 +56,14 @@ class SharedAddressIT {
                 setUp();
                 String certificate = certificate(NAME);
                 beginBackups();
-                aStoppingHolderHandsOverAndWaitsBeforeItReturns(certificate);
+                aStoppingHolderHandsOverForGood(certificate);
                 aHolderWithoutMetaserversYields();
                 aPartitionEndsWithOneHolder(network);
                 moreAddressesThanHostsSpread(network);
-                aKilledHolderIsSucceeded();
+                PackagedHost killed = aKilledHolderIsSucceeded();
                 backingUp.set(false);
                 restic.join();
-                someHostHoldsItWithoutAMajority();
+                someHostHoldsItWithoutAMajority(killed);
             } catch (Exception | AssertionError e) {
                 for (PackagedHost host : hosts()) {
                     System.err.println("The log of " + host.name + ":\n" + host.log());
@@ -104,12 +108,12 @@ class SharedAddressIT {
         client().sh("echo %s %s photos.%s >> /etc/hosts".formatted(shared, NAME, NAME));
         hosts().forEach(host -> awaitCheck(host, "servingz", 200));
         await().until(() -> listed(host(2)).path("candidates").size() == 3);
-        awaitHolder(host(1));
-        await().until(() -> listed(host(2)).path("holders").toString().equals("[\"store-1\"]"));
+        PackagedHost holder = awaitHolder(host(1), host(2), host(3));
+        await().until(() -> listed(host(2)).path("holders").toString().equals("[\"" + holder.name + "\"]"));
         assertThat(host(1).sh("coffer admin address list"))
                 .contains(NAME)
-                .containsPattern(shared + " +store-1 +store-1,store-.,store-. +100");
-        assertThat(client().sh(curl(host(1).address + ":9001/metrics")))
+                .containsPattern(shared + " +" + holder.name + " +store-1,store-.,store-. +100");
+        assertThat(client().sh(curl(holder.address + ":9001/metrics")))
                 .contains("coffer_shared_address_held{address=\"" + shared + "\"} 1");
 
         client().sh(signed("s3", NAME + ":9000/photos") + " -X PUT");
@@ -136,7 +140,7 @@ class SharedAddressIT {
         awaitBackup();
     }
 
-    private void aStoppingHolderHandsOverAndWaitsBeforeItReturns(String certificate) throws IOException {
+    private void aStoppingHolderHandsOverForGood(String certificate) throws IOException {
         CompletableFuture<Process> ended = host(1).terminate();
         await().until(() -> !host(1).holds(shared));
         assertThat(host(1).file("/run/coffer-gateway/addresses"))
@@ -148,32 +152,36 @@ class SharedAddressIT {
         awaitBackup();
 
         host(1).start();
-        awaitHolder(host(1));
-        assertThat(priority(host(1)))
-                .as("only a settled gateway takes an address back from " + successor.name)
-                .isGreaterThan(150);
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> Files.exists(host(1).file("/run/coffer-gateway/addresses")));
+        client().sh("echo > /dev/tcp/%s/9000".formatted(host(1).address));
+        await().until(() -> priority(host(1)) <= SETTLED_PRIORITY);
+        await().atMost(Duration.ofMinutes(3)).until(() -> priority(host(1)) > SETTLED_PRIORITY);
+        await().during(TAKEOVER).until(() -> holders(shared).equals(List.of(successor)));
         awaitBackup();
     }
 
     private void aHolderWithoutMetaserversYields() {
-        for (PackagedHost other : List.of(host(2), host(3))) {
-            host(1).sh("iptables -A INPUT -p tcp -s %s -j DROP".formatted(other.address));
+        PackagedHost holder = awaitHolder(host(1), host(2), host(3));
+        for (PackagedHost other : except(holder)) {
+            holder.sh("iptables -A INPUT -p tcp -s %s -j DROP".formatted(other.address));
         }
-        awaitHolder(host(2), host(3));
-        awaitCheck(host(1), "servingz", 503);
+        awaitHolder(except(holder));
+        awaitCheck(holder, "servingz", 503);
         awaitBackup();
-        host(1).sh("iptables -F");
-        awaitHolder(host(1));
+        holder.sh("iptables -F");
+        awaitCheck(holder, "servingz", 200);
     }
 
     private void aPartitionEndsWithOneHolder(HostNetwork network) throws IOException {
-        for (PackagedHost other : List.of(host(2), host(3))) {
-            host(1).sh("iptables -A INPUT -s %1$s -j DROP; iptables -A OUTPUT -d %1$s -j DROP"
+        PackagedHost holder = awaitHolder(host(1), host(2), host(3));
+        for (PackagedHost other : except(holder)) {
+            holder.sh("iptables -A INPUT -s %1$s -j DROP; iptables -A OUTPUT -d %1$s -j DROP"
                     .formatted(other.address));
         }
         await().until(() -> holders(shared).size() == 2);
         awaitBackup();
-        network.heal(1);
+        network.heal(all.indexOf(holder) + 1);
         await().until(() -> holders(shared).size() == 1);
         awaitBackup();
     }
@@ -198,24 +206,29 @@ class SharedAddressIT {
         await().until(() -> holders(addresses.getLast()).isEmpty());
     }
 
-    private void aKilledHolderIsSucceeded() {
-        awaitHolder(host(1)).kill();
-        PackagedHost successor = awaitHolder(host(2), host(3));
+    private PackagedHost aKilledHolderIsSucceeded() {
+        PackagedHost holder = awaitHolder(host(1), host(2), host(3));
+        holder.kill();
+        PackagedHost successor = awaitHolder(except(holder));
         awaitBackup();
         await().until(() -> listed(successor).path("holders").toString().equals("[\"" + successor.name + "\"]"));
         assertThat(successor.sh("coffer admin status")).containsPattern(shared + ".*" + successor.name);
+        return holder;
     }
 
-    private void someHostHoldsItWithoutAMajority() throws IOException {
-        host(2).kill();
-        awaitCheck(host(3), "servingz", 503);
-        awaitCheck(host(3), "readyz", 200);
-        awaitHolder(host(3));
+    private void someHostHoldsItWithoutAMajority(PackagedHost killed) {
+        except(killed)[0].kill();
+        PackagedHost last = except(killed)[1];
+        awaitCheck(last, "servingz", 503);
+        awaitCheck(last, "readyz", 200);
+        awaitHolder(last);
 
-        host(3).kill();
+        last.kill();
         await().until(() -> holders(shared).isEmpty());
-        host(1).start();
-        awaitHolder(host(1));
+    }
+
+    private PackagedHost[] except(PackagedHost one) {
+        return hosts().stream().filter(host -> !host.equals(one)).toArray(PackagedHost[]::new);
     }
 
     private PackagedHost host(int number) {

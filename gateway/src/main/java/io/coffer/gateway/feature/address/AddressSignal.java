@@ -9,9 +9,9 @@ import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.time.Ticker;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,14 +26,12 @@ import org.slf4j.LoggerFactory;
  * Tells the root service {@code coffer-address} every second which addresses this host may hold, and at which priority. That service stops keepalived
  * when the file is missing or no longer changes. Layout: {@code docs/internals/formats/shared-addresses.md}. Thread-safe.
  *
- * <p>It never waits for the metadata, and begins with the plan of the last run, so that it also works while the cluster has no majority.
+ * <p>It never waits for the metadata, so that it also works while the cluster has no majority.
  */
 public final class AddressSignal implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AddressSignal.class);
 
     static final String SIGNAL_FILE = "addresses";
-    static final String PLAN_FILE = "shared-addresses";
-    private static final int MAX_PLAN_BYTES = 64 << 10;
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration UNUSED_INTERVAL = Duration.ofHours(1);
@@ -41,18 +39,17 @@ public final class AddressSignal implements AutoCloseable {
     /** The other hosts need this time to learn of a new candidate. Until then it would hear no holder, and take the address. */
     static final Duration INTRODUCTION = Duration.ofSeconds(5);
 
-    /** A node that was removed learns so within this time, and must not act on its old plan. */
-    static final Duration LONG_START = Duration.ofSeconds(15);
-
-    /** Every move breaks connections, so an address returns only to a gateway that has served for this time. */
+    /** Every move breaks connections, so the load is spread only to a gateway that has served for this time. */
     static final Duration SETTLING = Duration.ofSeconds(20);
 
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RELEASE_POLL = Duration.ofMillis(100);
 
+    /** The rank of a holder that keeps its address, above that of any preference. */
+    private static final int KEEPER_RANK = SharedAddress.MAX_CANDIDATES + 1;
+
     /** The priorities are further apart than there are candidates, so fitness always counts for more than preference. */
     private enum Fitness {
-        STARTING(0),
         NOT_SERVING(50),
         SERVING(100),
         SETTLED(150);
@@ -65,11 +62,9 @@ public final class AddressSignal implements AutoCloseable {
     }
 
     private final NodeId self;
-    private final FileSystem home;
     private final FileSystem runtime;
     private final LocalNetwork network;
     private final Ticker ticker;
-    private final long startNanos;
     private final Signal planChanged = new Signal();
     private final Signal linksChanged = new Signal();
 
@@ -83,26 +78,14 @@ public final class AddressSignal implements AutoCloseable {
     private long beat;
     private boolean closed;
 
-    /**
-     * @param home keeps the plan across restarts
-     * @param runtime a directory in memory, which the root service reads
-     */
-    public AddressSignal(NodeId self, FileSystem home, FileSystem runtime, LocalNetwork network, Ticker ticker) {
+    /** @param runtime a directory in memory, which the root service reads */
+    public AddressSignal(NodeId self, FileSystem runtime, LocalNetwork network, Ticker ticker) {
         this.self = self;
-        this.home = home;
         this.runtime = runtime;
         this.network = network;
         this.ticker = ticker;
-        this.startNanos = ticker.nanos();
-        this.unplannedNanos = startNanos;
-        this.unfitNanos = startNanos;
-        try {
-            if (home.exists(PLAN_FILE)) {
-                plan = SharedAddresses.decode(ByteBuffer.wrap(home.readSmall(PLAN_FILE, MAX_PLAN_BYTES)));
-            }
-        } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("the shared addresses are unknown until the metaservers answer: {}", e.getMessage());
-        }
+        this.unplannedNanos = ticker.nanos();
+        this.unfitNanos = unplannedNanos;
     }
 
     public Job job() {
@@ -114,8 +97,8 @@ public final class AddressSignal implements AutoCloseable {
                 .wokenBy(planChanged);
     }
 
-    /** Tells that the gateway opens its ports, and how to find out whether it can serve. */
-    void listens(BooleanSupplier canServe) {
+    /** Tells that the ports of the gateway are open, and how to find out whether it can serve. Until then the host takes no address. */
+    public void listens(BooleanSupplier canServe) {
         serving = canServe;
     }
 
@@ -133,15 +116,7 @@ public final class AddressSignal implements AutoCloseable {
     }
 
     /** Takes the cluster's state. One thread calls it. */
-    void follow(SharedAddresses stored) throws IOException {
-        // The holders are left out, so that a move writes nothing to the disk.
-        SharedAddresses next = stored.map(one -> new SharedAddress(
-                one.address(),
-                one.routerId(),
-                0,
-                one.candidates().stream()
-                        .map(other -> new SharedAddress.Candidate(other.node(), other.source(), false))
-                        .toList()));
+    void follow(SharedAddresses next) {
         if (!next.equals(plan)) {
             synchronized (this) {
                 if (plan.addresses().isEmpty()) {
@@ -150,10 +125,6 @@ public final class AddressSignal implements AutoCloseable {
                 plan = next;
             }
             planChanged.raise();
-            ByteBuffer encoded = next.encode();
-            byte[] bytes = new byte[encoded.remaining()];
-            encoded.get(bytes);
-            home.replace(PLAN_FILE, bytes);
         }
     }
 
@@ -171,9 +142,7 @@ public final class AddressSignal implements AutoCloseable {
         if (lines.isEmpty()) {
             unplannedNanos = ticker.nanos();
         }
-        if (closed
-                || !hasPassed(unplannedNanos, INTRODUCTION)
-                || (fitness == Fitness.STARTING && !hasPassed(startNanos, LONG_START))) {
+        if (closed || serving == null || !hasPassed(unplannedNanos, INTRODUCTION)) {
             runtime.deleteRecursively(SIGNAL_FILE);
         } else {
             beat++;
@@ -187,17 +156,37 @@ public final class AddressSignal implements AutoCloseable {
             return hasPassed(unfitNanos, SETTLING) ? Fitness.SETTLED : Fitness.SERVING;
         }
         unfitNanos = ticker.nanos();
-        return canServe == null ? Fitness.STARTING : Fitness.NOT_SERVING;
+        return Fitness.NOT_SERVING;
     }
 
     private boolean hasPassed(long sinceNanos, Duration time) {
         return ticker.nanos() - sinceNanos >= time.toNanos();
     }
 
+    /** The position of this host in the preference of an address; negative if it is no candidate. */
+    private int place(SharedAddresses shared, SharedAddress address) {
+        return shared.preference(address).stream()
+                .map(SharedAddress.Candidate::node)
+                .toList()
+                .indexOf(self);
+    }
+
+    /** A holder keeps one address against every host that serves no better. Its further addresses follow the preference, which spreads the load. */
+    private int priority(SharedAddresses shared, SharedAddress address, Fitness fitness) {
+        Set<String> held = held();
+        boolean keeps = shared.addresses().stream()
+                .filter(one -> held.contains(one.address()))
+                .min(Comparator.comparingInt(one -> place(shared, one)))
+                .equals(Optional.of(address));
+        return keeps
+                ? (fitness == Fitness.SERVING ? Fitness.SETTLED : fitness).priority + KEEPER_RANK
+                : fitness.priority + SharedAddress.MAX_CANDIDATES - place(shared, address);
+    }
+
     private Optional<String> line(SharedAddresses shared, SharedAddress address, Fitness fitness) {
         List<SharedAddress.Candidate> order = shared.preference(address);
-        int place = order.stream().map(SharedAddress.Candidate::node).toList().indexOf(self);
-        int priority = fitness.priority + SharedAddress.MAX_CANDIDATES - place;
+        int place = place(shared, address);
+        int priority = priority(shared, address, fitness);
         return LocalNetwork.linkFor(address.address(), links)
                 .filter(link -> place >= 0 && order.get(place).source().equals(link.address()))
                 .map(link -> Stream.concat(

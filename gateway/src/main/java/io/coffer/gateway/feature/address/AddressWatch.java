@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -99,8 +98,7 @@ public final class AddressWatch implements Measured {
     }
 
     /** Makes this gateway a candidate for the addresses. Call it once, just before its ports open. */
-    public void takePart(AddressSignal own, BooleanSupplier canServe) {
-        own.listens(canServe);
+    public void takePart(AddressSignal own) {
         var _ = own.linksChanged().listen(() -> {
             noteHeld(own.held());
             wanted.raise();

@@ -12,6 +12,7 @@ import io.coffer.common.time.ManualTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The stored addresses, and the file that a gateway derives from them for the root service. */
@@ -22,13 +23,13 @@ class AddressSignalFormatTest {
             """;
 
     private final ManualTime time = new ManualTime(0);
-    private final FileSystem home = new CrashableFileSystem();
+    private final FakeNetwork network = new FakeNetwork();
     private final FileSystem runtime = new CrashableFileSystem();
     private final ClusterMap map = Gateways.map(UP, UP);
     private boolean serving = true;
 
     private AddressSignal start() {
-        return new AddressSignal(Gateways.id(1), home, runtime, new FakeNetwork(), time);
+        return new AddressSignal(Gateways.id(1), runtime, network, time);
     }
 
     /** Sends every second for some time, and returns the last file without its counter. */
@@ -76,23 +77,41 @@ class AddressSignalFormatTest {
     }
 
     @Test
-    void aStartWithoutMetaserversUsesTheLastPlan() throws IOException {
-        start().follow(Gateways.sharing(map, SHARED));
-        AddressSignal restarted = start();
-        assertThat(after(AddressSignal.INTRODUCTION, restarted)).isEmpty();
-        assertThat(after(AddressSignal.LONG_START, restarted)).isEqualTo(line(32));
-        restarted.follow(SharedAddresses.NONE);
-        assertThat(after(Duration.ZERO, restarted)).isEmpty();
+    void aHostTakesNoAddressBeforeItsPortsAreOpen() throws IOException {
+        AddressSignal signal = start();
+        signal.follow(Gateways.sharing(map, SHARED));
+        assertThat(after(Duration.ofMinutes(1), signal)).isEmpty();
+        signal.listens(() -> serving);
+        assertThat(after(Duration.ZERO, signal)).isEqualTo(line(132));
+        signal.follow(SharedAddresses.NONE);
+        assertThat(after(Duration.ZERO, signal)).isEmpty();
+    }
+
+    @Test
+    void aHolderKeepsOneAddressAgainstEveryHostThatServesNoBetter() throws IOException {
+        AddressSignal signal = start();
+        signal.listens(() -> serving);
+        signal.follow(Gateways.sharing(map, SHARED, "192.0.2.101"));
+        network.held = List.of("192.0.2.101");
+        assertThat(priorities(after(AddressSignal.INTRODUCTION, signal))).containsExactly("132", "183");
+        network.held = List.of("192.0.2.101", SHARED);
+        assertThat(priorities(after(AddressSignal.SETTLING, signal))).containsExactly("183", "181");
+        serving = false;
+        assertThat(priorities(after(Duration.ZERO, signal))).containsExactly("83", "81");
+    }
+
+    private static List<String> priorities(String lines) {
+        return lines.lines().map(line -> line.split(" ", -1)[3]).toList();
     }
 
     @Test
     void eachAddressPrefersAnotherHostAndARemovedOneIsNoPeer() throws IOException {
         SharedAddresses three = Gateways.sharing(map, SHARED, "192.0.2.101", "192.0.2.102");
         AddressSignal signal = start();
+        signal.listens(() -> serving);
         signal.follow(three);
-        assertThat(after(AddressSignal.LONG_START, signal).lines().map(line -> line.split(" ", -1)[3]))
-                .containsExactly("32", "31", "32");
+        assertThat(priorities(after(AddressSignal.SETTLING, signal))).containsExactly("182", "181", "182");
         signal.follow(Gateways.report(three, 1, false, Gateways.map(UP), 0));
-        assertThat(after(Duration.ZERO, signal)).startsWith("192.0.2.100 eth0 100 32 192.0.2.1\n");
+        assertThat(after(Duration.ZERO, signal)).startsWith("192.0.2.100 eth0 100 182 192.0.2.1\n");
     }
 }
