@@ -154,6 +154,53 @@ public final class FileGateway implements AutoCloseable {
         return controller;
     }
 
+    /** Starts SSSD as a further source of the domain's users, which the host asks before winbind. */
+    public void startSssd(DomainController controller) throws IOException {
+        Files.writeString(
+                directory.resolve("nsswitch.conf"),
+                "passwd: files sss winbind\ngroup: files sss winbind\nhosts: files dns\n");
+        for (String name : List.of("db", "mc", "pubconf", "pipes/private")) {
+            Files.createDirectories(directory.resolve("sss/" + name));
+        }
+        Path configuration = Files.writeString(directory.resolve("sss/sssd.conf"), """
+                [sssd]
+                services = nss
+                domains = EXAMPLE
+                [domain/EXAMPLE]
+                re_expression = ^((?P<domain>[^\\\\]+)\\\\)?(?P<name>[^\\\\]+)$
+                full_name_format = %%2$s\\%%1$s
+                use_fully_qualified_names = true
+                case_sensitive = false
+                id_provider = ldap
+                ldap_schema = ad
+                ldap_id_mapping = true
+                ldap_referrals = false
+                ldap_uri = ldaps://%s
+                ldap_tls_cacert = %s
+                ldap_default_bind_dn = Administrator@%s
+                ldap_default_authtok = %s
+                """.formatted(
+                        DomainController.HOST_NAME,
+                        controller.authority(),
+                        DomainController.REALM,
+                        DomainController.PASSWORD));
+        Files.setPosixFilePermissions(configuration, PosixFilePermissions.fromString("rw-------"));
+        Path log = directory.resolve("sss/log");
+        builder(inside(List.of("/usr/sbin/sssd", "--interactive", "--config", configuration.toString())), Map.of())
+                .redirectOutput(log.toFile())
+                .start();
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(userId("Administrator").code())
+                        .as(Files.readString(log))
+                        .isZero());
+    }
+
+    /** The id of a domain user for the host's own programs. */
+    public Result userId(String user) throws Exception {
+        return run(inside(List.of("id", "-u", "EXAMPLE\\" + user)), Map.of());
+    }
+
     /** Runs {@code coffer share} with a command that has the option {@code --state}. */
     public Result command(Map<String, String> environment, String... words) throws Exception {
         return run(HostNetwork.join(coffer(words), "--state", directory + "/state"), environment);
@@ -336,11 +383,12 @@ public final class FileGateway implements AutoCloseable {
                 mount -t tmpfs tmpfs /run
                 mkdir -p /run/samba DIR/sockets
                 mount --bind DIR/sockets /run/samba
-                for name in resolv.conf hosts; do
+                for name in resolv.conf hosts nsswitch.conf; do
                     [ -e DIR/$name ] || continue
                     [ -e /etc/$name ] || install -D /dev/null "$(readlink -m /etc/$name)"
                     mount --bind DIR/$name /etc/$name
                 done
+                [ ! -d DIR/sss ] || mount --bind DIR/sss /var/lib/sss
                 exec "$@"
                 """.replace("DIR", directory.toString());
         return HostNetwork.join(

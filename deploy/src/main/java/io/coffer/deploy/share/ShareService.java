@@ -70,7 +70,7 @@ public final class ShareService implements AutoCloseable, Measured {
         for (Daemon daemon : daemons) {
             Files.writeString(
                     daemon.configurationFile(state), daemon.configuration(shares, domain, state, graceSeconds));
-            servers.add(launch(daemon, state));
+            servers.add(launch(daemon, domain.isPresent(), state));
             if (daemon == Daemon.WINBIND) {
                 // Samba asks it at its own start.
                 awaitPort(daemon, servers.getLast());
@@ -99,8 +99,11 @@ public final class ShareService implements AutoCloseable, Measured {
         }
     }
 
-    private Process launch(Daemon daemon, StateDirectory state) throws IOException {
+    private Process launch(Daemon daemon, boolean inDomain, StateDirectory state) throws IOException {
         List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig", "KILL"));
+        if (daemon == Daemon.SAMBA && inDomain) {
+            command.addAll(UserLookup.preferWinbind(state));
+        }
         command.addAll(daemon.command(state));
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO().redirectInput(new File("/dev/null"));
         builder.environment().keySet().retainAll(Set.of("PATH", "TZ"));

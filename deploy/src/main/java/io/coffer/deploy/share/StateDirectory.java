@@ -27,6 +27,10 @@ public record StateDirectory(Path path) {
         return path.resolve("ganesha.conf");
     }
 
+    Path lookupConfiguration() {
+        return path.resolve("nsswitch.conf");
+    }
+
     Path mount() {
         return path.resolve("mount");
     }

@@ -43,7 +43,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Samba as a domain controller: the logins of docs/use/federation.md, and then a file gateway from its joining to its leaving. */
+/** Samba as a domain controller: the logins of docs/use/federation.md, and then a file gateway with SSSD from its joining to its leaving. */
 @OwnStore
 @Tag(Suite.COUNTERPARTS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -158,6 +158,8 @@ final class ActiveDirectoryIT {
     @Test
     @Order(3)
     void aGatewayJoinsAndItsKeyNeedsThePermission() throws Exception {
+        gateway.startSssd(domain);
+        String hostsId = gateway.userId("ann").require();
         assertThat(gateway.command(Map.of("COFFER_DOMAIN_PASSWORD", "wrong"), join())
                         .output())
                 .contains("has not admitted");
@@ -175,6 +177,7 @@ final class ActiveDirectoryIT {
         gateway.add("local", root, "office", "--prefix", "local");
         gateway.start();
 
+        assertThat(gateway.userId("ann").require()).isEqualTo(hostsId);
         assertThat(gateway.check().require()).contains("EXAMPLE.TEST accepts the computer FILES");
         assertThat(gateway.smb("local", "get file -").require()).contains("text of local/file");
         assertThat(gateway.nfs("nfs-cat", gateway.nfsUrl("local/file")).require())
