@@ -1,101 +1,86 @@
 package io.coffer.deploy.cli.setup;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.dataformat.yaml.YAMLFactory;
 
 /**
- * Edits a list of paths at the top level of a YAML file, in brackets or with dashes, and leaves every other character as it is. It is no parser:
- * the caller loads the result, and compares it with the list that it wants.
+ * Edits a list of paths at the top level of a YAML file, in brackets or with dashes, and leaves every other character as it is. An unusual layout
+ * can defeat it, so the caller loads the result, and compares it with the list that it wants.
  */
 record DiskList(String key, String text) {
-    private static final String ITEM = "\"[^\"\\n]*\"|'[^'\\n]*'|[^\\s\\[\\],#]+(?: +[^\\s\\[\\],#]+)*";
-    private static final Pattern IN_BRACKETS = Pattern.compile("#.*|[\\],]|" + ITEM);
-
-    /** A line with an item, a comment or nothing. */
-    private static final Pattern LINE = Pattern.compile("\\G(?:( *- +)(" + ITEM + "))?[ \\t]*(?:#.*)?(?:\\R|\\z)");
+    private record Token(String value, int start, int end) {}
 
     DiskList with(String path) {
         String item = '"' + path + '"';
         String newline = text.contains("\r\n") ? "\r\n" : "\n";
-        Matcher head = head();
-        if (!head.find()) {
+        List<Token> tokens = tokens();
+        if (tokens.isEmpty()) {
             return replace(text.length(), text.length(), newline + key + ": [" + item + "]" + newline);
         }
-        if (head.group(1) != null) {
-            List<MatchResult> items =
-                    inBrackets(head).stream().filter(token -> !isComma(token)).toList();
-            int end = items.isEmpty() ? head.end() : items.getLast().end();
-            return replace(end, end, (items.isEmpty() ? "" : ", ") + item);
+        Token last = tokens.getLast();
+        if (inBrackets(tokens)) {
+            return replace(last.end, last.end, (tokens.size() == 1 ? "" : ", ") + item);
         }
-        List<MatchResult> lines = withDashes(head);
-        if (lines.isEmpty()) {
-            return this;
-        }
-        MatchResult last = lines.getLast();
-        return replace(
-                last.end(), last.end(), (last.group().endsWith("\n") ? "" : newline) + last.group(1) + item + newline);
+        String dash = text.substring(lineStart(last), last.start);
+        int end = lineEnd(last);
+        return replace(end, end, (text.charAt(end - 1) == '\n' ? "" : newline) + dash + item + newline);
     }
 
     DiskList without(String path) {
-        Matcher head = head();
-        if (!head.find()) {
+        List<Token> tokens = tokens();
+        int index = tokens.stream().map(Token::value).toList().indexOf(path);
+        if (index < 1) {
             return this;
         }
-        if (head.group(1) == null) {
-            return withDashes(head).stream()
-                    .filter(line -> names(line.group(2), path))
-                    .findFirst()
-                    .map(line -> replace(line.start(), line.end(), ""))
-                    .orElse(this);
+        Token item = tokens.get(index);
+        if (!inBrackets(tokens)) {
+            return replace(lineStart(item), lineEnd(item), "");
         }
-        List<MatchResult> tokens = inBrackets(head);
-        for (int i = 0; i < tokens.size(); i++) {
-            MatchResult item = tokens.get(i);
-            if (names(item.group(), path)) {
-                if (i + 1 < tokens.size()) {
-                    MatchResult comma = tokens.get(i + 1);
-                    int end = text.startsWith(" ", comma.end()) ? comma.end() + 1 : comma.end();
-                    return replace(comma.start(), end, "").replace(item.start(), item.end(), "");
+        String rest = text.substring(item.end);
+        String withoutComma = rest.replaceFirst("^((?:\\s|#.*+)*+), ?", "$1");
+        int previous = tokens.get(index - 1).end;
+        boolean takesCommaBefore =
+                withoutComma.equals(rest) && !text.substring(previous, item.start).contains("#");
+        return replace(takesCommaBefore ? previous : item.start, text.length(), withoutComma);
+    }
+
+    /** The beginning of the list and then its items; empty if the text has no such list. */
+    private List<Token> tokens() {
+        List<Token> tokens = new ArrayList<>();
+        try (JsonParser parser = YAMLFactory.builder().build().createParser(ObjectReadContext.empty(), text)) {
+            while (parser.nextToken() != null) {
+                if (parser.streamReadContext().inArray()
+                        && parser.streamReadContext().getParent().pathAsPointer().toString().equals("/" + key)) {
+                    tokens.add(new Token(
+                            parser.getString(), index(parser.currentTokenLocation()), index(parser.currentLocation())));
                 }
-                int start = i > 0 ? tokens.get(i - 1).start() : item.start();
-                return replace(
-                        text.substring(start, item.start()).contains("#") ? item.start() : start, item.end(), "");
             }
+            return tokens;
+        } catch (JacksonException e) {
+            return List.of();
         }
-        return this;
     }
 
-    private Matcher head() {
-        return Pattern.compile("(?m)^\uFEFF?" + key + "[ \\t]*:(\\s*\\[)?").matcher(text);
+    private int index(TokenStreamLocation location) {
+        return text.offsetByCodePoints(0, (int) location.getCharOffset());
     }
 
-    /** The items and the commas. */
-    private List<MatchResult> inBrackets(Matcher head) {
-        return IN_BRACKETS
-                .matcher(text)
-                .region(head.end(), text.length())
-                .results()
-                .takeWhile(token -> !token.group().equals("]"))
-                .filter(token -> !token.group().startsWith("#"))
-                .toList();
+    private boolean inBrackets(List<Token> tokens) {
+        return text.startsWith("[", tokens.getFirst().start);
     }
 
-    private List<MatchResult> withDashes(Matcher head) {
-        return LINE.matcher(text)
-                .region(head.end(), text.length())
-                .results()
-                .filter(line -> line.group(1) != null)
-                .toList();
+    private int lineStart(Token token) {
+        return text.lastIndexOf('\n', token.start) + 1;
     }
 
-    private static boolean isComma(MatchResult token) {
-        return token.group().equals(",");
-    }
-
-    private static boolean names(String item, String path) {
-        return item.replaceAll("^[\"']|[\"']$", "").equals(path);
+    private int lineEnd(Token token) {
+        int end = text.indexOf('\n', token.end);
+        return end < 0 ? text.length() : end + 1;
     }
 
     private DiskList replace(int start, int end, String other) {

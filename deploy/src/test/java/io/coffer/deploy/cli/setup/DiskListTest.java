@@ -27,4 +27,12 @@ final class DiskListTest {
                         "\uFEFFdisks: # all\r\n\r\n# spare\r\n- /d/2\r\n- \"/d/3\"\r\n# next\r\nroles:\r\n- /d/1\r\n");
         assertThat(replaced("disks:\n    - /d/1", "/d/1")).isEqualTo("disks:\n    - \"/d/3\"\n");
     }
+
+    @Test
+    void theListIsFoundAsTheServerReadsIt() {
+        String before = "# \uD83D\uDCBE\nother:\n  disks: [/d/1]\n\"disks\": ";
+        assertThat(replaced(before + "[/d/#1, /d/1]\n", "/d/#1")).isEqualTo(before + "[/d/1, \"/d/3\"]\n");
+        assertThat(replaced("disks: []", "/d/1")).isEqualTo("disks: [\"/d/3\"]");
+        assertThat(replaced("# none", "/d/1")).isEqualTo("# none\ndisks: [\"/d/3\"]\n");
+    }
 }
