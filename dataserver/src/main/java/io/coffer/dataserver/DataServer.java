@@ -109,7 +109,7 @@ public final class DataServer implements AutoCloseable, Measured {
         metrics.gauge(
                 "coffer.disks.unopened",
                 "Configured disks that are not mounted, belong to another node or cannot be opened",
-                () -> unopened.all().size());
+                () -> unopened.all().stream().filter(one -> !isOfFailedDisk(one)).count());
         metrics.onScrape(this::measureDisks);
     }
 
@@ -316,7 +316,13 @@ public final class DataServer implements AutoCloseable, Measured {
     private Map<String, String> unusable() {
         Map<String, String> causes = new HashMap<>(refused);
         causes.putAll(unopened.causes());
+        unopened.all().stream().filter(this::isOfFailedDisk).forEach(one -> causes.remove(one.path()));
         return causes;
+    }
+
+    /** A failed disk has its own alarm, which ends when it is declared lost. Its path raises another only for a successor that cannot be used. */
+    private boolean isOfFailedDisk(Unavailable one) {
+        return hasLost(one.path()) && unopened.hasNoWorkingDrive(one.path());
     }
 
     /**
@@ -390,7 +396,7 @@ public final class DataServer implements AutoCloseable, Measured {
                 }
                 throw new IOException("the former disk at this path hangs; use another path, or restart the server");
             }
-            return Optional.of(opener.openProbed(config, returns::keepsOut));
+            return Optional.of(opener.openProbed(config, returns));
         } catch (DiskRefusedException | IOException e) {
             unopened.note(config.path(), e);
             return Optional.empty();
@@ -419,12 +425,15 @@ public final class DataServer implements AutoCloseable, Measured {
         List<ChunkDisk> opened = new ArrayList<>();
         for (DiskOpenings.Opening<ChunkDisk> opening : opener.openings().disks(distinct, shared)) {
             try {
-                opened.add(opening.get());
+                ChunkDisk disk = opening.get();
+                returns.noteOpened(disk.id(), disk.health());
+                opened.add(disk);
                 unopened.forget(opening.path());
             } catch (IOException e) {
                 unopened.note(opening.path(), e);
                 DiskId id = Objects.requireNonNull(ids.get(opening.path()));
-                if (!returns.countFailure(id, opening.path())) {
+                returns.countFailedOpening(id, opening.path(), e);
+                if (returns.keepsOut(id)) {
                     disks.stream()
                             .filter(disk -> disk.id().equals(id))
                             .forEach(disk -> disk.health().keepOut());
@@ -451,6 +460,12 @@ public final class DataServer implements AutoCloseable, Measured {
         }
         disks.add(disk);
         maintenance.start(disk);
+    }
+
+    /** Closes a disk that was opened but not registered. Serving it would hide the writes that it has lost. */
+    void discard(ChunkDisk disk) {
+        maintenance.start(disk);
+        maintenance.release(disk);
     }
 
     @Override

@@ -1,14 +1,12 @@
 package io.coffer.dataserver;
 
 import io.coffer.common.id.ClusterId;
-import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskRefusedException;
 import io.coffer.dataserver.disk.DriveProbe;
 import java.io.IOException;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,17 +20,19 @@ record DirectoryOpener(ClusterId cluster, NodeId node, DataServer.Surroundings s
     }
 
     /** Opens a directory only if its drive works. The page cache alone would let a drive pass that is still away. */
-    DiskDirectory openProbed(DiskConfig config, Predicate<DiskId> keptOut) throws DiskRefusedException, IOException {
+    DiskDirectory openProbed(DiskConfig config, DiskReturns returns) throws DiskRefusedException, IOException {
         return openings.directory(config.path(), () -> {
             FileSystem files = surroundings.files().apply(config.path());
             if (DiskDirectory.identify(files, config.path())
-                    .filter(found -> keptOut.test(found.disk()))
+                    .filter(found -> !returns.mayOpen(found.disk()))
                     .isPresent()) {
-                throw new DiskRefusedException(
-                        config.path(), "its disk keeps failing, and stays out until the server is restarted");
+                throw new DiskRefusedException(config.path(), DiskReturns.KEPT_OUT);
             }
             DiskDirectory directory = open(config, files);
             try {
+                if (returns.keepsOut(directory.identity().disk())) {
+                    return directory.forReading();
+                }
                 DriveProbe.requireWorking(files);
                 return directory;
             } catch (IOException | RuntimeException e) {

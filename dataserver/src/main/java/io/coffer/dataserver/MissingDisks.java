@@ -144,8 +144,7 @@ final class MissingDisks implements AutoCloseable {
         if (searching != null) {
             searching.join();
         }
-        for (ChunkDisk disk : joining) {
-            server.join(disk, Map.of()); // to be closed with the others
-        }
+        joining.forEach(server::discard);
+        joining.clear();
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.dataserver;
 
+import io.coffer.common.io.DamagedFileException;
 import io.coffer.dataserver.DataServer.Unavailable;
 import io.coffer.dataserver.disk.DiskMissingException;
 import io.coffer.dataserver.disk.DiskRefusedException;
@@ -22,6 +23,9 @@ final class UnopenedPaths {
 
     /** The paths that are not tried again before the next start. */
     private final Set<String> givenUp = new HashSet<>();
+
+    /** The paths at which the last attempt has found a working drive, and has failed for another reason. */
+    private final Set<String> working = new HashSet<>();
 
     /** Adds a path that is to be tried. */
     synchronized void await(String path) {
@@ -51,6 +55,18 @@ final class UnopenedPaths {
                 || why instanceof DiskOpenings.HangingException
                 || why instanceof DiskRefusedException refused && refused.isAdoptable();
         byPath.put(path, new Unavailable(path, cause, missing));
+        if (why instanceof DiskMissingException
+                || why instanceof DiskOpenings.HangingException
+                || DamagedFileException.isBadSector(why)
+                || cause.endsWith(DiskReturns.KEPT_OUT)) {
+            working.remove(path);
+        } else {
+            working.add(path);
+        }
+    }
+
+    synchronized boolean hasNoWorkingDrive(String path) {
+        return !working.contains(path);
     }
 
     synchronized void giveUp(String path) {
@@ -60,6 +76,7 @@ final class UnopenedPaths {
     synchronized void forget(String path) {
         byPath.remove(path);
         givenUp.remove(path);
+        working.remove(path);
     }
 
     synchronized List<Unavailable> all() {

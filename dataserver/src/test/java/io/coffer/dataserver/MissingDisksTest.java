@@ -226,4 +226,20 @@ final class MissingDisksTest {
         missing.look();
         assertThat(classOfNewest()).isEqualTo(FLASH);
     }
+
+    @Test
+    void aStopDoesNotServeADiskThatIsNotRegisteredYet() throws Exception {
+        FileSystem disk = mounted.put("/b", new CrashableFileSystem());
+        server = open();
+        mounted.put("/b", disk);
+        known.intercept(Interceptor.unavailable().when(MetadataCall::isCommand));
+        try (MissingDisks missing = missing()) {
+            missing.look();
+        }
+        assertThat(served()).doesNotContain(lost);
+
+        server.close();
+        server = open();
+        assertThat(served()).as("its lock was given back").contains(lost);
+    }
 }

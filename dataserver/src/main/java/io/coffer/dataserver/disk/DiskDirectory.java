@@ -346,6 +346,14 @@ public final class DiskDirectory implements AutoCloseable {
         }
     }
 
+    /** Gives the lock back, and returns the same directory for reading only. */
+    public DiskDirectory forReading() throws IOException {
+        if (lock != null) {
+            lock.close();
+        }
+        return new DiskDirectory(files, path, identity, null, obeyed, label);
+    }
+
     /** Whether it is only read, as on a file system that can't be written. */
     public boolean readOnly() {
         return lock == null;

@@ -102,6 +102,11 @@ public final class DiskHealth {
         }
     }
 
+    /** Fails the disk, but goes on reading it. */
+    public void unwritable(String reason) {
+        worsen(Condition.WRITES_FAILED, reason);
+    }
+
     /** Gives the disk up. */
     public void failed(String reason) {
         worsen(Condition.FAILED, reason);

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Performs one disk's uncached writes on a few platform threads, because such a write blocks and would pin a virtual thread's
@@ -27,6 +28,14 @@ final class LongWrites implements AutoCloseable {
 
     /** Starts writing the buffer's remaining bytes. The buffer must not be touched until the write finishes. */
     LongWrite begin(Region region, ByteBuffer data, long at) {
+        try {
+            return submit(region, data, at);
+        } catch (RejectedExecutionException e) {
+            return new LongWrite(CompletableFuture.failedFuture(new IOException("the disk is closed", e)));
+        }
+    }
+
+    private LongWrite submit(Region region, ByteBuffer data, long at) {
         return new LongWrite(CompletableFuture.runAsync(
                 () -> {
                     try {

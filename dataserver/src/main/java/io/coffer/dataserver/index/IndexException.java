@@ -14,6 +14,8 @@ public final class IndexException extends IOException {
         NO_SPACE,
         /** Another server has the index open. */
         IN_USE,
+        /** The drive of the index directory is away or fails. The disk itself may be sound. */
+        NO_DIRECTORY,
         /** The disk failed. */
         FAILED
     }

@@ -66,6 +66,11 @@ public final class IndexMemory implements AutoCloseable {
         Env.getDefault().incBackgroundThreadsIfNeeded(threads, Priority.LOW);
     }
 
+    /** RocksDB keeps its threads, so those of a closed index serve the next one. */
+    void releaseBackgroundThreads() {
+        indexes.decrementAndGet();
+    }
+
     Cache cache() {
         return cache;
     }

@@ -92,8 +92,9 @@ final class IndexOpening {
                 }
             } catch (IOException e) {
                 if (directory.equals(wanted) && wanted.equals(link.directory())) {
-                    throw new IOException(
-                            "the index directory %s cannot be used: %s. Mount its drive and restart the server. If the drive is lost, provide an empty directory or remove the setting index-directory; the indexes are then rebuilt"
+                    throw new IndexException(
+                            IndexException.Reason.NO_DIRECTORY,
+                            "the index directory %s cannot be used: %s. Mount its drive. If the drive is lost, provide an empty directory or remove the setting index-directory; the indexes are then rebuilt"
                                     .formatted(directory, e.getMessage()),
                             e);
                 }

@@ -43,6 +43,7 @@ final class RocksTable implements IndexTable {
     private static final long MANIFEST_STEP_BYTES = 64L << 10;
 
     private final BloomFilter filter = new BloomFilter(FILTER_BITS_PER_KEY);
+    private final IndexMemory memory;
     private final SstFileManager space;
     private final Options options;
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
@@ -55,6 +56,7 @@ final class RocksTable implements IndexTable {
     private boolean closed;
 
     private RocksTable(String path, IndexMemory memory, Mode mode) throws RocksDBException {
+        this.memory = memory;
         memory.addBackgroundThreads();
         // Without it RocksDB doesn't go on by itself when a full disk has room again.
         space = new SstFileManager(Env.getDefault());
@@ -214,6 +216,7 @@ final class RocksTable implements IndexTable {
         options.close();
         space.close();
         filter.close();
+        memory.releaseBackgroundThreads();
     }
 
     private static IndexException failure(String what, RocksDBException e) {

@@ -66,23 +66,20 @@ final class SharedFileSystems {
      * missing counts from then on.
      */
     RealFileSystem at(String path) {
-        AtomicBoolean opened = new AtomicBoolean();
-        return RealFileSystem.at(path).onDrive(() -> drive(path)).sharedBy(() -> {
-            if (!opened.getAndSet(true)) {
-                note(path);
-            }
-            return with(path).size();
-        });
+        // The number of a drive that has gone is given to the next one that appears.
+        Device known = devices.get(path);
+        if (known != null && !known.equals(device(path))) {
+            devices.remove(path);
+        }
+        return RealFileSystem.at(path).onDrive(() -> drive(path)).sharedBy(() -> users(path));
     }
 
     /** Looks at nobody else's directory, as that may hang. */
-    private void note(String path) {
-        Device now = device(path);
-        Device before = devices.get(path);
-        if (before == null || !before.drive.equals(now.drive)) {
-            devices.put(path, now);
+    private int users(String path) {
+        if (!devices.containsKey(path) && devices.putIfAbsent(path, device(path)) == null) {
             warn(with(path));
         }
+        return with(path).size();
     }
 
     /** Directories on one file system stand for separate drives, as in a trial. */

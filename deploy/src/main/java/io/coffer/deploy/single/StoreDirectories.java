@@ -261,7 +261,16 @@ final class StoreDirectories {
         unseen.remove(directory);
     }
 
+    /** @throws IOException if a failing drive prevents the decision */
     private Optional<String> refusal(String path) throws IOException {
+        Optional<String> refusal = compare(path);
+        if (refusal.isPresent() && !StoreDirectory.isPresent(first().path())) {
+            throw new IOException("its metadata cannot be compared with those in use, whose drive has gone");
+        }
+        return refusal;
+    }
+
+    private Optional<String> compare(String path) throws IOException {
         try {
             StoreDirectories both = at(List.of(first().path(), path));
             if (both.all.size() < 2) {
@@ -272,6 +281,9 @@ final class StoreDirectories {
                     ? Optional.of("its metadata are newer than those in use")
                     : Optional.empty();
         } catch (StartException e) {
+            if (DamagedFileException.isBadSector(e)) {
+                throw new IOException(e.getMessage(), e);
+            }
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }

@@ -11,6 +11,7 @@ import io.coffer.common.time.WallClock;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.config.StartException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -148,6 +149,32 @@ final class ComingBackTest {
                     .isInstanceOfSatisfying(
                             RefusedException.class,
                             refused -> assertThat(refused.refusal()).isEqualTo(Refusal.NODE_REMOVED));
+        }
+    }
+
+    @Test
+    void aDataserverStartsWithoutAnyDiskAndTakesItInLater(@TempDir Path directory) throws Exception {
+        try (SmallCluster cluster = new SmallCluster(directory);
+                AdminClient admin = cluster.admin()) {
+            put(cluster);
+            cluster.stop();
+            Path disk = directory.resolve("disk");
+            Path away = Files.move(disk, directory.resolve("away"));
+
+            cluster.startCombined();
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(admin.get("disks").path("items"))
+                            .extracting(one -> one.path("state").asString())
+                            .containsExactly("FAILED"));
+            assertThat(cluster.metrics("dataserver")).contains("coffer_disks_unopened 1");
+            assertThat(disk).doesNotExist();
+
+            Files.move(away, disk);
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                get(cluster);
+                assertThat(cluster.request("PUT", "/kept/later", BODY).statusCode())
+                        .isEqualTo(200);
+            });
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.dataserver.DiskConfig;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -44,5 +45,18 @@ final class SharedFileSystemsTest {
         back.createDirectories("");
         assertThat(back.space().totalBytes()).isEqualTo(total / 2);
         assertThat(one.space().totalBytes()).isEqualTo(total / 2);
+    }
+
+    @Test
+    void aDiskThatHasLeftItsDeviceNoLongerSharesIt() throws Exception {
+        SharedFileSystems files = SharedFileSystems.of(List.of(DiskConfig.of(path("a")), DiskConfig.of(path("b"))));
+        RealFileSystem one = files.at(path("a"));
+        one.createDirectories("");
+
+        Path elsewhere = Files.createSymbolicLink(directory.resolve("b"), Path.of("/proc"));
+        files.at(path("b"));
+        Files.delete(elsewhere);
+        assertThat(one.space().totalBytes())
+                .isEqualTo(RealFileSystem.at(directory).space().totalBytes());
     }
 }

@@ -134,6 +134,19 @@ class StoreDirectoriesTest {
         assertThatThrownBy(() -> look("two", "new")).hasMessageStartingWith("can't read " + temp.resolve("two"));
     }
 
+    /** The drives of an enclosure go one after the other, and a refusal would outlast their return. */
+    @Test
+    void aDirectoryIsNotRefusedBecauseTheOneInUseHasFailedToo() throws Exception {
+        foundWithCopy();
+        StoreDirectories running = look("one");
+        AbsentDirectory unmounted = AbsentDirectory.failing(temp.resolve("empty").toString());
+        Files.delete(temp.resolve("one/meta/identity"));
+        Files.createDirectory(temp.resolve("one/meta/identity"));
+
+        assertThat(running.takeBack(unmounted)).isEmpty();
+        assertThat(unmounted.answering()).isPresent();
+    }
+
     @Test
     void aDirectoryThatHungIsTakenBackUnlessItHasChangesOfItsOwn() throws Exception {
         foundWithCopy();

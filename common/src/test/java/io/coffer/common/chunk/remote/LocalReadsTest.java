@@ -1,6 +1,7 @@
 package io.coffer.common.chunk.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.coffer.common.checksum.BlockChecksums;
@@ -17,9 +18,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -168,5 +171,26 @@ final class LocalReadsTest {
     @Test
     void whatIsntInTheChunkIsForTheDataserverToRefuse() throws ChunkException {
         assertThat(read(LENGTH - 5, ByteBuffer.allocateDirect(6))).isFalse();
+    }
+
+    @Test
+    void aFileWhoseReadHasFailedIsNotKeptOpen() throws IOException {
+        assertThat(read(0, ByteBuffer.allocateDirect(10))).isTrue();
+        StorageFile failing = RealFileSystem.openHere(file.toString());
+        failing.close();
+        reads.read(failing, place(), 0, ByteBuffer.allocateDirect(10));
+
+        assertThat(reads.readKnown(CHUNK, 0, ByteBuffer.allocateDirect(10))).isFalse();
+        assertThat(read(0, ByteBuffer.allocateDirect(10))).isTrue();
+    }
+
+    @Test
+    void aForgottenFileIsClosed() throws IOException {
+        try (OpenFiles files = new OpenFiles(1, Duration.ofDays(1))) {
+            StorageFile forgotten = files.open(file.toString());
+            files.forget(file.toString());
+            Awaitility.await()
+                    .untilAsserted(() -> assertThatThrownBy(forgotten::size).isInstanceOf(IOException.class));
+        }
     }
 }
