@@ -39,7 +39,7 @@ public final class PeerRpcType implements RpcType {
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            RaftServer guarded = DurableAppends.of(server);
+            RaftServer guarded = LeaseGuard.of(DurableAppends.of(server));
             links.deliverTo(guarded::appendEntriesAsync);
             return super.newRaftServerRpc(guarded);
         }
