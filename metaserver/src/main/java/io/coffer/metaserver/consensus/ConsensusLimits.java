@@ -34,6 +34,9 @@ final class ConsensusLimits {
     /** The pause after a peer has not accepted a link. */
     static final Duration LINK_RETRY = Duration.ofSeconds(5);
 
+    /** An idle link is pinged at every second check. */
+    static final Duration LINK_CHECKS = Duration.ofSeconds(15);
+
     /** A silent connection of Ratis' gRPC is pinged after this time. */
     static final Duration IDLE_PING = Duration.ofMinutes(1);
 

@@ -48,6 +48,11 @@ final class LinkService extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) throws IOException {
         long id = frame.readLong();
+        if (!frame.isReadable()) {
+            // It is a ping.
+            answer(context, id, null);
+            return;
+        }
         AppendEntriesRequestProto request = AppendEntriesRequestProto.parseFrom(frame.nioBuffer());
         queues.computeIfAbsent(
                         request.getServerRequest().getRaftGroupId().getId(),

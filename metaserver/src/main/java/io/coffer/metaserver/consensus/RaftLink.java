@@ -2,6 +2,7 @@ package io.coffer.metaserver.consensus;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ final class RaftLink extends SimpleChannelInboundHandler<ByteBuf> {
 
     private final String address;
     private final EventLoop loop;
+    private final Duration checks;
     private final AtomicLong lastId = new AtomicLong(LinkFrames.GREETING);
 
     /** Used by the event loop alone. */
@@ -47,9 +49,14 @@ final class RaftLink extends SimpleChannelInboundHandler<ByteBuf> {
     /** Set when the link has ended: the time from which another one may be tried. */
     private volatile @Nullable Timestamp retry;
 
-    RaftLink(String address, EventLoop loop) {
+    /** The checks since the peer's last frame. Used by the event loop alone. */
+    private int silentChecks;
+
+    /** @param checks the period of the checks for silence */
+    RaftLink(String address, EventLoop loop, Duration checks) {
         this.address = address;
         this.loop = loop;
+        this.checks = checks;
     }
 
     /** Waits for the name service, but not for the peer. */
@@ -103,6 +110,25 @@ final class RaftLink extends SimpleChannelInboundHandler<ByteBuf> {
             channel.pipeline().addLast(secured);
         }
         LinkFrames.before(this).forEach(channel.pipeline()::addLast);
+    }
+
+    private void scheduleCheck() {
+        loop.schedule(this::check, checks.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Pings after a whole period of silence, so that a firewall remembers the link, and closes it after another, before an entry is lost on it. */
+    private void check() {
+        if (hasEnded()) {
+            return;
+        }
+        scheduleCheck();
+        silentChecks++;
+        if (silentChecks == 2) {
+            append(AppendEntriesRequestProto.getDefaultInstance(), _ -> {});
+        } else if (silentChecks > 2) {
+            ended("a ping was not answered");
+            close();
+        }
     }
 
     private synchronized void ended(Object why) {
@@ -167,9 +193,11 @@ final class RaftLink extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) throws IOException {
+        silentChecks = 0;
         long id = frame.readLong();
         if (id == LinkFrames.GREETING) {
             accepted = context.channel();
+            scheduleCheck();
             return;
         }
         AppendEntriesReplyProto reply =

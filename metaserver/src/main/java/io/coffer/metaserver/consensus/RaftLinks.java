@@ -89,7 +89,7 @@ final class RaftLinks implements Closeable {
             if (known != null && !known.mayBeReplaced()) {
                 return known;
             }
-            RaftLink link = new RaftLink(address, loop);
+            RaftLink link = new RaftLink(address, loop, ConsensusLimits.LINK_CHECKS);
             threads.execute(() -> link.connect(calling));
             return link;
         });

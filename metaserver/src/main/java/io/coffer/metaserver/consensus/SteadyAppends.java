@@ -91,8 +91,9 @@ final class SteadyAppends {
     private void tick() {
         if (isOverdue(heartbeats)) {
             end("a heartbeat is overdue");
-            // The connection may be dead, and the next attempt must not use it.
+            // Both connections may be dead, and the next attempt must use neither.
             links.heartbeats().close();
+            links.entries().close();
         } else if (isOverdue(appends)) {
             end("an append is overdue");
         } else if (ended == null) {

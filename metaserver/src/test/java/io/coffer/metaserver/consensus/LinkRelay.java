@@ -47,6 +47,12 @@ final class LinkRelay implements AutoCloseable {
         linked.stream().filter(withEntries::contains).forEach(silenced::add);
     }
 
+    /** All present links stay open, and lose all further requests, as behind a firewall that has forgotten them. */
+    List<Socket> forgetLinks() {
+        silenced.addAll(linked);
+        return List.copyOf(silenced);
+    }
+
     private void accept() {
         try {
             while (true) {

@@ -78,7 +78,7 @@ final class RaftLinkTest {
 
     /** Returns a link that is open or has ended. */
     private RaftLink connect(@Nullable GrpcTlsConfig tls) {
-        RaftLink link = new RaftLink("127.0.0.1:" + server.getPort(), loops.next());
+        RaftLink link = new RaftLink("127.0.0.1:" + server.getPort(), loops.next(), ConsensusLimits.LINK_CHECKS);
         link.connect(tls == null ? null : GrpcUtil.buildSslContextForClient(tls));
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> link.isOpen() || link.hasEnded());
         return link;
@@ -148,6 +148,22 @@ final class RaftLinkTest {
         assertThat(append(link, "other", 3).join()).isEmpty();
         assertThat(link.isOpen()).isFalse();
         assertThat(link.mayBeReplaced()).isTrue();
+    }
+
+    @Test
+    void anIdleLinkIsPingedAndEndsOnceAFirewallHasForgottenIt() throws IOException {
+        serve(null);
+        try (LinkRelay firewall = new LinkRelay(server.getPort())) {
+            RaftLink link = new RaftLink(firewall.address(), loops.next(), Duration.ofMillis(500));
+            link.connect(null);
+
+            // Only an answered ping is followed by another.
+            await().until(() -> firewall.linkBytes.get() >= 2 * (Integer.BYTES + Long.BYTES));
+            assertThat(begun).isEmpty();
+
+            assertThat(firewall.forgetLinks()).hasSize(1);
+            await().until(link::mayBeReplaced);
+        }
     }
 
     @Test

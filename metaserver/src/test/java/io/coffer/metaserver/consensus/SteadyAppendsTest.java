@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ final class SteadyAppendsTest {
     private final List<LinkRelay> relays = new ArrayList<>();
     private final List<RaftNode> nodes = new ArrayList<>();
     private volatile int version = KnownVersions.RELEASE_0_4;
+    private RaftSettings settings = SETTINGS;
     private int written;
 
     @TempDir
@@ -74,7 +76,7 @@ final class SteadyAppendsTest {
                     peers.get(i).node(),
                     Optional.of("127.0.0.1:" + port),
                     Optional.empty(),
-                    SETTINGS,
+                    settings,
                     (group, state) -> versioned(TextState.open(group, state)),
                     List.of()));
         }
@@ -144,6 +146,22 @@ final class SteadyAppendsTest {
         relays.get(1).silenceEntries();
         write(10).join();
         assertThatBothHaveEverything();
+    }
+
+    @Test
+    void theIdleLinkForEntriesIsClosedWithTheSilentLinkForHeartbeats() throws Exception {
+        // The leader must outlast its overdue heartbeat.
+        settings = new RaftSettings(
+                Duration.ofSeconds(1), Duration.ofSeconds(8), false, 1 << 20, 16 << 10, 32L << 20, 1_000_000, 10);
+        start(false);
+        awaitEntriesOnTheLink();
+
+        List<Socket> forgotten = relays.get(1).forgetLinks();
+
+        await().atMost(PATIENCE).until(() -> forgotten.stream().anyMatch(Socket::isClosed));
+        // An unanswered ping would close it only after two checks.
+        await().atMost(ConsensusLimits.LINK_CHECKS)
+                .until(() -> forgotten.stream().allMatch(Socket::isClosed));
     }
 
     @Test
