@@ -158,6 +158,13 @@ public final class HostNetwork implements Hosts {
         in(namespace(host), "iptables", "-A", "INPUT", "-p", "tcp", "--dport", Integer.toString(port), "-j", "DROP");
     }
 
+    /** A firewall on a host drops the connections that another one has opened or opens. Those in the other direction work. */
+    public void dropCalls(int from, int to) throws IOException {
+        // The servers listen below the ports that Linux gives to outgoing connections.
+        String rule = "iptables -A INPUT -p tcp --dport 1:32767 -j DROP -s " + address(from);
+        in(namespace(to), rule.split(" "));
+    }
+
     /** The host isn't heard any more, but hears. */
     public void mute(int host) throws IOException {
         in(namespace(host), "iptables", "-A", "OUTPUT", "-o", cable(host), "-j", "DROP");

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
@@ -31,10 +30,15 @@ public final class JoinedCluster implements AutoCloseable {
     private static final int CHUNKS_PORT = 9200;
     private static final int S3_PORT = 9000;
     private static final int ADMIN_PORT = 9001;
+    private static final int METASERVER_ADMIN_PORT = 9102;
+    private static final int DATASERVER_ADMIN_PORT = 9202;
+
+    /** The role of a process that has all three. */
+    private static final String NODE = "node";
 
     private final Path directory;
     private final Hosts places;
-    private final String metaservers;
+    private final List<String> seeds = new ArrayList<>();
     private final Map<String, Host> hosts = new LinkedHashMap<>();
     private final Map<String, Process> running = new LinkedHashMap<>();
 
@@ -75,26 +79,11 @@ public final class JoinedCluster implements AutoCloseable {
         }
     }
 
-    private JoinedCluster(
-            Path directory,
-            Hosts places,
-            Launcher launcher,
-            Map<String, Map<String, String>> variables,
-            int metaservers,
-            int dataservers,
-            int gateways) {
+    private JoinedCluster(Path directory, Hosts places, Launcher launcher, Map<String, Map<String, String>> variables) {
         this.directory = directory;
         this.places = places;
         this.launcher = launcher;
         this.variables = variables;
-        add("metaserver", metaservers);
-        add("dataserver", dataservers);
-        add("gateway", gateways);
-        this.metaservers = String.join(
-                ", ",
-                IntStream.rangeClosed(1, metaservers)
-                        .mapToObj(host -> '"' + places.address(host) + ":" + RPC_PORT + '"')
-                        .toList());
     }
 
     private void add(String role, int count) {
@@ -140,8 +129,22 @@ public final class JoinedCluster implements AutoCloseable {
             int dataservers,
             int gateways)
             throws IOException, InterruptedException {
-        JoinedCluster cluster =
-                new JoinedCluster(directory, places, launcher, variables, metaservers, dataservers, gateways);
+        JoinedCluster cluster = new JoinedCluster(directory, places, launcher, variables);
+        cluster.add("metaserver", metaservers);
+        cluster.add("dataserver", dataservers);
+        cluster.add("gateway", gateways);
+        return founded(cluster);
+    }
+
+    /** The same with a {@code coffer node} on each host, whose name counts for all three roles. */
+    public static JoinedCluster startNodes(Path directory, Hosts places, int nodes)
+            throws IOException, InterruptedException {
+        JoinedCluster cluster = new JoinedCluster(directory, places, Launcher.of(CofferCommand.program()), Map.of());
+        cluster.add(NODE, nodes);
+        return founded(cluster);
+    }
+
+    private static JoinedCluster founded(JoinedCluster cluster) throws IOException, InterruptedException {
         boolean ready = false;
         try {
             cluster.found();
@@ -155,13 +158,15 @@ public final class JoinedCluster implements AutoCloseable {
     }
 
     private void found() throws IOException, InterruptedException {
+        names("metaserver").forEach(name -> seeds.add('"' + address(name) + ":" + RPC_PORT + '"'));
         String first = hosts.keySet().iterator().next();
         configure(first, "initialize: true\n");
         launch(first);
-        awaitReady(first);
+        awaitLine(first, isNode(first) ? "started metaserver" : "ready");
         for (String name : hosts.keySet()) {
             if (!name.equals(first)) {
-                begin(name, AdminInterface.newToken(admin(first), host(name).role()));
+                String role = isNode(name) ? "metaserver" : host(name).role();
+                begin(name, AdminInterface.newToken(firstRolesAdmin(first), role));
             }
         }
         for (String name : hosts.keySet()) {
@@ -203,18 +208,28 @@ public final class JoinedCluster implements AutoCloseable {
                         name,
                         name,
                         own,
-                        metaservers,
+                        String.join(", ", seeds),
                         Files.exists(own.resolve("token")) ? "  token-file: \"" + own + "/token\"" : "",
                         at,
                         ADMIN_PORT);
-        String role = switch (host(name).role()) {
+        Files.writeString(own.resolve("config.yaml"), text + settings(host(name).role(), own, at) + more);
+    }
+
+    private static String settings(String role, Path own, String at) {
+        return switch (role) {
+            case NODE ->
+                settings("metaserver", own, at)
+                        + settings("dataserver", own, at)
+                        + settings("gateway", own, at)
+                        + "metaserver.admin: %s:%d\n".formatted(at, METASERVER_ADMIN_PORT)
+                        + "dataserver.admin: %s:%d\n".formatted(at, DATASERVER_ADMIN_PORT)
+                        + "read-files: false\n";
             case "metaserver" ->
                 "rpc:\n  address: \"%s:%d\"\nraft:\n  address: \"%s:%d\"\n".formatted(at, RPC_PORT, at, RAFT_PORT);
             case "dataserver" ->
                 "disks: [\"%s/disk\"]\nchunks:\n  address: \"%s:%d\"\n".formatted(own, at, CHUNKS_PORT);
             default -> "s3:\n  address: \"%s:%d\"\n".formatted(at, S3_PORT);
         };
-        Files.writeString(own.resolve("config.yaml"), text + role + more);
     }
 
     private void launch(String name) throws IOException {
@@ -230,11 +245,15 @@ public final class JoinedCluster implements AutoCloseable {
     }
 
     private void awaitReady(String name) {
+        awaitLine(name, "ready");
+    }
+
+    private void awaitLine(String name, String start) {
         Path log = directory.resolve(name).resolve("log");
         Awaitility.await(name + " is ready (see " + log + ")")
                 .atMost(READY_TIMEOUT)
                 .failFast(name + " has ended", () -> !process(name).isAlive())
-                .until(() -> Files.readString(log).lines().anyMatch(line -> line.startsWith("ready")));
+                .until(() -> Files.readString(log).lines().anyMatch(line -> line.startsWith(start)));
     }
 
     private Host host(String name) {
@@ -261,10 +280,19 @@ public final class JoinedCluster implements AutoCloseable {
         return URI.create("http://" + address(name) + ":" + ADMIN_PORT);
     }
 
+    /** The admin address of a process, or that of its metaserver if it has all roles. */
+    private URI firstRolesAdmin(String name) {
+        return isNode(name) ? URI.create("http://" + address(name) + ":" + METASERVER_ADMIN_PORT) : admin(name);
+    }
+
+    private boolean isNode(String name) {
+        return host(name).role().equals(NODE);
+    }
+
     /** The processes of a role. */
     public List<String> names(String role) {
         return hosts.keySet().stream()
-                .filter(name -> host(name).role().equals(role))
+                .filter(name -> isNode(name) || host(name).role().equals(role))
                 .toList();
     }
 
@@ -325,7 +353,7 @@ public final class JoinedCluster implements AutoCloseable {
 
     /** The lines of a process's metrics. */
     public List<String> metrics(String name) throws IOException {
-        try (InputStream in = admin(name).resolve("/metrics").toURL().openStream()) {
+        try (InputStream in = firstRolesAdmin(name).resolve("/metrics").toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         }
     }

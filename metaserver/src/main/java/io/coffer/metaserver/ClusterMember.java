@@ -26,6 +26,8 @@ import io.coffer.metaserver.background.ClusterFoundation;
 import io.coffer.metaserver.background.GroupHost;
 import io.coffer.metaserver.background.Groups;
 import io.coffer.metaserver.background.Heartbeats;
+import io.coffer.metaserver.background.Neighbours;
+import io.coffer.metaserver.background.ReachWatch;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.metaserver.consensus.RaftNode;
@@ -38,6 +40,7 @@ import io.coffer.metaserver.rpc.MetadataEndpoint;
 import io.coffer.metaserver.rpc.MetadataRpc;
 import io.coffer.metaserver.rpc.RelayRpc;
 import io.coffer.metaserver.rpc.RemoteGroupHost;
+import io.coffer.metaserver.rpc.RemoteNeighbours;
 import io.grpc.BindableService;
 import io.grpc.ServerBuilder;
 import java.io.Closeable;
@@ -157,8 +160,9 @@ final class ClusterMember implements Closeable, Measured {
     private void open(Parts parts, ServerBuilder<?> builder, List<BindableService> more, Consumer<String> removed)
             throws IOException {
         Node self = config.self();
-        GroupHost here =
-                new LocalGroupHost(raft, parts.members(), parts.space(), new Peer(self.id(), self.peerAddress()));
+        Neighbours neighbours = new Neighbours(self.id(), parts.ticker());
+        GroupHost here = new LocalGroupHost(
+                raft, parts.members(), parts.space(), new Peer(self.id(), self.peerAddress()), neighbours);
         List<BindableService> services = new ArrayList<>(more);
         MetadataRpc metadata = new MetadataRpc(
                 parts.local(),
@@ -168,7 +172,7 @@ final class ClusterMember implements Closeable, Measured {
                 remote.watch()::current,
                 (heartbeat, carried) -> heard(parts, heartbeat, carried));
         services.add(metadata);
-        services.add(new GroupsRpc(here));
+        services.add(new GroupsRpc(here, neighbours));
         services.add(new ImagesRpc(parts.images()));
         RelayRpc relay = new RelayRpc();
         services.add(relay);
@@ -197,6 +201,15 @@ final class ClusterMember implements Closeable, Measured {
                 config.background());
         opened.push(background);
         metrics.include(background);
+        ReachWatch reach = new ReachWatch(
+                neighbours,
+                new RemoteNeighbours(remote),
+                remote.watch()::current,
+                here,
+                hosts,
+                Thread::startVirtualThread,
+                parts.ticker());
+        opened.push(parts.scheduler().start(reach.job())::close);
     }
 
     /**

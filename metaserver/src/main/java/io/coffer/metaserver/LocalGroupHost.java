@@ -4,6 +4,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.metaserver.background.GroupHost;
+import io.coffer.metaserver.background.Neighbours;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.MemberStatus;
@@ -28,18 +29,23 @@ final class LocalGroupHost implements GroupHost {
     private final GroupMembers members;
     private final MetadataSpace space;
     private final Peer self;
+    private final Neighbours neighbours;
 
-    LocalGroupHost(RaftNode raft, GroupMembers members, MetadataSpace space, Peer self) {
+    LocalGroupHost(RaftNode raft, GroupMembers members, MetadataSpace space, Peer self, Neighbours neighbours) {
         this.raft = raft;
         this.members = members;
         this.space = space;
         this.self = self;
+        this.neighbours = neighbours;
     }
 
     @Override
     public Status status() {
         return new Status(
-                raft.groups().stream().map(ConsensusGroup::status).toList(), space.isTight(), space.roomBytes());
+                raft.groups().stream().map(ConsensusGroup::status).toList(),
+                space.isTight(),
+                space.roomBytes(),
+                neighbours.isShunned());
     }
 
     @Override

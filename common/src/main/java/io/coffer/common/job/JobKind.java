@@ -111,6 +111,11 @@ public enum JobKind {
             Pause.REFUSED,
             "",
             "Reads the use of quotas for metrics and alarms, and finishes interrupted changes of quotas."),
+    REACH_WATCH(
+            Ownership.EVERY_PROCESS,
+            Pause.REFUSED,
+            "",
+            "Hands over the groups of a metaserver that other metaservers cannot call."),
     REBALANCE(
             Ownership.LEADER,
             Pause.ALLOWED,
@@ -238,7 +243,7 @@ public enum JobKind {
 
     /** False for the jobs of dataservers, which have no access to named values, and for the upkeep of connections. */
     public boolean isReported() {
-        return this != REGISTRATION && this != HARDWARE && this != RELAY;
+        return this != REGISTRATION && this != HARDWARE && this != RELAY && this != REACH_WATCH;
     }
 
     /** The unit of its progress; empty if it reports none. */

@@ -31,6 +31,7 @@ public final class ClusterHistory {
 
     private static final int CLIENTS = 6;
     private static final int SMALL = 4_000;
+    private static final int IN_CHUNKS = 200_000;
     private static final int MOST_UNANSWERED = 200;
 
     /** The answers that a client gets between two steps of a test. */
@@ -165,6 +166,19 @@ public final class ClusterHistory {
                 Awaitility.await("writes at " + gateway)
                         .atMost(PROGRESS_TIMEOUT)
                         .until(() -> client.write("key-0", SMALL));
+            }
+        }
+    }
+
+    /** Every gateway writes and reads every key at the first attempt. The objects are too long to stay in the metadata. */
+    void expectEveryAnswer() {
+        for (URI gateway : gateways) {
+            try (RecordingClient client = new RecordingClient(CLIENTS, gateway, bucket, history)) {
+                for (String key : keys) {
+                    if (!client.write(key, IN_CHUNKS) || client.read(key).isEmpty()) {
+                        throw new AssertionError(gateway + " does not serve " + key, history.lastFailure());
+                    }
+                }
             }
         }
     }

@@ -18,8 +18,9 @@ public interface GroupHost {
      * @param members the group members that the server hosts
      * @param tight whether it has so little room that it refuses what adds something to a group that it leads
      * @param roomBytes its free space beyond the reserve
+     * @param shunned whether other metaservers cannot call it, or it has lately given up a group for that reason
      */
-    record Status(List<MemberStatus> members, boolean tight, long roomBytes) {
+    record Status(List<MemberStatus> members, boolean tight, long roomBytes, boolean shunned) {
         public Status {
             members = List.copyOf(members);
         }

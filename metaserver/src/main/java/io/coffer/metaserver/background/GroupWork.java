@@ -249,6 +249,7 @@ final class GroupWork {
     /**
      * Moves the leader to where it should be, if that has been so for a while. One without room refuses what others could take, so it is moved
      * at once. But unless a majority has room, one without must lead, or clients would use up the reserves of the members that the group needs.
+     * A member that some servers cannot call is better only than a leader without room.
      */
     private boolean lead(MetadataGroup group, HostedGroups look, MemberStatus leader, boolean wasMisled)
             throws MetadataUnavailableException, InterruptedException {
@@ -263,6 +264,7 @@ final class GroupWork {
         Optional<NodeId> able = group.members().stream()
                 .filter(member -> isCurrent(look, leader, member)
                         && look.isTight(member) == isShort
+                        && (!look.isShunned(member) || look.isTight(leading))
                         && !look.isDamaged(member, group.id()))
                 .findFirst();
         if (able.isEmpty() || able.get().equals(leading)) {

@@ -68,6 +68,11 @@ final class HostedGroups {
         return there != null && there.tight();
     }
 
+    boolean isShunned(NodeId node) {
+        GroupHost.Status there = hosted.get(node);
+        return there != null && there.shunned();
+    }
+
     /** Whether a metaserver has found damage in its member of a group. */
     boolean isDamaged(NodeId node, GroupId group) {
         MemberStatus status = members(group).get(node);

@@ -4,6 +4,7 @@ import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.metaserver.background.GroupHost;
+import io.coffer.metaserver.background.Neighbours;
 import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.consensus.Peer;
@@ -23,9 +24,11 @@ import java.util.List;
 /** This process' members of groups, for the other metaservers. */
 public final class GroupsRpc extends GroupsGrpc.GroupsImplBase {
     private final GroupHost host;
+    private final Neighbours neighbours;
 
-    public GroupsRpc(GroupHost host) {
+    public GroupsRpc(GroupHost host, Neighbours neighbours) {
         this.host = host;
+        this.neighbours = neighbours;
     }
 
     @FunctionalInterface
@@ -37,8 +40,10 @@ public final class GroupsRpc extends GroupsGrpc.GroupsImplBase {
     public void status(StatusRequest message, StreamObserver<StatusReply> out) {
         serve(out, () -> {
             GroupHost.Status status = host.status();
-            StatusReply.Builder reply =
-                    StatusReply.newBuilder().setTight(status.tight()).setRoomBytes(status.roomBytes());
+            StatusReply.Builder reply = StatusReply.newBuilder()
+                    .setTight(status.tight())
+                    .setRoomBytes(status.roomBytes())
+                    .setShunned(status.shunned());
             status.members().forEach(member -> reply.addGroups(encode(member)));
             out.onNext(reply.build());
         });
@@ -123,6 +128,11 @@ public final class GroupsRpc extends GroupsGrpc.GroupsImplBase {
             host.discardFork(new GroupId(message.getGroup()));
             out.onNext(Done.getDefaultInstance());
         });
+    }
+
+    @Override
+    public void reach(MetadataMessages.ReachReport message, StreamObserver<MetadataMessages.ReachReport> out) {
+        serve(out, () -> out.onNext(RemoteNeighbours.encode(neighbours.exchange(RemoteNeighbours.decode(message)))));
     }
 
     private static void serve(StreamObserver<?> out, Work work) {

@@ -53,7 +53,8 @@ public final class MetadataEndpoint implements Closeable {
                     @Override
                     public <Q, A> Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
                         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
-                        if (method.equals(MetadataGrpc.getExchangeMethod())) {
+                        if (method.equals(MetadataGrpc.getExchangeMethod())
+                                || method.equals(GroupsGrpc.getReachMethod())) {
                             return Runnable::run;
                         }
                         return ON_DISK.contains(String.valueOf(method.getServiceName())) ? groupCalls : calls;

@@ -43,7 +43,8 @@ public final class RemoteGroupHost implements GroupHost {
         return new Status(
                 reply.getGroupsList().stream().map(RemoteGroupHost::decode).toList(),
                 reply.getTight(),
-                reply.getRoomBytes());
+                reply.getRoomBytes(),
+                reply.getShunned());
     }
 
     private static MemberStatus decode(MetadataMessages.GroupStatus m) {

@@ -34,6 +34,7 @@ final class GroupMembershipTest {
     private final Set<NodeId> tight = new HashSet<>();
     private final Set<NodeId> lagging = new HashSet<>();
     private final Set<NodeId> damaged = new HashSet<>();
+    private final Set<NodeId> shunned = new HashSet<>();
     private NodeId leader = NODES.getFirst();
     private final List<NodeId> heirs = new ArrayList<>();
 
@@ -105,7 +106,7 @@ final class GroupMembershipTest {
                     damaged.contains(node.id()),
                     0,
                     0);
-            return new Status(List.of(member), tight.contains(node.id()), 0);
+            return new Status(List.of(member), tight.contains(node.id()), 0, shunned.contains(node.id()));
         }
 
         @Override
@@ -148,6 +149,19 @@ final class GroupMembershipTest {
         lagging.add(NODES.get(1));
         membership.run();
         assertThat(heirs).containsExactly(NODES.get(2));
+    }
+
+    @Test
+    void aMemberThatOthersCannotCallTakesOverOnlyFromALeaderWithoutRoom() throws Exception {
+        leader = NODES.get(2);
+        shunned.addAll(NODES.subList(0, 2));
+        membership.run();
+        membership.run();
+        assertThat(heirs).isEmpty();
+
+        tight.add(leader);
+        membership.run();
+        assertThat(heirs).containsExactly(NODES.getFirst());
     }
 
     @Test

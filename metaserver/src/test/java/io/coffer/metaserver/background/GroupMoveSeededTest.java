@@ -199,7 +199,8 @@ final class GroupMoveSeededTest {
                                     0))
                             .toList(),
                     false,
-                    1 << 30);
+                    1 << 30,
+                    false);
         }
 
         @Override

@@ -242,7 +242,7 @@ final class LargeMapTest {
 
         @Override
         public GroupHost.Status status() {
-            return new GroupHost.Status(hosted.get(node.id()), false, Long.MAX_VALUE);
+            return new GroupHost.Status(hosted.get(node.id()), false, Long.MAX_VALUE, false);
         }
 
         @Override

@@ -110,7 +110,8 @@ final class SlowGroupTest {
                                     0))
                             .toList(),
                     false,
-                    0);
+                    0,
+                    false);
         }
 
         @Override

@@ -448,7 +448,8 @@ final class SplitSim {
                                     0))
                             .toList(),
                     false,
-                    1);
+                    1,
+                    false);
         }
 
         @Override

@@ -29,6 +29,7 @@ import io.coffer.proto.rpc.MetadataMessages.HeartbeatRequest;
 import io.coffer.proto.rpc.MetadataMessages.QueryRequest;
 import io.coffer.proto.rpc.MetadataMessages.SubmitRequest;
 import io.grpc.Channel;
+import io.grpc.stub.StreamObserver;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,6 +113,22 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     /** A channel to a metaserver of the map, for the calls between metaservers. */
     public Optional<Channel> channel(NodeId metaserver) {
         return endpoints.of(metaserver).map(Endpoint::connect).map(Endpoint.Connection::channel);
+    }
+
+    /**
+     * Makes one attempt of a unary call to a metaserver of the map. It fails if the server cannot be reached, and its result is empty if the server
+     * refuses the call or does not know it.
+     */
+    public <A> CompletableFuture<Optional<A>> callOnce(NodeId metaserver, BiConsumer<Channel, StreamObserver<A>> send) {
+        Endpoint target = endpoints.of(metaserver).filter(Endpoint::isUsable).orElse(null);
+        Endpoint.Connection connection = target == null ? null : target.begin();
+        if (target == null || connection == null) {
+            return CompletableFuture.failedFuture(
+                    new MetadataUnavailableException("metaserver " + metaserver + " can't be reached", null));
+        }
+        SingleCall<A> call = new SingleCall<>(target, connection);
+        send.accept(connection.channel(), call);
+        return call.result();
     }
 
     @Override

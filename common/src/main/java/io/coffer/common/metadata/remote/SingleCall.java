@@ -1,0 +1,47 @@
+package io.coffer.common.metadata.remote;
+
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** One attempt of a call to one metaserver. It fails as soon as the connection is found silent, and the next one gets a new connection. */
+final class SingleCall<A> implements StreamObserver<A> {
+    private final Endpoint target;
+    private final Endpoint.Connection connection;
+    private final CompletableFuture<Optional<A>> result = new CompletableFuture<>();
+    private Optional<A> answer = Optional.empty();
+
+    SingleCall(Endpoint target, Endpoint.Connection connection) {
+        this.target = target;
+        this.connection = connection;
+    }
+
+    CompletableFuture<Optional<A>> result() {
+        return result;
+    }
+
+    @Override
+    public void onNext(A value) {
+        answer = Optional.of(value);
+    }
+
+    @Override
+    public void onCompleted() {
+        target.answered(connection);
+        result.complete(answer);
+    }
+
+    @Override
+    public void onError(Throwable why) {
+        Status status = Status.fromThrowable(why);
+        switch (status.getCode()) {
+            // A server that is only late has answered the pings meanwhile.
+            case DEADLINE_EXCEEDED, INVALID_ARGUMENT, UNIMPLEMENTED, PERMISSION_DENIED -> onCompleted();
+            default -> {
+                target.failed(connection, status.getCode() + ", " + status.getDescription());
+                result.completeExceptionally(why);
+            }
+        }
+    }
+}
