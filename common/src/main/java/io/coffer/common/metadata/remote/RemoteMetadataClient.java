@@ -116,12 +116,12 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     }
 
     /**
-     * Makes one attempt of a unary call to a metaserver of the map. It fails if the server cannot be reached, and its result is empty if the server
-     * refuses the call or does not know it.
+     * Makes one attempt of a unary call to a metaserver of the map. It fails without an answer by its deadline, and its result is empty if the
+     * server refuses the call or does not know it.
      */
     public <A> CompletableFuture<Optional<A>> callOnce(NodeId metaserver, BiConsumer<Channel, StreamObserver<A>> send) {
         Endpoint target = endpoints.of(metaserver).filter(Endpoint::isUsable).orElse(null);
-        Endpoint.Connection connection = target == null ? null : target.begin();
+        Endpoint.Connection connection = target == null ? null : target.connect();
         if (target == null || connection == null) {
             return CompletableFuture.failedFuture(
                     new MetadataUnavailableException("metaserver " + metaserver + " can't be reached", null));

@@ -5,7 +5,10 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** One attempt of a call to one metaserver. It fails as soon as the connection is found silent, and the next one gets a new connection. */
+/**
+ * One attempt of a call to one metaserver. A failure ends the connection, so that the next attempt gets a new one. The call starts no pings, whose short
+ * timeout would end the long calls between metaservers at every pause of a process.
+ */
 final class SingleCall<A> implements StreamObserver<A> {
     private final Endpoint target;
     private final Endpoint.Connection connection;
@@ -28,7 +31,7 @@ final class SingleCall<A> implements StreamObserver<A> {
 
     @Override
     public void onCompleted() {
-        target.answered(connection);
+        target.heard(connection);
         result.complete(answer);
     }
 
@@ -36,10 +39,9 @@ final class SingleCall<A> implements StreamObserver<A> {
     public void onError(Throwable why) {
         Status status = Status.fromThrowable(why);
         switch (status.getCode()) {
-            // A server that is only late has answered the pings meanwhile.
-            case DEADLINE_EXCEEDED, INVALID_ARGUMENT, UNIMPLEMENTED, PERMISSION_DENIED -> onCompleted();
+            case INVALID_ARGUMENT, UNIMPLEMENTED, PERMISSION_DENIED -> onCompleted();
             default -> {
-                target.failed(connection, status.getCode() + ", " + status.getDescription());
+                target.broken(connection, status.getCode() + ", " + status.getDescription());
                 result.completeExceptionally(why);
             }
         }
