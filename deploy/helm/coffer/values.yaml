@@ -120,7 +120,7 @@ monitoring:
     enabled: false
     # The labels by which your Prometheus selects it.
     labels: {}
-    # Empty means the interval of Prometheus.
+    # Empty means the interval of Prometheus. The alerts need a scrape at least every five minutes.
     interval: ""
     # With tlsSecret, the field "tlsConfig" of the gateways' endpoint, such as {serverName: s3.example.org}.
     tlsConfig: {}

@@ -1,5 +1,4 @@
 # The cases for: promtool test rules coffer-rules-test.yml
-# Samples are a minute apart.
 rule_files: [coffer-rules.yml]
 evaluation_interval: 1m
 tests:
@@ -55,6 +54,17 @@ tests:
         eval_time: 11m
         exp_samples:
           - {labels: '{alertname="CofferAlarmsUnknown"}', value: 1}
+
+  - name: Scrapes are too rare, but not those of a store that is added and removed
+    interval: 5m
+    input_series:
+      - {series: 'up{job="coffer", cluster="a", instance="gw-1"}', values: 1 _x2 1 _x2 1 _x2 1 _x2 1 _x2 1 _x2 1}
+      - {series: 'up{job="coffer", cluster="b", instance="gw-1"}', values: 1x14 stale}
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (count_over_time(ALERTS{alertstate="firing", alertname="CofferScrapesTooRare"}[150m]))
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="CofferScrapesTooRare", cluster="a"}', value: 1}
 
   - name: One process is down
     interval: 1m

@@ -1,5 +1,7 @@
 # Alert rules for Coffer. One copy serves all stores, which the labels "job" and "cluster" keep apart. A job's name must contain "coffer".
 # The annotation "description" is generated from the section of the manual that "runbook" names. "runbook_url" opens that section on a running host.
+# Scrapes may be five minutes apart. A shorter range can then be empty, so the latest sample stands beside it.
+# A rate needs two samples, so one over less than ten minutes takes them from a subquery.
 # Test changes with: promtool test rules coffer-rules-test.yml
 groups:
   - name: coffer
@@ -7,9 +9,9 @@ groups:
       # One cause fires one alert. The single alarms count only for gateways of releases before 0.4.0, which export no causes.
       - alert: CofferCriticalAlarm
         expr: >-
-          max by (job, cluster, kind, subject) (max_over_time(coffer_alarm_causes{severity="critical"}[1m]) > 0)
-          or max by (job, cluster, kind) (max_over_time(coffer_alarms{severity="critical"}[1m]) > 0)
-          unless on (job, cluster) max_over_time(coffer_alarm_causes[1m])
+          max by (job, cluster, kind, subject) (max_over_time(coffer_alarm_causes{severity="critical"}[1m]) > 0 or coffer_alarm_causes{severity="critical"} > 0)
+          or max by (job, cluster, kind) (max_over_time(coffer_alarms{severity="critical"}[1m]) > 0 or coffer_alarms{severity="critical"} > 0)
+          unless on (job, cluster) (max_over_time(coffer_alarm_causes[1m]) or coffer_alarm_causes)
         for: 2m
         labels: {severity: critical}
         annotations:
@@ -49,6 +51,15 @@ groups:
           description: 'No gateway has reported alarms for ten minutes, so the first three rules cannot fire. Check that a gateway runs and that Prometheus scrapes it, and search its log for the job `alarms`.'
           runbook: docs/operate/alerts.md#cofferalarmsunknown
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferalarmsunknown'
+
+      - alert: CofferScrapesTooRare
+        # A job that was added or removed has that few samples for less than an hour.
+        expr: max by (job, cluster) (count_over_time(up{job=~".*coffer.*"}[1h])) < 12
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: 'Prometheus scrapes the store too rarely for its alerts.'
+          runbook: docs/operate/alerts.md#cofferscrapestoorare
 
       - alert: CofferProcessDown
         # A target is not missed while every node that the cluster counts as up is scraped: its host has an alarm, or has left the cluster.
@@ -117,7 +128,7 @@ groups:
 
       - alert: CofferFollowerBehind
         expr: >-
-          max by (job, cluster, group) (max_over_time(coffer_raft_follower_lag_entries[2m])) > 10000
+          max by (job, cluster, group) (max_over_time(coffer_raft_follower_lag_entries[2m]) or coffer_raft_follower_lag_entries) > 10000
           unless on (job, cluster) coffer_nodes{role="metaserver", state!="up"} > 0
         for: 15m
         labels: {severity: warning}
@@ -128,7 +139,7 @@ groups:
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferfollowerbehind'
 
       - alert: CofferMetadataOverloaded
-        expr: sum by (job, cluster) (rate(coffer_metadata_turned_away_total[5m])) > 0
+        expr: sum by (job, cluster) (rate(coffer_metadata_turned_away_total[6m:1m])) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -189,7 +200,7 @@ groups:
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#coffervaulttokenexpiring'
 
       - alert: CofferKeystoneFailing
-        expr: sum by (job, cluster) (increase(coffer_keystone_failures_total[5m])) > 0
+        expr: sum by (job, cluster) (increase(coffer_keystone_failures_total[6m:1m])) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -199,7 +210,7 @@ groups:
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferkeystonefailing'
 
       - alert: CofferAuditFailing
-        expr: sum by (job, cluster, sink) (increase(coffer_audit_failures_total[5m])) > 0
+        expr: sum by (job, cluster, sink) (increase(coffer_audit_failures_total[6m:1m])) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -289,7 +300,7 @@ groups:
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#coffersharefilesdropped'
 
       - alert: CofferRequestsFailing
-        expr: sum by (job, cluster) (rate(coffer_s3_requests_seconds_count{status="5xx"}[5m])) / sum by (job, cluster) (rate(coffer_s3_requests_seconds_count[5m])) > 0.01
+        expr: sum by (job, cluster) (rate(coffer_s3_requests_seconds_count{status="5xx"}[6m:1m])) / sum by (job, cluster) (rate(coffer_s3_requests_seconds_count[6m:1m])) > 0.01
         for: 10m
         labels: {severity: warning}
         annotations:

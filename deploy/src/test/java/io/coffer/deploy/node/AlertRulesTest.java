@@ -15,9 +15,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the alert rules against the manual and promtool, and generates their descriptions and the page of runbooks from the manual. */
 class AlertRulesTest {
@@ -28,6 +32,41 @@ class AlertRulesTest {
     /** The runbooks of any host that Prometheus reaches now, or else the manual of the package. */
     private static final String RUNBOOKS =
             "{{ with query \"coffer_runbooks_info\" }}{{ . | sortByLabel \"url\" | first | label \"url\" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}";
+
+    /** A fault for each rule: a series, its first value, and its growth with each scrape. */
+    private static final String LASTING_FAULTS = """
+            coffer_alarm_causes{kind="a", subject="host", severity="critical"} 1
+            coffer_alarms{kind="a", severity="critical"} 1
+            coffer_alarm_causes{kind="b", subject="host", severity="warning"} 1
+            coffer_alarms{kind="b", severity="warning"} 1
+            coffer_alarm_causes{kind="approval_waiting", severity="warning"} 1
+            coffer_map_revision{cluster="without-gateways"} 1
+            up{instance="a"} 1
+            up{instance="b"} 0
+            up{cluster="down"} 0
+            coffer_metadata_stopped{} 1
+            coffer_metadata_damaged{} 1
+            coffer_metadata_differs{} 1
+            coffer_raft_term{} 0+5
+            coffer_raft_follower_lag_entries{} 20000
+            coffer_metadata_turned_away_total{} 0+1
+            coffer_metadata_splits_undone_total{} 0+1
+            coffer_backup_given_up_bytes_total{} 0+1
+            coffer_disks_unopened{} 1
+            coffer_disk_corruptions_total{} 0+1
+            coffer_vault_token_left_seconds{} 60
+            coffer_keystone_failures_total{} 0+1
+            coffer_audit_failures_total{} 0+1
+            coffer_audit_dropped_total{series="changes"} 0+1
+            coffer_tier_failing{} 1
+            coffer_events_lost_total{} 0+1
+            coffer_job_late_seconds{name="replication"} 900
+            coffer_inventory_failing{} 1
+            coffer_pair_unreachable{} 1
+            coffer_pair_behind_seconds{} 900
+            coffer_share_dropped_files_total{} 0+1
+            coffer_s3_requests_seconds_count{status="5xx"} 0+1
+            """;
 
     private final Path checkout = MetricsTest.checkout();
     private final Path rules = checkout.resolve(RULES);
@@ -116,6 +155,38 @@ class AlertRulesTest {
     @Test
     @Tag(Suite.COUNTERPARTS)
     void promtoolPassesAllCases() throws Exception {
+        assertPasses(cases);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {15, 90, 170, 290, 300})
+    @Tag(Suite.COUNTERPARTS)
+    void everyLastingFaultFiresOneAlertWithoutGapsAtAnyScrapeInterval(int seconds, @TempDir Path temp)
+            throws Exception {
+        int minutes = 400;
+        String series = LASTING_FAULTS.replaceAll(
+                "(?m)^(\\w+)\\{(.*)} (\\S+)$",
+                "      - {series: '$1{job=\"coffer\", $2}', values: $3x" + minutes * 60 / seconds + "}");
+        String firing = all("- alert: (\\w+)", Files.readString(rules)).stream()
+                .filter(alert -> !alert.equals("CofferScrapesTooRare"))
+                .map(alert -> "{labels: '{alertname=\"" + alert + "\"}', value: 30}")
+                .collect(Collectors.joining(", "));
+
+        assertPasses(Files.writeString(temp.resolve("cases.yml"), """
+                rule_files: ['%s']
+                evaluation_interval: 1m
+                tests:
+                  - interval: %ds
+                    input_series:
+                %s
+                    promql_expr_test:
+                      - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[29m30s]))
+                        eval_time: %dm
+                        exp_samples: [%s]
+                """.formatted(rules.toAbsolutePath(), seconds, series, minutes, firing)));
+    }
+
+    private static void assertPasses(Path cases) throws Exception {
         assumeTrue(Files.isExecutable(PROMTOOL), "Prometheus is not installed");
         Process promtool = new ProcessBuilder(PROMTOOL.toString(), "test", "rules", cases.toString())
                 .redirectErrorStream(true)
