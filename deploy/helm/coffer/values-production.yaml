@@ -1,5 +1,5 @@
 # An example for production: six nodes in three zones, each with a volume on flash for the metadata, one for small objects, and two hard disks.
-# Copy it, and replace the names of the image, the hosts, the storage classes and the namespaces. values.yaml explains each value.
+# Copy it, and replace the names of the image, the hosts, the gateway, the storage classes and the namespaces. values.yaml explains each value.
 replicas: 6
 
 image:
@@ -14,7 +14,7 @@ config:
     small-class: flash
   s3:
     domains: [s3.example.org]
-    # Until you name the ingress controller's addresses, aws:SourceIp and the audit log see it in place of the client.
+    # Until you name the proxy's addresses, aws:SourceIp and the audit log see it in place of the client.
     # forwarded: {from: [192.0.2.0/24]}
   admin:
     console:
@@ -42,14 +42,15 @@ resources:
 hosts:
   s3: [s3.example.org, "*.s3.example.org"]
 
-ingress:
+# The gateway needs an HTTPS listener that accepts routes from this namespace. docs/deploy/kubernetes.md has the options for Traefik.
+httpRoute:
   enabled: true
-  className: nginx
-  tlsSecret: coffer-tls
-  annotations:
-    nginx.ingress.kubernetes.io/backend-protocol: HTTPS
-    nginx.ingress.kubernetes.io/proxy-body-size: "0"
-    nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
+  parentRefs:
+    - {name: public, namespace: gateways}
+  backendValidation:
+    hostname: s3.example.org
+    # For a private authority, replace this by: caCertificateRefs: [{group: "", kind: ConfigMap, name: my-authority}]
+    wellKnownCACertificates: System
 
 monitoring:
   serviceMonitor:

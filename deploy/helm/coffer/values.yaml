@@ -83,6 +83,7 @@ swift:
 
 # The host names that "ingress" or "httpRoute" publishes. Name the proxy's addresses in config.s3.forwarded.from, or else policies
 # and the audit log see the proxy in place of the client. If that range has other pods too, keep them out with networkPolicy.
+# The proxy must pass bodies of any size, and leave paths and headers unchanged, also headers with an underscore or a dot in their name.
 hosts:
   # For virtual-hosted buckets, add a wildcard such as "*.s3.example.org", and set config.s3.domains.
   s3: []
@@ -95,8 +96,8 @@ hosts:
 ingress:
   enabled: false
   className: ""
-  # The controller must pass bodies of any size and leave paths as they are. With the value tlsSecret above, it must use HTTPS
-  # to the pods. The services say so in appProtocol, but many controllers need an annotation.
+  # With the value tlsSecret above, the controller must use HTTPS to the pods.
+  # The services say so in appProtocol, but many controllers need an annotation.
   annotations: {}
   # The secret with the certificate that the controller presents.
   tlsSecret: ""

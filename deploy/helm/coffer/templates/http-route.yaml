@@ -15,7 +15,9 @@ spec:
   parentRefs: {{- toYaml $route.parentRefs | nindent 4 }}
   hostnames: {{- toYaml .hosts | nindent 4 }}
   rules:
-    - backendRefs:
+    - matches:
+        - path: {type: PathPrefix, value: /}
+      backendRefs:
         - {name: {{ .service }}, port: {{ .port }}}
       {{- with dig "requestTimeout" "0s" $route }}
       timeouts: {request: {{ . | quote }}}

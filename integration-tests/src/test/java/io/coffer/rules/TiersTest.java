@@ -45,6 +45,7 @@ final class TiersTest {
             Map.entry("io.coffer.it.guide", "repeats the tests of operations with boto3"),
             Map.entry("io.coffer.it.memory", "loads all pools at once; each has its unit test"),
             Map.entry("io.coffer.it.orchestration", "needs Ansible and Kubernetes"),
+            Map.entry("io.coffer.it.proxy", "needs nginx and HAProxy"),
             Map.entry("io.coffer.it.release", "needs the files of a release"),
             Map.entry("io.coffer.it.share", "needs Samba and NFS-Ganesha"),
             Map.entry("io.coffer.it.swift", "needs OpenStack's clients"),

@@ -33,7 +33,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** A certificate authority for one test. All of them have the same name, so that clients offer the certificates of one to servers that ask for another. */
-final class TestAuthority {
+public final class TestAuthority {
     private static final X500Name NAME = new X500Name("CN=Test authority");
 
     private final KeyPair keys = newKeys("EC", 256);
@@ -41,9 +41,9 @@ final class TestAuthority {
             .addExtension(Extension.basicConstraints, true, new BasicConstraints(true)));
 
     /** A certificate with its key. */
-    record Issued(X509Certificate certificate, KeyPair keys) {
+    public record Issued(X509Certificate certificate, KeyPair keys) {
         /** Writes both into one PEM file. */
-        Path write(Path file) throws IOException, GeneralSecurityException {
+        public Path write(Path file) throws IOException, GeneralSecurityException {
             return Files.writeString(
                     file,
                     pem("CERTIFICATE", certificate.getEncoded())
@@ -51,14 +51,14 @@ final class TestAuthority {
         }
     }
 
-    TestAuthority() throws Exception {}
+    public TestAuthority() throws Exception {}
 
     Path write(Path file) throws IOException, GeneralSecurityException {
         return Files.writeString(file, pem("CERTIFICATE", certificate.getEncoded()));
     }
 
     /** Its key is one of RSA, because GnuTLS cannot read elliptic keys as the JDK writes them. */
-    Issued server(String address) throws Exception {
+    public Issued server(String address) throws Exception {
         KeyPair own = newKeys("RSA", 2048);
         GeneralNames names = new GeneralNames(new GeneralName(GeneralName.iPAddress, address));
         return new Issued(
@@ -77,7 +77,7 @@ final class TestAuthority {
     }
 
     /** TLS for a client that trusts this authority, and shows a certificate if it is given one. */
-    SSLContext context(@Nullable Issued shown) throws Exception {
+    public SSLContext context(@Nullable Issued shown) throws Exception {
         KeyManager[] own = null;
         if (shown != null) {
             KeyStore store = emptyStore();

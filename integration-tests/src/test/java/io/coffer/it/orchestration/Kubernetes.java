@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import javax.net.ssl.SSLContext;
@@ -140,6 +141,10 @@ final class Kubernetes implements AutoCloseable {
             define(definitions, "monitoring.coreos.com", "PrometheusRule", "prometheusrules");
             define(definitions, "gateway.networking.k8s.io", "HTTPRoute", "httproutes");
             define(definitions, "gateway.networking.k8s.io", "BackendTLSPolicy", "backendtlspolicies");
+            define(definitions, "gateway.networking.k8s.io", "GatewayClass", "gatewayclasses");
+            for (String kind : List.of("Gateway", "GRPCRoute", "TLSRoute", "ReferenceGrant")) {
+                define(definitions, "gateway.networking.k8s.io", kind, kind.toLowerCase(Locale.ROOT) + "s");
+            }
         } else {
             Files.createSymbolicLink(definitions, Path.of(real).toAbsolutePath());
         }
@@ -153,11 +158,12 @@ final class Kubernetes implements AutoCloseable {
                 metadata: {name: %3$s.%1$s, annotations: {api-approved.kubernetes.io: unapproved}}
                 spec:
                   group: %1$s
-                  scope: Namespaced
+                  scope: %4$s
                   names: {kind: %2$s, plural: %3$s}
                   versions:
-                    - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
-                """.formatted(group, kind, plural));
+                    - {name: v1, served: true, storage: true, subresources: {status: {}}, schema: &any {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+                    - {name: v1beta1, served: true, storage: false, schema: *any}
+                """.formatted(group, kind, plural, kind.equals("GatewayClass") ? "Cluster" : "Namespaced"));
     }
 
     /** Registers a node without a kubelet, and removes the taint that would wait for one. */

@@ -1,0 +1,124 @@
+package io.coffer.it.orchestration;
+
+import static io.coffer.it.orchestration.Kubernetes.CHART;
+import static io.coffer.it.orchestration.Kubernetes.PRODUCTION;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.common.suite.Suite;
+import io.coffer.it.OwnCluster;
+import io.coffer.it.StoreProcess;
+import io.coffer.it.identity.Daemon;
+import io.coffer.it.identity.KubernetesApi;
+import io.coffer.it.proxy.ProxiedClient;
+import io.coffer.rules.Checkout;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/** The real Traefik, with the manual's options, reads the routes of the example for production from a real API server. One store stands for the pods. */
+@OwnCluster
+@Tag(Suite.COUNTERPARTS)
+final class HelmTraefikIT {
+    private static final String GATEWAY_API = "/apis/gateway.networking.k8s.io/v1/";
+    private static final int SLOW_BYTES_PER_SECOND = 128 << 10;
+
+    /** By default, Traefik ends a request after a minute. */
+    private static final int SLOW_BYTES = 65 * SLOW_BYTES_PER_SECOND;
+
+    @TempDir
+    private Path temp;
+
+    @Test
+    void theExampleForProductionPassesS3() throws Exception {
+        Daemon.assumeOnPath("traefik");
+        int port = Daemon.freePort();
+        try (Kubernetes kubernetes = new Kubernetes(temp);
+                StoreProcess store = store(kubernetes.api().url().getHost())) {
+            KubernetesApi api = kubernetes.api();
+            kubernetes.defineKinds();
+            kubernetes.createTlsSecret("coffer-tls");
+            kubernetes.helm("install", "coffer", CHART, PRODUCTION, "--set=httpRoute.parentRefs[0].namespace=store");
+            api.send("POST", "/apis/discovery.k8s.io/v1/namespaces/store/endpointslices", """
+                    {"metadata": {"name": "coffer", "labels": {"kubernetes.io/service-name": "coffer"}}, "addressType": "IPv4",
+                     "endpoints": [{"addresses": ["%s"], "conditions": {"ready": true}}], "ports": [{"name": "s3", "port": %d}]}""".formatted(
+                            api.url().getHost(), store.s3().getPort()));
+            createGateway(api, port);
+
+            try (var _ = traefik(api, port);
+                    ProxiedClient client = new ProxiedClient("https", port);
+                    S3Client s3 = client.s3(false)) {
+                await().pollInterval(Duration.ofSeconds(1)).ignoreExceptions().untilAsserted(() -> s3.listBuckets());
+                client.assertEverythingPasses("routed");
+
+                s3.putObject(
+                        put -> put.bucket("routed").key("slow"),
+                        RequestBody.fromContentProvider(HelmTraefikIT::slowBody, SLOW_BYTES, "text/plain"));
+                assertThat(s3.headObject(head -> head.bucket("routed").key("slow"))
+                                .contentLength())
+                        .isEqualTo(SLOW_BYTES);
+            } finally {
+                System.out.println(Files.readString(temp.resolve("traefik.log")));
+            }
+        }
+    }
+
+    private StoreProcess store(String address) throws IOException, InterruptedException {
+        Path config = Files.writeString(temp.resolve("coffer.yaml"), """
+                s3: {domains: [%s], forwarded: {from: [%s]}}
+                tls: {enabled: true, certificate: %3$s/tls.crt, key: %3$s/tls.key}
+                """.formatted(ProxiedClient.DOMAIN, address, temp));
+        return StoreProcess.start(List.of(temp.resolve("data")), "--config", config.toString(), "--s3", address + ":0");
+    }
+
+    private static void createGateway(KubernetesApi api, int port) throws IOException, InterruptedException {
+        api.send("POST", GATEWAY_API + "gatewayclasses", """
+                {"apiVersion": "gateway.networking.k8s.io/v1", "kind": "GatewayClass", "metadata": {"name": "traefik"},
+                 "spec": {"controllerName": "traefik.io/gateway-controller"}}""");
+        api.send("POST", GATEWAY_API + "namespaces/store/gateways", """
+                {"apiVersion": "gateway.networking.k8s.io/v1", "kind": "Gateway", "metadata": {"name": "public"},
+                 "spec": {"gatewayClassName": "traefik", "listeners": [{"name": "https", "protocol": "HTTPS", "port": %d,
+                  "allowedRoutes": {"namespaces": {"from": "All"}},
+                  "tls": {"mode": "Terminate", "certificateRefs": [{"group": "", "kind": "Secret", "name": "coffer-tls"}]}}]}}""".formatted(port));
+    }
+
+    /** Its environment is emptied, so that it finds no other Kubernetes. */
+    private Daemon traefik(KubernetesApi api, int port) throws IOException {
+        Stream<String> own = Stream.of(
+                "env",
+                "-i",
+                "PATH=" + System.getenv("PATH"),
+                "KUBECONFIG=" + api.kubeconfig(),
+                "SSL_CERT_FILE=" + temp.resolve("tls.crt"),
+                "traefik",
+                "--global.checkNewVersion=false",
+                "--entryPoints.websecure.address=127.0.0.1:" + port);
+        Stream<String> advised = Files.readAllLines(Checkout.directory().resolve("docs/deploy/kubernetes.md")).stream()
+                .map(String::strip)
+                .filter(line -> line.matches("--(providers|entryPoints)\\..*"));
+        return new Daemon(
+                temp.resolve("traefik.log"), port, Stream.concat(own, advised).toArray(String[]::new));
+    }
+
+    private static InputStream slowBody() {
+        return new ByteArrayInputStream(new byte[SLOW_BYTES]) {
+            @Override
+            public synchronized int read(byte[] target, int offset, int length) {
+                int read = super.read(target, offset, length);
+                LockSupport.parkNanos(read * 1_000_000_000L / SLOW_BYTES_PER_SECOND);
+                return read;
+            }
+        };
+    }
+}
