@@ -12,6 +12,9 @@ public final class RepairCapacity {
     /** The empty members that one disk fills at a time. More would only share its bandwidth, and each would lack redundancy for longer. */
     public static final int FILLING_PER_DISK = 2;
 
+    /** The rate that the plan assumes for a disk. Repair fills the model of a hard disk with large chunks at this rate, unless clients saturate the disks. */
+    public static final int DISK_MIB_PER_SECOND = 60;
+
     private static final long BANDWIDTH_PER_DISK = 64L << 20;
     private static final long MIN_BANDWIDTH = 100L << 20;
     private static final int MIN_WORKERS = 4;

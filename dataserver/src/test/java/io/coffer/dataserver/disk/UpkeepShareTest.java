@@ -20,7 +20,6 @@ final class UpkeepShareTest {
         share.advance(100 * PERCENT_NANOS, busyNanos);
     }
 
-    /** The protection plan counts on 120 MiB/s, which is 69 % of a hard disk's time. */
     @ParameterizedTest
     @CsvSource({"0, 100, 100", "5, 69, 95", "100, 20, 30"})
     void repairGetsItsShareAndTheSpareTime(int clientPercent, int least, int most) {

@@ -25,6 +25,7 @@ import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.placement.VolumePlan;
+import io.coffer.common.repair.RepairCapacity;
 import io.coffer.common.sim.Simulation;
 import io.coffer.common.suite.Suite;
 import io.coffer.dataserver.background.SystemGroup;
@@ -54,7 +55,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag(Suite.STORAGE)
 final class RebuildTimeSim {
     private static final long DISK_BYTES = 20_000_000_000_000L;
-    private static final long DISK_RATE = 120L << 20;
+    private static final long DISK_RATE = (long) RepairCapacity.DISK_MIB_PER_SECOND << 20;
     private static final long REAL_CHUNK_BYTES =
             DISK_BYTES / MemberSizes.MEMBERS_PER_DISK / TimedChunks.CHUNKS_PER_MEMBER;
 
@@ -69,9 +70,9 @@ final class RebuildTimeSim {
 
     @ParameterizedTest
     @CsvSource({
-        "ec-4+2, 16, 200, 0, 4",
-        "ec-8+3, 16, 200, 0, 4",
-        "replica-3, 16, 200, 0, 4",
+        "ec-4+2, 16, 200, 0, 8",
+        "ec-8+3, 16, 200, 0, 8",
+        "replica-3, 16, 200, 0, 8",
         "ec-4+2, 8, 32, 50, 60",
         "ec-4+2, 3, 24, 0, 48"
     })

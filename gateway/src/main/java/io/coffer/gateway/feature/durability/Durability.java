@@ -4,6 +4,7 @@ import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.placement.MemberSizes;
+import io.coffer.common.repair.RepairCapacity;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,7 +35,7 @@ record Durability(Duration rebuild, double annualLoss, String weakest, double an
                             + " they have to be restored from a backup. Fires, faults that hit many disks, and mistakes are not in it.")
                     .formatted(
                             FAILURES_PER_YEAR_PERCENT,
-                            RebuildTime.DISK_MIB_PER_SECOND,
+                            RepairCapacity.DISK_MIB_PER_SECOND,
                             DETECTION.toMinutes(),
                             OPERATOR.toHours());
 

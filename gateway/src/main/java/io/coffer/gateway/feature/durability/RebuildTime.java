@@ -22,10 +22,7 @@ import java.util.stream.Collectors;
  * {@link RepairCapacity}, or the busiest disk does. Used by one thread.
  */
 final class RebuildTime {
-    /** An assumption: about half the sequential rate of a large hard disk. A disk that clients keep busy gives at most a third of this. */
-    static final int DISK_MIB_PER_SECOND = 120;
-
-    private static final double DISK_RATE = DISK_MIB_PER_SECOND << 20;
+    private static final double DISK_RATE = RepairCapacity.DISK_MIB_PER_SECOND << 20;
 
     /** The busiest source shares this many standard deviations more volumes with the lost disk than the average one. Placement keeps it that low. */
     private static final double UNEVENNESS = 0.75;

@@ -86,6 +86,11 @@ final class HardDiskRebuildSim {
                             "rebuild of %s, %d KiB, %d clients: %.0f MB/s, clients keep %.0f%%; sources: %s; target: %d seeks, %d flushes%n",
                             scheme, chunkKib, clients, rate, 100 * kept, work, target.seeks(), target.flushes());
                     assertThat(rate).isGreaterThan(leastMbPerSecond);
+                    if (clients == 0 && chunkKib >= 1024) {
+                        assertThat(rate * 1e6 / MIB / RepairCapacity.DISK_MIB_PER_SECOND)
+                                .as("the rate in relation to that of the protection plan")
+                                .isBetween(0.9, 1.2);
+                    }
                     assertThat(kept).isGreaterThan(2.0 / 3);
                     assertThat(work.seeks()).isLessThan(mostSourceSeeks);
                     assertThat(target.flushes()).isLessThan(mostFlushes);
