@@ -44,7 +44,7 @@
     <gson.version>2.15.0</gson.version>
     <nimbus-jose.version>10.11.1</nimbus-jose.version>
     <unboundid.version>7.0.7</unboundid.version>
-    <zxing.version>3.5.3</zxing.version>
+    <zxing.version>3.6.0</zxing.version>
     <!-- The newest whose SFTP client, which the tests use, is on Central. -->
     <sshd.version>2.20.1</sshd.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -71,6 +71,12 @@
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <zstd-jni.version>1.6.0-3</zstd-jni.version>
+
+    <!-- Libraries that others bring in an older version. HttpComponents stays in the lines that the AWS SDK is built with. -->
+    <httpclient.version>5.6.6</httpclient.version>
+    <httpcore.version>5.4.4</httpcore.version>
+    <jose4j.version>0.9.7</jose4j.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
 
     <!-- Libraries for tests -->
     <archunit.version>1.5.1</archunit.version>
@@ -478,6 +484,31 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5-h2</artifactId>
+        <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bitbucket.b_c</groupId>
+        <artifactId>jose4j</artifactId>
+        <version>${jose4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml-engine.version}</version>
       </dependency>
 
       <dependency>

@@ -20,6 +20,9 @@ import java.util.concurrent.TimeoutException;
  * A small HTTP/1.1 client whose connections pass an {@link OutboundGuard}. The JDK's client cannot be used, because it resolves names and
  * connects by itself. Each call has a connection of its own, follows no redirect, and ends within its time however slowly the server or
  * the resolver answers. Messages of exceptions name the host, but never the path, the query or a header. Thread-safe.
+ *
+ * <p>Unlike {@link StoreConnections}, it calls the servers of tenants, for which Apache's client would need as much code around it: a proxy's tunnel must lead
+ * to the checked address, one limit must cover all interim answers and chunk lines, and no error may quote the server.
  */
 public final class WebClient {
     /** As the longest body, it has the body of every answer ignored. */
