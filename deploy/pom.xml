@@ -492,6 +492,7 @@
                     <exec executable="${packages.sources}/make-offline-archive" failonerror="true">
                       <arg file="${project.build.directory}"/>
                       <arg file="${project.basedir}/../gateway/target/console-build/console/licenses.md"/>
+                      <arg file="${java.home}"/>
                     </exec>
                   </target>
                 </configuration>

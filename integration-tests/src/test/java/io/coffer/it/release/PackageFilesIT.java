@@ -105,6 +105,10 @@ class PackageFilesIT {
                 .extracting(component -> component.path("purl").asString().replaceFirst("@.*", ""))
                 .contains("pkg:generic/openjdk", "pkg:npm/react", "pkg:npm/%40mantine/core")
                 .noneMatch(name -> name.contains("junit"));
+        assertThat(components)
+                .filteredOn(component -> component.path("properties").toString().contains("ratis-thirdparty-misc"))
+                .extracting(component -> component.path("purl").asString().replaceFirst("@.*", ""))
+                .contains("pkg:maven/io.netty/netty-handler", "pkg:maven/io.grpc/grpc-core");
         assertThat(sh("tar -tzf coffer-release.tar.gz | sed -n 's|^coffer/lib/lib/\\(.*\\)\\.jar$|\\1|p'")
                         .lines())
                 .hasSizeGreaterThan(20)
