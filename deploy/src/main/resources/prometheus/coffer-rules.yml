@@ -59,7 +59,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Prometheus scrapes the store too rarely for its alerts.'
+          description: 'Scrapes are more than five minutes apart. Prometheus drops a series from its results after that time, so other alerts may never fire. Lower the job''s `scrape_interval`, or `monitoring.serviceMonitor.interval` in the Helm chart.'
           runbook: docs/operate/alerts.md#cofferscrapestoorare
+          runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferscrapestoorare'
 
       - alert: CofferProcessDown
         # A target is not missed while every node that the cluster counts as up is scraped: its host has an alarm, or has left the cluster.
