@@ -47,6 +47,8 @@ httpRoute:
   enabled: true
   parentRefs:
     - {name: public, namespace: gateways}
+  # Traefik needs this.
+  keepCompressed: true
   backendValidation:
     hostname: s3.example.org
     # For a private authority, replace this by: caCertificateRefs: [{group: "", kind: ConfigMap, name: my-authority}]

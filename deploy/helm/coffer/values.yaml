@@ -110,6 +110,9 @@ httpRoute:
   annotations: {}
   # "0s" lets a transfer take any time. Empty leaves the limit to the gateway.
   requestTimeout: 0s
+  # Traefik unpacks an object with "Content-Encoding: gzip" for a client that sends no Accept-Encoding. This prevents it.
+  # The gateway must be able to match headers by regular expressions.
+  keepCompressed: false
   # With tlsSecret, the field "validation" of a BackendTLSPolicy, with which the gateway checks the pods' certificate.
   backendValidation: {}
   #  hostname: s3.example.org

@@ -130,7 +130,7 @@ final class HelmObjectsIT {
 
             assertThat(spec(api, "gateway.networking.k8s.io", "httproutes/coffer-swift")
                             .findValuesAsString("port"))
-                    .containsExactly("8443");
+                    .containsOnly("8443");
             assertThat(spec(api, "gateway.networking.k8s.io", "backendtlspolicies/coffer-console")
                             .at("/targetRefs/0/name")
                             .asString())

@@ -136,6 +136,10 @@ public final class ProxiedClient implements AutoCloseable {
                 RequestBody.fromBytes(packed.toByteArray()));
         assertThat(s3.getObjectAsBytes(get -> get.bucket(bucket).key("packed")).asByteArray())
                 .isEqualTo(packed.toByteArray());
+        var withSignedEncoding = s3.getObjectAsBytes(get -> get.bucket(bucket)
+                .key("packed")
+                .overrideConfiguration(call -> call.putHeader("Accept-Encoding", "gzip")));
+        assertThat(withSignedEncoding.asByteArray()).isEqualTo(packed.toByteArray());
     }
 
     @Override
