@@ -97,7 +97,7 @@ public record BackupPlace(String location, String key, Access access) {
         return problem
                 + ". Create the directory on the server's host, and make the server's user (coffer in the packages) its owner."
                 + " Under systemd, also run 'systemctl edit UNIT', add 'ReadWritePaths=-" + location
-                + "' below '[Service]', and restart the service";
+                + "' below '[Service]' (or 'ProtectSystem=full' if it is on a drive of its own, whose failure would otherwise prevent a start), and restart the service";
     }
 
     /** Opens it; the caller closes it. */

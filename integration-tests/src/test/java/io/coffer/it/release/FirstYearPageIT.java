@@ -82,6 +82,8 @@ class FirstYearPageIT {
             try {
                 setUp();
                 beginBackups();
+                reseatDrive();
+                resetDrives();
                 replaceDisk();
                 replaceHost();
                 addHost();
@@ -132,14 +134,48 @@ class FirstYearPageIT {
         awaitBackup();
     }
 
+    private void reseatDrive() throws Exception {
+        Instant began = Instant.now();
+        note("a drive of store-1 is pulled");
+        rack.get("store-1").pull("S1B");
+        awaitAlarm("disk_failed store-1:/disks/2", began);
+
+        note("store-1 boots without it");
+        host("store-1").reboot();
+        await(() -> {
+            assertThat(host("store-1").sh("systemctl show --value --property=StatusText coffer-node")).startsWith("ready");
+            assertThat(status().path("healthyDisks").asInt()).isEqualTo(5);
+        });
+        awaitBackup();
+
+        note("the drive is put back");
+        String process = mainProcess("store-1");
+        rack.get("store-1").plug("S1B");
+        awaitHealth(3);
+        assertThat(mainProcess("store-1")).as("the host has kept running").isEqualTo(process);
+    }
+
+    private void resetDrives() throws Exception {
+        note("all drives of store-3 vanish");
+        String process = mainProcess("store-3");
+        rack.get("store-3").pull("S3A", "S3B");
+        await(() -> assertThat(status().path("healthyDisks").asInt()).isEqualTo(4));
+        awaitBackup();
+
+        note("they return under other names");
+        rack.get("store-3").plug("S3B", "S3A");
+        awaitHealth(3);
+        assertThat(mainProcess("store-3")).as("the host has kept running").isEqualTo(process);
+    }
+
     private void replaceDisk() throws Exception {
         Instant began = Instant.now();
-        host("store-2").sh("xfs_io -x -c shutdown /disks/1");
+        rack.get("store-2").pull("S2A");
         awaitAlarm("disk_failed store-2:/disks/1", began);
         assertThat(host("store-2").sh("journalctl --unit=coffer-node --priority=warning"))
                 .contains("/disks/1")
                 .doesNotContain(" INFO ");
-        rack.get("store-2").plug("S2B", "S2C");
+        rack.get("store-2").plug("S2C");
         values.put("SERIAL", "S2C");
         String process = mainProcess("store-2");
         followEvent("A disk fails");

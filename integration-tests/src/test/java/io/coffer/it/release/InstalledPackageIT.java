@@ -84,8 +84,8 @@ class InstalledPackageIT {
 
     private void assertNothingIsEnabledOrRunning() throws Exception {
         assertThat(host.sh("systemctl list-unit-files --no-legend 'coffer-*'").lines())
-                .hasSize(9)
-                .allMatch(unit -> unit.matches("\\S+ +disabled .*|coffer-address\\S+ +static .*"));
+                .hasSize(10)
+                .allMatch(unit -> unit.matches("\\S+ +disabled .*|coffer-(address|mounts)\\S+ +static .*"));
         assertThat(host.attempt("pgrep -a -u coffer").output()).isEmpty();
     }
 

@@ -4,12 +4,14 @@ import io.coffer.it.HostNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Objects;
 
 /**
- * A {@link SystemdHost} with keepalived and with drives that can be plugged in. They are loop devices, which have no serial numbers, so its
+ * A {@link SystemdHost} with keepalived and with drives that can be plugged in and pulled. They are loop devices, which have no serial numbers, so its
  * {@code lsblk} is a filter that shows only the plugged drives and gives them their numbers.
  */
 final class RackHost implements AutoCloseable {
@@ -29,10 +31,45 @@ final class RackHost implements AutoCloseable {
             chmod 755 /usr/local/bin/lsblk
             """;
 
+    /** A container has no udev. This script makes the device files and their links, at each change and each boot. */
+    private static final String UDEV = """
+            cat > /usr/local/bin/show-drives <<'END'
+            mkdir -p /dev/disk/by-uuid
+            for device in /dev/loop[0-9]*; do
+              grep -q "^$device " /etc/plugged || rm -f "$device"
+            done
+            find /dev/disk -xtype l -delete
+            while read -r device serial; do
+              [ -e $device ] || mknod -m 600 $device b $(tr : ' ' < /sys/block/${device#/dev/}/dev)
+              if uuid=$(blkid -p -o value -s UUID $device); then ln -sf $device /dev/disk/by-uuid/$uuid; fi
+            done < /etc/plugged
+            END
+            cd /etc/systemd/system
+            printf '%s\\n' [Unit] DefaultDependencies=no Before=sysinit.target [Service] Type=oneshot RemainAfterExit=yes \\
+              'ExecStart=sh -e /usr/local/bin/show-drives' > show-drives.service
+            mkdir -p sysinit.target.wants
+            ln -sf ../show-drives.service sysinit.target.wants
+            sh -e /usr/local/bin/show-drives
+            """;
+
+    /** Limits a loop device to one byte, so that every read and write fails while its image stays whole. */
+    private static final String CUT_OFF = """
+            import fcntl, struct, sys
+            LOOP_SET_STATUS64, LOOP_GET_STATUS64, SIZE_LIMIT = 0x4C04, 0x4C05, 32
+            with open(sys.argv[1], "rb") as device:
+                status = bytearray(232)
+                fcntl.ioctl(device, LOOP_GET_STATUS64, status)
+                struct.pack_into("Q", status, SIZE_LIMIT, 1)
+                fcntl.ioctl(device, LOOP_SET_STATUS64, status)
+            """;
+
     final SystemdHost system;
 
-    /** The loop devices by their serial numbers. */
+    /** The loop devices of the plugged drives by their serial numbers. */
     private final Map<String, String> drives = new LinkedHashMap<>();
+
+    /** All loop devices. Those of pulled drives stay too, so that a drive returns under another name. */
+    private final List<String> devices = new ArrayList<>();
 
     private final Path directory;
 
@@ -40,29 +77,40 @@ final class RackHost implements AutoCloseable {
     RackHost(Path parent, String name, HostNetwork network, int number, String... serials)
             throws IOException, InterruptedException {
         directory = Files.createTempDirectory(parent, name);
-        boolean booted = false;
-        try {
-            for (String serial : serials) {
-                run("truncate", "--size=6G", serial);
-                drives.put(serial, run("losetup", "--find", "--show", serial).strip());
-            }
-            Map<String, Path> devices = drives.values().stream().collect(Collectors.toMap(path -> path, Path::of));
-            system = SystemdHost.boot(directory, name, network, number, devices, "keepalived");
-            booted = true;
-        } finally {
-            if (!booted) {
-                detach();
-            }
+        for (String serial : serials) {
+            run("truncate", "--size=6G", serial);
         }
+        system = SystemdHost.boot(directory, name, network, number, Map.of(), "keepalived");
     }
 
-    /** Makes these the only drives that the host sees. */
+    /** Plugs in those drives that are not there, and lets the host see the file systems of all. */
     void plug(String... serials) throws IOException, InterruptedException {
-        StringBuilder script = new StringBuilder(LSBLK).append(": > /etc/plugged\n");
         for (String serial : serials) {
-            script.append("echo %s %s >> /etc/plugged\n".formatted(drives.get(serial), serial));
+            if (!drives.containsKey(serial)) {
+                devices.add(run("losetup", "--find", "--show", serial).strip());
+                drives.put(serial, devices.getLast());
+            }
         }
-        system.sh(script.toString());
+        show();
+    }
+
+    /** Takes drives away from under their file systems. */
+    void pull(String... serials) throws IOException, InterruptedException {
+        for (String serial : serials) {
+            run("python3", "-c", CUT_OFF, device(serial));
+            drives.remove(serial);
+        }
+        show();
+    }
+
+    String device(String serial) {
+        return Objects.requireNonNull(drives.get(serial));
+    }
+
+    private void show() throws IOException, InterruptedException {
+        StringBuilder script = new StringBuilder(LSBLK).append(": > /etc/plugged\n");
+        drives.forEach((serial, device) -> script.append("echo %s %s >> /etc/plugged\n".formatted(device, serial)));
+        system.sh(script + UDEV);
     }
 
     private String run(String... command) throws IOException, InterruptedException {
@@ -70,10 +118,10 @@ final class RackHost implements AutoCloseable {
     }
 
     private void detach() throws IOException, InterruptedException {
-        for (String device : drives.values()) {
+        for (String device : devices) {
             run("losetup", "--detach", device);
         }
-        drives.clear();
+        devices.clear();
     }
 
     /** Cuts the power for good. */

@@ -43,7 +43,7 @@ class SystemdUnitsIT {
     }
 
     private static Stream<Path> unitsOfJvms() throws IOException {
-        return units().stream().filter(unit -> !unit.getFileName().toString().startsWith("coffer-address."));
+        return units().stream().filter(unit -> !unit.getFileName().toString().matches("coffer-(address|mounts)[.].*"));
     }
 
     @ParameterizedTest

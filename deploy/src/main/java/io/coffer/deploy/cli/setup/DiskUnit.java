@@ -150,45 +150,20 @@ record DiskUnit(Machine machine, String role) {
         return changes;
     }
 
-    static String after(Path disk) {
-        return "After=" + disk.toString().substring(1).replace("-", "\\x2d").replace('/', '-') + ".mount\n";
-    }
-
-    static String writable(Path disk) {
-        return "ReadWritePaths=-" + disk + "\n";
-    }
-
-    private Path dropIn() {
-        return machine.path("/etc/systemd/system/" + name() + ".d/disks.conf");
-    }
-
     /** Makes the next start wait for a disk, and lets the service write to it. */
     void allow(Path disk) throws SetupException, IOException, InterruptedException {
-        String text = Files.exists(dropIn()) ? Files.readString(dropIn()) : "";
-        writeDropIn(withLine(withLine(text, "[Unit]\n", after(disk)), "[Service]\n", writable(disk)));
-    }
-
-    private static String withLine(String text, String section, String line) {
-        if (text.contains(line)) {
-            return text;
-        }
-        return text.contains(section) ? text.replace(section, section + line) : text + "\n" + section + line;
+        new DiskDropIn(machine, name()).add(List.of(disk));
+        machine.programs().run("systemctl", "daemon-reload");
     }
 
     void disallow(Path disk) throws SetupException, IOException, InterruptedException {
-        if (Files.exists(dropIn())) {
-            writeDropIn(Files.readString(dropIn()).replace(after(disk), "").replace(writable(disk), ""));
-        }
-    }
-
-    private void writeDropIn(String text) throws SetupException, IOException, InterruptedException {
-        HostFiles.write(dropIn(), text, "rw-r--r--");
+        new DiskDropIn(machine, name()).remove(disk);
         machine.programs().run("systemctl", "daemon-reload");
     }
 
     /**
      * Looks at a directory from the service's own mount namespace. New mounts reach it, but one that was there at its start is read-only unless the
-     * unit named it then.
+     * unit allowed it then.
      */
     void requireInReach(Path directory) throws SetupException, IOException, InterruptedException {
         Path root = machine.path("/proc/" + property("MainPID") + "/root");

@@ -136,10 +136,7 @@ final class HostFiles {
         for (Path disk : plan.directories()) {
             machine.programs().run("chown", OWNER, disk.toString());
         }
-        write(
-                machine.path("/etc/systemd/system/" + NodeService.UNIT + ".d/disks.conf"),
-                unitSection(plan.directories()),
-                "rw-r--r--");
+        new DiskDropIn(machine, NodeService.UNIT).add(plan.directories());
         boolean gateway = plan.runs(Node.Role.GATEWAY);
         boolean metaserver = plan.runs(Node.Role.METASERVER);
         String withoutGateway =
@@ -150,13 +147,6 @@ final class HostFiles {
                 metaserver ? directory(Node.Role.METASERVER).toString() : "");
         write(etc.resolve(HostDefaults.FILE), defaults.text(), "rw-r--r--");
         write(configuration(), yaml(plan, metaservers, protection), "rw-r--r--");
-    }
-
-    /** The unit may write only where it is told, and must not start before its disks are mounted. */
-    private static String unitSection(List<Path> disks) {
-        String mounts = disks.stream().map(DiskUnit::after).collect(Collectors.joining());
-        String paths = disks.stream().map(DiskUnit::writable).collect(Collectors.joining());
-        return "# The disks that this host was set up with.\n[Unit]\n" + mounts + "\n[Service]\n" + paths;
     }
 
     /** Every value has passed a check that allows neither quotes nor backslashes. */

@@ -185,7 +185,7 @@ final class DiskAddIT {
         assertThat(succeed(host.add(options))).contains("any more");
         assertThat(host.path("etc/systemd/system/coffer-node.service.d/disks.conf"))
                 .content()
-                .contains("disks/3", "disks-3.mount")
+                .contains("/disks\n", "disks-3.mount")
                 .doesNotContain("disks/1", "disks-1.mount");
     }
 
