@@ -109,7 +109,9 @@ public final class DataServer implements AutoCloseable, Measured {
         metrics.gauge(
                 "coffer.disks.unopened",
                 "Configured disks that are not mounted, belong to another node or cannot be opened",
-                () -> unopened.all().stream().filter(one -> !isOfFailedDisk(one)).count());
+                () -> unopened.all().stream()
+                        .filter(one -> !isOfFailedDisk(one))
+                        .count());
         metrics.onScrape(this::measureDisks);
     }
 

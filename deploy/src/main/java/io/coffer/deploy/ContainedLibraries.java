@@ -54,7 +54,8 @@ final class ContainedLibraries {
     private List<Library> all() throws IOException {
         String artifact = file.replaceFirst("-\\d.*", "");
         List<Library> libraries = new ArrayList<>(withoutProperties(artifact));
-        for (String path : paths.lines().filter(one -> one.endsWith("/pom.properties")).toList()) {
+        for (String path :
+                paths.lines().filter(one -> one.endsWith("/pom.properties")).toList()) {
             Properties pom = new Properties();
             pom.load(new StringReader(read(path)));
             String name = pom.getProperty("artifactId", "");
@@ -102,7 +103,8 @@ final class ContainedLibraries {
     }
 
     private List<MatchResult> find(String pattern, String text) throws IOException {
-        List<MatchResult> found = Pattern.compile(pattern).matcher(text).results().toList();
+        List<MatchResult> found =
+                Pattern.compile(pattern).matcher(text).results().toList();
         if (found.isEmpty()) {
             throw changed(pattern);
         }
@@ -133,7 +135,11 @@ final class ContainedLibraries {
             component.put("version", library.version());
             component.put("purl", "pkg:maven/" + library.group() + "/" + library.name() + "@" + library.version());
         }
-        component.putArray("properties").addObject().put("name", "coffer:contained-in").put("value", container);
+        component
+                .putArray("properties")
+                .addObject()
+                .put("name", "coffer:contained-in")
+                .put("value", container);
         return component;
     }
 

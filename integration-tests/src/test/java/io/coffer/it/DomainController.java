@@ -40,7 +40,8 @@ public final class DomainController implements AutoCloseable {
 
     /** Skips the test without the packages. */
     public static void assumePossible() {
-        for (String file : List.of("/usr/sbin/samba", "/usr/sbin/winbindd", "/usr/sbin/sssd", "/usr/share/samba/setup/provision.ldif")) {
+        for (String file : List.of(
+                "/usr/sbin/samba", "/usr/sbin/winbindd", "/usr/sbin/sssd", "/usr/share/samba/setup/provision.ldif")) {
             assumeTrue(Files.exists(Path.of(file)), file + " is missing");
         }
     }

@@ -180,10 +180,7 @@ public final class FileGateway implements AutoCloseable {
                 ldap_default_bind_dn = Administrator@%s
                 ldap_default_authtok = %s
                 """.formatted(
-                        DomainController.HOST_NAME,
-                        controller.authority(),
-                        DomainController.REALM,
-                        DomainController.PASSWORD));
+                DomainController.HOST_NAME, controller.authority(), DomainController.REALM, DomainController.PASSWORD));
         Files.setPosixFilePermissions(configuration, PosixFilePermissions.fromString("rw-------"));
         Path log = directory.resolve("sss/log");
         builder(inside(List.of("/usr/sbin/sssd", "--interactive", "--config", configuration.toString())), Map.of())

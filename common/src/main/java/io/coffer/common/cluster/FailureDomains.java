@@ -194,7 +194,8 @@ public final class FailureDomains {
         if (!withSharedDrives.isEmpty()) {
             List<DiskId> staying = expected.stream()
                     .flatMap(id -> Stream.ofNullable(map.disks().get(id)))
-                    .filter(disk -> disk.state() != Disk.State.FAILED || !disk.path().isEmpty())
+                    .filter(disk ->
+                            disk.state() != Disk.State.FAILED || !disk.path().isEmpty())
                     .map(Disk::id)
                     .filter(id -> includes(id) && !map.isDraining(id))
                     .toList();

@@ -34,7 +34,13 @@ public final class Spread {
     private final List<FailureDomain> priorities;
 
     /** @param widest the widest level at which the cluster can tolerate the failure of a domain; wider levels matter least */
-    Spread(FailureDomains domains, VolumeKind kind, FailureDomain level, int maxPerDomain, int maxPerDrive, FailureDomain widest) {
+    Spread(
+            FailureDomains domains,
+            VolumeKind kind,
+            FailureDomain level,
+            int maxPerDomain,
+            int maxPerDrive,
+            FailureDomain widest) {
         this.kind = kind;
         this.parts = List.of();
         this.domains = domains;

@@ -68,7 +68,8 @@ public final class RealFileSystem implements FileSystem {
     }
 
     public static RealFileSystem at(Path directory) {
-        return new RealFileSystem(directory.toAbsolutePath().normalize(), Libc.instance(), total -> 0, () -> 1, () -> "");
+        return new RealFileSystem(
+                directory.toAbsolutePath().normalize(), Libc.instance(), total -> 0, () -> 1, () -> "");
     }
 
     /**
@@ -115,7 +116,8 @@ public final class RealFileSystem implements FileSystem {
     }
 
     static RealFileSystem portable(Path directory) {
-        return new RealFileSystem(directory.toAbsolutePath().normalize(), Optional.empty(), total -> 0, () -> 1, () -> "");
+        return new RealFileSystem(
+                directory.toAbsolutePath().normalize(), Optional.empty(), total -> 0, () -> 1, () -> "");
     }
 
     /**

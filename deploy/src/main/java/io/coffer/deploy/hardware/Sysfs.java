@@ -66,7 +66,8 @@ public final class Sysfs {
     public String identityUnder(String directory) {
         List<String> identities = blockDevice(directory).stream()
                 .flatMap(block -> members(whole(block)))
-                .map(block -> describe(block).identity(text(block.resolve("wwid")) + text(block.resolve("device/wwid"))))
+                .map(block ->
+                        describe(block).identity(text(block.resolve("wwid")) + text(block.resolve("device/wwid"))))
                 .distinct()
                 .toList();
         return identities.size() == 1 ? identities.getFirst() : "";

@@ -165,10 +165,7 @@ public final class GatewayProcess implements RoleProcess {
                 .filter(path -> path.endsWith(RUNTIME_DIRECTORY))
                 .findFirst()
                 .map(path -> new AddressSignal(
-                        node.identity().node(),
-                        RealFileSystem.at(path),
-                        LocalNetwork.SYSTEM,
-                        Ticker.SYSTEM));
+                        node.identity().node(), RealFileSystem.at(path), LocalNetwork.SYSTEM, Ticker.SYSTEM));
     }
 
     /** A gateway that shares its process never gives up, because the hosts that have yet to join need the other roles. */

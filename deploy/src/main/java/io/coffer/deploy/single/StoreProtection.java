@@ -43,7 +43,13 @@ final class StoreProtection {
      * @param hasClasses whether there are others
      * @throws StartException if the store can't have the configured scheme
      */
-    StoreProtection(MetadataClient client, String configured, int directories, List<String> drives, boolean hasClasses, boolean isNew)
+    StoreProtection(
+            MetadataClient client,
+            String configured,
+            int directories,
+            List<String> drives,
+            boolean hasClasses,
+            boolean isNew)
             throws StartException, RequestException {
         this.metadata = new MetadataService(client, WallClock.SYSTEM::now, ThreadLocalRandom::current, TIMEOUT);
         this.defaultPolicy = NamedValue.ofText(metadata, ValueNames.DEFAULT_POLICY);

@@ -172,7 +172,8 @@ class AlertRulesTest {
                 .map(alert -> "{labels: '{alertname=\"" + alert + "\"}', value: 30}")
                 .collect(Collectors.joining(", "));
 
-        assertPasses(Files.writeString(temp.resolve("cases.yml"), """
+        assertPasses(Files.writeString(
+                temp.resolve("cases.yml"), """
                 rule_files: ['%s']
                 evaluation_interval: 1m
                 tests:

@@ -44,7 +44,8 @@ final class SharedDriveTest {
         host = new FakeHost(root);
         System.setProperty(FakeHost.ROOT_PROPERTY, root.toString());
         for (int i = 0; i < 4; i++) {
-            String directory = Files.createDirectory(disks.toRealPath().resolve("" + i)).toString();
+            String directory =
+                    Files.createDirectory(disks.toRealPath().resolve("" + i)).toString();
             assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=4g", "disk", directory), "needs root");
             directories.add(directory);
         }
@@ -69,16 +70,24 @@ final class SharedDriveTest {
     @Test
     void aSchemeThatIsWiderThanTheDrivesToleratesFewerFailures() throws Exception {
         describeDrives();
-        serve("replica-3", 2, 1, status -> assertThat(status.path("causes").toString()).contains(ALARM, "Add drives"));
+        serve(
+                "replica-3",
+                2,
+                1,
+                status -> assertThat(status.path("causes").toString()).contains(ALARM, "Add drives"));
     }
 
     @Test
     void disksThatWereRegisteredWithoutTheirDrivesOnlyRaiseTheAlarm() throws Exception {
         serve("", 4, 2, status -> assertThat(status.toString()).doesNotContain(ALARM));
         describeDrives();
-        serve("", 4, 2, status -> assertThat(status.path("causes").toString())
-                .contains(ALARM, "drive SERIAL-0", "drive SERIAL-1", "Drain all but one")
-                .doesNotContain("VOLUMES_CROWDED"));
+        serve(
+                "",
+                4,
+                2,
+                status -> assertThat(status.path("causes").toString())
+                        .contains(ALARM, "drive SERIAL-0", "drive SERIAL-1", "Drain all but one")
+                        .doesNotContain("VOLUMES_CROWDED"));
     }
 
     private void describeDrives() throws IOException {
@@ -98,15 +107,19 @@ final class SharedDriveTest {
                 storage.protection: "%s"
                 """.formatted(directories, protection);
         ServerConfig config = ConfigLoader.load(ServerConfig.class, new ConfigSource("test", yaml, Map.of(), Set.of()));
-        Map<String, String> variables = Map.of(RootCredentials.ACCESS_VARIABLE, KEY, RootCredentials.SECRET_VARIABLE, SECRET);
+        Map<String, String> variables =
+                Map.of(RootCredentials.ACCESS_VARIABLE, KEY, RootCredentials.SECRET_VARIABLE, SECRET);
         try (CofferServer server = CofferServer.start(config, variables, AcceptedLosses.NONE);
-                AdminClient admin = new AdminClient(server.admin(), KEY, SECRET, Trust.SYSTEM, InstantSource.system())) {
-            await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-                JsonNode status = admin.get("status");
-                assertThat(status.at("/tolerance/0/present").asInt()).isEqualTo(present);
-                assertThat(status.at("/tolerance/0/failures").asInt()).isEqualTo(failures);
-                check.accept(status);
-            });
+                AdminClient admin =
+                        new AdminClient(server.admin(), KEY, SECRET, Trust.SYSTEM, InstantSource.system())) {
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> {
+                        JsonNode status = admin.get("status");
+                        assertThat(status.at("/tolerance/0/present").asInt()).isEqualTo(present);
+                        assertThat(status.at("/tolerance/0/failures").asInt()).isEqualTo(failures);
+                        check.accept(status);
+                    });
         }
     }
 

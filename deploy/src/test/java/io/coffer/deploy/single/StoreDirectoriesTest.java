@@ -139,7 +139,8 @@ class StoreDirectoriesTest {
     void aDirectoryIsNotRefusedBecauseTheOneInUseHasFailedToo() throws Exception {
         foundWithCopy();
         StoreDirectories running = look("one");
-        AbsentDirectory unmounted = AbsentDirectory.failing(temp.resolve("empty").toString());
+        AbsentDirectory unmounted =
+                AbsentDirectory.failing(temp.resolve("empty").toString());
         Files.delete(temp.resolve("one/meta/identity"));
         Files.createDirectory(temp.resolve("one/meta/identity"));
 

@@ -152,8 +152,7 @@ class SharedAddressIT {
         awaitBackup();
 
         host(1).start();
-        await().atMost(Duration.ofMinutes(3))
-                .until(() -> Files.exists(host(1).file("/run/coffer-gateway/addresses")));
+        await().atMost(Duration.ofMinutes(3)).until(() -> Files.exists(host(1).file("/run/coffer-gateway/addresses")));
         client().sh("echo > /dev/tcp/%s/9000".formatted(host(1).address));
         await().until(() -> priority(host(1)) <= SETTLED_PRIORITY);
         await().atMost(Duration.ofMinutes(3)).until(() -> priority(host(1)) > SETTLED_PRIORITY);
@@ -176,8 +175,7 @@ class SharedAddressIT {
     private void aPartitionEndsWithOneHolder(HostNetwork network) throws IOException {
         PackagedHost holder = awaitHolder(host(1), host(2), host(3));
         for (PackagedHost other : except(holder)) {
-            holder.sh("iptables -A INPUT -s %1$s -j DROP; iptables -A OUTPUT -d %1$s -j DROP"
-                    .formatted(other.address));
+            holder.sh("iptables -A INPUT -s %1$s -j DROP; iptables -A OUTPUT -d %1$s -j DROP".formatted(other.address));
         }
         await().until(() -> holders(shared).size() == 2);
         awaitBackup();

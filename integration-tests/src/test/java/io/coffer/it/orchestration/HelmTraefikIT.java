@@ -75,7 +75,8 @@ final class HelmTraefikIT {
     }
 
     private StoreProcess store(String address) throws IOException, InterruptedException {
-        Path config = Files.writeString(temp.resolve("coffer.yaml"), """
+        Path config =
+                Files.writeString(temp.resolve("coffer.yaml"), """
                 s3: {domains: [%s], forwarded: {from: [%s]}}
                 tls: {enabled: true, certificate: %3$s/tls.crt, key: %3$s/tls.key}
                 """.formatted(ProxiedClient.DOMAIN, address, temp));

@@ -163,7 +163,8 @@ final class Kubernetes implements AutoCloseable {
                   versions:
                     - {name: v1, served: true, storage: true, subresources: {status: {}}, schema: &any {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
                     - {name: v1beta1, served: true, storage: false, schema: *any}
-                """.formatted(group, kind, plural, kind.equals("GatewayClass") ? "Cluster" : "Namespaced"));
+                """.formatted(
+                        group, kind, plural, kind.equals("GatewayClass") ? "Cluster" : "Namespaced"));
     }
 
     /** Registers a node without a kubelet, and removes the taint that would wait for one. */

@@ -75,8 +75,8 @@ final class ProxyRecipesIT {
 
     @Test
     void theHaproxyOfComposeWorksAsItIsAndWhenItEndsTls() throws Exception {
-        String withoutDocker = recipe("deploy/docker/load-balancer/haproxy.cfg", "(.*)")
-                .replaceAll("resolvers docker(\n +.*)*", "");
+        String withoutDocker =
+                recipe("deploy/docker/load-balancer/haproxy.cfg", "(.*)").replaceAll("resolvers docker(\n +.*)*", "");
         try (StoreProcess store = store(BY_PROTOCOL, false)) {
             String recipe = local(withoutDocker, store);
             try (var _ = haproxy(recipe)) {

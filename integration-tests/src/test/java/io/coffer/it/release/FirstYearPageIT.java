@@ -143,7 +143,8 @@ class FirstYearPageIT {
         note("store-1 boots without it");
         host("store-1").reboot();
         await(() -> {
-            assertThat(host("store-1").sh("systemctl show --value --property=StatusText coffer-node")).startsWith("ready");
+            assertThat(host("store-1").sh("systemctl show --value --property=StatusText coffer-node"))
+                    .startsWith("ready");
             assertThat(status().path("healthyDisks").asInt()).isEqualTo(5);
         });
         awaitBackup();

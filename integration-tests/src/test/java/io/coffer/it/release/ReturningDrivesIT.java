@@ -49,7 +49,8 @@ class ReturningDrivesIT {
         try (HostNetwork _ = network;
                 RackHost _ = rack) {
             if (host != null) {
-                System.out.println(host.sh("journalctl --lines=150 --unit='coffer*'; grep /dev/loop /proc/mounts || true"));
+                System.out.println(
+                        host.sh("journalctl --lines=150 --unit='coffer*'; grep /dev/loop /proc/mounts || true"));
             }
         }
     }
@@ -108,7 +109,8 @@ class ReturningDrivesIT {
         kill("A", "/srv/disk-1");
         assertThat(upgradeAfterAFailedStart()).contains("does not boot without the drive of /srv/disk-2");
         awaitWritable("/srv/disk-2");
-        assertThat(host.sh("systemctl show --value --property=ProtectSystem coffer-server")).isEqualTo("strict\n");
+        assertThat(host.sh("systemctl show --value --property=ProtectSystem coffer-server"))
+                .isEqualTo("strict\n");
 
         dropIn("disks", "[Unit]\nAfter=data3.mount\n[Service]\nReadWritePaths=-/data3\n");
         kill("C", "/data3");
@@ -152,7 +154,8 @@ class ReturningDrivesIT {
         awaitLog("/disks/1 has failed, and is mounted again when no process uses it");
         host.sh("systemctl stop visitor");
         awaitWritable("/disks/1");
-        assertThat(host.sh("awk '/^.dev.loop/ { print $2, substr($4, 1, 2) }' /proc/mounts").lines())
+        assertThat(host.sh("awk '/^.dev.loop/ { print $2, substr($4, 1, 2) }' /proc/mounts")
+                        .lines())
                 .containsExactlyInAnyOrder("/disks/1 rw", "/disks/3 ro");
 
         // systemd itself unmounts a drive that vanishes, so a drive that is attached anew is no longer left alone.

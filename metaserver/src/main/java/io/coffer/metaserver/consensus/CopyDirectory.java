@@ -1,13 +1,13 @@
 package io.coffer.metaserver.consensus;
 
-import java.util.Optional;
-import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.concurrent.Threads;
+import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.FileSystem;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;

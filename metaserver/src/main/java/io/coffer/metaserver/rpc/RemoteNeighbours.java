@@ -22,9 +22,11 @@ public final class RemoteNeighbours implements ReachWatch.Caller {
 
     @Override
     public CompletableFuture<Optional<Neighbours.Report>> exchange(NodeId neighbour, Neighbours.Report report) {
-        return remote.<ReachReport>callOnce(neighbour, (channel, answer) -> GroupsGrpc.newStub(channel)
-                        .withDeadlineAfter(RpcLimits.PEER_CALL.toMillis(), TimeUnit.MILLISECONDS)
-                        .reach(encode(report), answer))
+        return remote.<ReachReport>callOnce(
+                        neighbour,
+                        (channel, answer) -> GroupsGrpc.newStub(channel)
+                                .withDeadlineAfter(RpcLimits.PEER_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                                .reach(encode(report), answer))
                 .thenApply(answer -> answer.map(RemoteNeighbours::decode));
     }
 

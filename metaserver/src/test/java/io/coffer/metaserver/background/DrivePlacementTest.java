@@ -48,7 +48,9 @@ final class DrivePlacementTest {
         topology.settle(kind);
         assertThat(mostOnOneDrive(topology)).isOne();
         assertThat(topology.map().volumesOn(Topology.disk(10)).isEmpty()).isEqualTo(hasSpare);
-        assertThat(new FailureDomains(topology.map()).lacks(VolumeKind.parse(kind)).isEmpty())
+        assertThat(new FailureDomains(topology.map())
+                        .lacks(VolumeKind.parse(kind))
+                        .isEmpty())
                 .isEqualTo(hasSpare);
     }
 

@@ -86,7 +86,10 @@ record BlockDevice(
                         .filter(mountPoint -> !mountPoint.isEmpty())
                         .distinct()
                         .toList(),
-                node.path("children").valueStream().map(child -> of(child, disk)).toList());
+                node.path("children")
+                        .valueStream()
+                        .map(child -> of(child, disk))
+                        .toList());
     }
 
     private static String text(JsonNode value) {
@@ -109,7 +112,8 @@ record BlockDevice(
     /** The devices that lead to the same blocks as this one, including itself. There are several if no multipath device combines them. */
     List<BlockDevice> pathsAmong(List<BlockDevice> devices) {
         return devices.stream()
-                .filter(other -> other.path.equals(path) || (!wwn.isEmpty() && other.wwn.equals(wwn) && other.serial.equals(serial)))
+                .filter(other -> other.path.equals(path)
+                        || (!wwn.isEmpty() && other.wwn.equals(wwn) && other.serial.equals(serial)))
                 .distinct()
                 .toList();
     }

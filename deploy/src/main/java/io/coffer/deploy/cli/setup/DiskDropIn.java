@@ -24,7 +24,9 @@ record DiskDropIn(Machine machine, String unit) {
         for (Path disk : disks) {
             Path top = disk;
             // The disk may be a directory below its mount point.
-            for (Path at = disk; at != null && at.getNameCount() > 0 && !at.equals(machine.root()); at = at.getParent()) {
+            for (Path at = disk;
+                    at != null && at.getNameCount() > 0 && !at.equals(machine.root());
+                    at = at.getParent()) {
                 text = withLine(text, "[Unit]\n", after(at));
                 top = at;
             }
@@ -43,7 +45,8 @@ record DiskDropIn(Machine machine, String unit) {
     }
 
     private static String after(Path directory) {
-        return "After=" + directory.toString().substring(1).replace("-", "\\x2d").replace('/', '-') + ".mount\n";
+        return "After="
+                + directory.toString().substring(1).replace("-", "\\x2d").replace('/', '-') + ".mount\n";
     }
 
     private static String readWrite(Path directory) {
@@ -57,7 +60,8 @@ record DiskDropIn(Machine machine, String unit) {
     private String writable(Path top) throws IOException {
         boolean mayFail = !top.equals(machine.path("/usr"))
                 && !top.equals(machine.path("/var"))
-                && lineOf(top, machine.read(FSTAB) + "\n" + machine.read("/proc/self/mounts")).find();
+                && lineOf(top, machine.read(FSTAB) + "\n" + machine.read("/proc/self/mounts"))
+                        .find();
         return mayFail ? "ProtectSystem=full\n" : readWrite(top);
     }
 
@@ -73,7 +77,8 @@ record DiskDropIn(Machine machine, String unit) {
 
     /** Matches the line of a mount point up to its options, which are the group. */
     private static Matcher lineOf(Path mountPoint, String table) {
-        return Pattern.compile("(?m)^\\h*[^#\\s]\\S*\\h+" + Pattern.quote(mountPoint.toString()) + "/?\\h+\\S+\\h+(\\S+)")
+        return Pattern.compile(
+                        "(?m)^\\h*[^#\\s]\\S*\\h+" + Pattern.quote(mountPoint.toString()) + "/?\\h+\\S+\\h+(\\S+)")
                 .matcher(table);
     }
 

@@ -59,7 +59,8 @@ final class DiskFormatter {
     static Optional<String> separatePaths(BlockDevice device, List<BlockDevice> devices) {
         return Optional.of(device.pathsAmong(devices))
                 .filter(paths -> paths.size() > 1)
-                .map(paths -> names(paths) + " are paths to one drive: let multipathd combine them, or disconnect all but one");
+                .map(paths -> names(paths)
+                        + " are paths to one drive: let multipathd combine them, or disconnect all but one");
     }
 
     private static String names(List<BlockDevice> devices) {

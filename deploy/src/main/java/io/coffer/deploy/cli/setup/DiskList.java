@@ -44,8 +44,8 @@ record DiskList(String key, String text) {
         String rest = text.substring(item.end);
         String withoutComma = rest.replaceFirst("^((?:\\s|#.*+)*+), ?", "$1");
         int previous = tokens.get(index - 1).end;
-        boolean takesCommaBefore =
-                withoutComma.equals(rest) && !text.substring(previous, item.start).contains("#");
+        boolean takesCommaBefore = withoutComma.equals(rest)
+                && !text.substring(previous, item.start).contains("#");
         return replace(takesCommaBefore ? previous : item.start, text.length(), withoutComma);
     }
 
@@ -55,7 +55,11 @@ record DiskList(String key, String text) {
         try (JsonParser parser = YAMLFactory.builder().build().createParser(ObjectReadContext.empty(), text)) {
             while (parser.nextToken() != null) {
                 if (parser.streamReadContext().inArray()
-                        && parser.streamReadContext().getParent().pathAsPointer().toString().equals("/" + key)) {
+                        && parser.streamReadContext()
+                                .getParent()
+                                .pathAsPointer()
+                                .toString()
+                                .equals("/" + key)) {
                     tokens.add(new Token(
                             parser.getString(), index(parser.currentTokenLocation()), index(parser.currentLocation())));
                 }

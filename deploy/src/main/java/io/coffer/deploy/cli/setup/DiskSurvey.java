@@ -204,19 +204,21 @@ final class DiskSurvey {
     /** Linux mounts ext4 through two paths at once, and each mount then overwrites the other. */
     private void requireOnePathMounted(BlockDevice device) throws SetupException {
         List<BlockDevice> mounted = devices.stream()
-                .filter(other -> other.equals(device)
-                        || !device.allMountPoints().containsAll(other.allMountPoints()))
+                .filter(other ->
+                        other.equals(device) || !device.allMountPoints().containsAll(other.allMountPoints()))
                 .toList();
         Optional<String> paths = DiskFormatter.separatePaths(device, mounted);
         if (paths.isPresent()) {
-            throw new SetupException("the disk " + device.serial() + " is mounted twice, so unmount it. " + paths.get());
+            throw new SetupException(
+                    "the disk " + device.serial() + " is mounted twice, so unmount it. " + paths.get());
         }
     }
 
     /** A warning for each drive of which several parts are taken. */
     static List<String> sharedDrives(List<Verdict> verdicts) {
         return verdicts.stream()
-                .filter(verdict -> verdict.action != Action.LEAVE && !verdict.drive().isEmpty())
+                .filter(verdict ->
+                        verdict.action != Action.LEAVE && !verdict.drive().isEmpty())
                 .collect(Collectors.groupingBy(Verdict::drive, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
@@ -224,7 +226,8 @@ final class DiskSurvey {
                 .map(parts -> "%s are parts of the drive %s, so they fail together"
                         .formatted(
                                 parts.stream()
-                                        .map(part -> part.directory.orElseThrow().toString())
+                                        .map(part ->
+                                                part.directory.orElseThrow().toString())
                                         .collect(Collectors.joining(", ")),
                                 parts.getFirst().device.orElseThrow().serial()))
                 .toList();

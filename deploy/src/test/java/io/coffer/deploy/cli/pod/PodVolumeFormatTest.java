@@ -68,7 +68,8 @@ final class PodVolumeFormatTest {
     void aHangingVolumeIsNotWaitedFor() throws IOException {
         CompletableFuture<Boolean> end = new CompletableFuture<>();
         try {
-            assertThat(logBeside(new Fault.Before(end::join), Duration.ofMillis(100)).getFirst())
+            assertThat(logBeside(new Fault.Before(end::join), Duration.ofMillis(100))
+                            .getFirst())
                     .contains("/disks/bad", "doesn't answer");
             Awaitility.await().until(() -> Files.exists(volume.resolve("disks/good/disk/class")));
         } finally {

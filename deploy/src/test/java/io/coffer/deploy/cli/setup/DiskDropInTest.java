@@ -58,7 +58,8 @@ final class DiskDropInTest {
 
     private DiskDropIn dropIn() {
         Programs none = _ -> new Programs.Result(1, "", "");
-        return new DiskDropIn(new Machine(root, none, List::of, WallClock.SYSTEM, Map.of(), Optional.empty()), NodeService.UNIT);
+        return new DiskDropIn(
+                new Machine(root, none, List::of, WallClock.SYSTEM, Map.of(), Optional.empty()), NodeService.UNIT);
     }
 
     private String text() throws IOException {

@@ -533,7 +533,9 @@ final class SetupCommandTest {
     }
 
     private void mount(ObjectNode device, int number) throws IOException {
-        device.put("mountpoint", Files.createDirectories(host.root.resolve("disks/" + number)).toString());
+        device.put(
+                "mountpoint",
+                Files.createDirectories(host.root.resolve("disks/" + number)).toString());
     }
 
     @Test

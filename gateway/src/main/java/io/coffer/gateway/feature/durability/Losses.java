@@ -111,8 +111,7 @@ public record Losses(
                 }
             }
         }
-        int surplus = spread.room(disks)
-                - kind.scheme().width();
+        int surplus = spread.room(disks) - kind.scheme().width();
         int borne = 0;
         while (borne < atMost && placesLost[borne + 1] <= surplus) {
             borne++;

@@ -31,7 +31,8 @@ final class SharedDriveAlarms {
         List<DiskId> disks = parts.stream().map(DiskStatus::disk).toList();
         return disks.stream()
                 .flatMap(disk -> map.volumesOn(disk).stream())
-                .anyMatch(volume -> volume.disks().stream().filter(disks::contains).count() > 1);
+                .anyMatch(volume ->
+                        volume.disks().stream().filter(disks::contains).count() > 1);
     }
 
     private static Alarm alarm(ClusterMap map, Node node, List<DiskStatus> parts) {
@@ -42,7 +43,8 @@ final class SharedDriveAlarms {
         return AlarmKind.DISKS_SHARE_DRIVE
                 .of(
                         "drive " + parts.getFirst().drive() + " on " + Wording.of(node),
-                        "The disks " + paths + " are parts of one drive, whose failure takes several chunks of an object.",
+                        "The disks " + paths
+                                + " are parts of one drive, whose failure takes several chunks of an object.",
                         isRecorded
                                 ? "Add drives until each member of a volume can have its own."
                                 : "Placement and the tolerated failures count them as separate drives. Drain all but one of them.")

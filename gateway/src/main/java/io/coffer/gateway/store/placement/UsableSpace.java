@@ -68,8 +68,7 @@ public record UsableSpace(long total, long free) {
         Spread spread = domains.spread(kind);
         List<Disk> disks = domains.within(kind.filter()).serving();
         int members = Math.min(
-                kind.scheme().width(),
-                spread.room(disks.stream().map(Disk::id).toList()));
+                kind.scheme().width(), spread.room(disks.stream().map(Disk::id).toList()));
         if (members < kind.scheme().writeQuorum()) {
             return NONE;
         }
@@ -77,7 +76,8 @@ public record UsableSpace(long total, long free) {
                 .map(group -> split(domains, FailureDomain.DISK, group))
                 .toList();
         long total = slotBytes(groups, spread, members, Disk::totalBytes);
-        long free = slotBytes(groups, spread, members, disk -> disk.state() == Disk.State.HEALTHY ? disk.freeBytes() : 0);
+        long free =
+                slotBytes(groups, spread, members, disk -> disk.state() == Disk.State.HEALTHY ? disk.freeBytes() : 0);
         // As many members as a read needs hold exactly the bytes of the objects.
         return new UsableSpace(
                 total * kind.scheme().readQuorum(), free * kind.scheme().readQuorum());

@@ -196,7 +196,8 @@ public final class NodeRules {
 
     /** A disk that was first registered without a drive stays so, because an upgrade must not move data. */
     private static String driveOf(Disk reported, @Nullable Disk existing) {
-        return existing != null && (existing.drive().isEmpty() || reported.drive().isEmpty())
+        return existing != null
+                        && (existing.drive().isEmpty() || reported.drive().isEmpty())
                 ? existing.drive()
                 : reported.drive();
     }
