@@ -82,10 +82,12 @@ class FirstYearPageIT {
             try {
                 setUp();
                 beginBackups();
+                makeBackupTarget();
                 reseatDrive();
                 resetDrives();
                 replaceDisk();
                 replaceHost();
+                assertThat(useBackupTarget()).contains("2 snapshots");
                 addHost();
                 upgrade();
                 checkBackups();
@@ -132,6 +134,18 @@ class FirstYearPageIT {
         office.sh("cat > backups <<'END'\n" + resticVariables + BACKUPS.formatted(commands.getLast())
                 + "END\ntouch runs; systemd-run --working-directory=/root --setenv=HOME=/root bash backups");
         awaitBackup();
+    }
+
+    /** The lines must work on another machine, and again when the host that has printed them is gone. */
+    private void makeBackupTarget() throws Exception {
+        String lines = host("store-1").sh("coffer admin backup-target laptop --for restic 2> /dev/null");
+        assertThat(lines).contains("https://s3.example.com:9000/laptop");
+        office.sh("cat > laptop.env <<'END'\n" + lines + "\nEND");
+        useBackupTarget();
+    }
+
+    private String useBackupTarget() throws Exception {
+        return office.sh("export RESTIC_PASSWORD=secret; . ./laptop.env; restic backup /srv/0; restic snapshots");
     }
 
     private void reseatDrive() throws Exception {
