@@ -209,7 +209,7 @@ final class ClusterMember implements Closeable, Measured {
                 hosts,
                 Thread::startVirtualThread,
                 parts.ticker());
-        opened.push(parts.scheduler().start(reach.job())::close);
+        opened.push(parts.scheduler().start(reach.job()));
     }
 
     /**
