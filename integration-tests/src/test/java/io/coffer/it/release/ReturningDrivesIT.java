@@ -145,6 +145,9 @@ class ReturningDrivesIT {
                 """);
         awaitLog("/srv/open/disk is not mounted again");
         await("test -s /run/coffer-mounts/+disks+2.sound");
+        // The link leads to another device, as after a copy of the drive or the arrival of a second path.
+        host.sh("ln -sf %s /dev/disk/by-uuid/$(blkid -p -o value -s UUID %s)"
+                .formatted(rack.device("E"), rack.device("B")));
         host.sh("umount /disks/2; systemctl restart coffer-mounts");
         awaitLog("/disks/2 was unmounted while it worked");
 
