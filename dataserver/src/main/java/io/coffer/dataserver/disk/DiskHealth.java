@@ -147,7 +147,7 @@ public final class DiskHealth {
         State before = state.getAndUpdate(old -> old.condition.compareTo(condition) < 0 ? after : old);
         if (before.condition.compareTo(condition) < 0) {
             if (condition.compareTo(Condition.WRITES_FAILED) >= 0) {
-                LOG.error("disk {} is given up: {}", path, reason);
+                LOG.error("disk {} has failed: {}", path, reason);
             } else {
                 LOG.warn("disk {} takes no more writes: {}", path, reason);
             }

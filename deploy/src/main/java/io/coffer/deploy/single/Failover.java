@@ -48,7 +48,10 @@ record Failover(String failed, Set<String> complete, List<AbsentDirectory> hung)
                     throw e;
                 }
                 String waiting = "the store waits for the drives of " + String.join(", ", absent);
-                LOG.error("{}: {}", waiting, e.getMessage());
+                LOG.error(
+                        "{}: {}. Mount them again, and do not restart the server, which might then use outdated metadata",
+                        waiting,
+                        e.getMessage());
                 ServiceStatus.PROCESS.paused(waiting);
                 awaitDrives(calls, absent);
             }

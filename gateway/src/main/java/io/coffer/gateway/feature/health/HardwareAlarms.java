@@ -71,7 +71,7 @@ final class HardwareAlarms {
                     AlarmKind.DISK_READ_ONLY,
                     disk,
                     "The disk accepts no writes" + because,
-                    "Check its file system, and mount it for writing.");
+                    "Unmount it with 'umount --lazy', check its file system, and mount it for writing.");
         } else if (absent) {
             add(
                     AlarmKind.DISK_MISSING,
