@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
@@ -27,6 +28,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -259,6 +261,9 @@ public final class RealFileSystem implements FileSystem {
                 for (Path entry : entries) {
                     names.add(entry.getFileName().toString());
                 }
+            } catch (DirectoryIteratorException e) {
+                // An ext4 without its drive opens a directory, and fails only when it is read.
+                throw Objects.requireNonNull(e.getCause());
             }
             names.sort(null);
             return names;
