@@ -204,11 +204,12 @@ class FirstYearPageIT {
     private void replaceHost() throws Exception {
         Instant began = Instant.now();
         note("store-1 is destroyed, and the shared address is on " + holders());
+        // A destroyed host is silent, whereas the kernel of a container would go on to refuse connections.
+        network.cut(1);
         rack.remove("store-1").close();
         // The kernel of a real host takes its addresses with it.
         Release.run(
                 temp, Map.of(), "ip", "-n", network.namespace(1), "address", "flush", "to", network.address(SHARED));
-        network.cut(1);
         awaitAlarm("host_down store-1", began);
         network.heal(1);
         deliver(1, "N");
