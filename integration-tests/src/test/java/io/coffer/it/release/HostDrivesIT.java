@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Drives of a host with systemd and the package die, hang, stay away and return. */
 @OwnStore
 @Tag(Suite.RELEASE)
-class ReturningDrivesIT {
+class HostDrivesIT {
     private static final String S3 = """
             s3() {
               curl -sS --fail-with-body --max-time 60 --aws-sigv4 aws:amz:us-east-1:s3 --user coffer-root:change-me-please \\
