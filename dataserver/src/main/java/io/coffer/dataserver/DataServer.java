@@ -377,6 +377,19 @@ public final class DataServer implements AutoCloseable, Measured {
         return disks.stream().anyMatch(disk -> disk.path().equals(path) && returns.keepsOut(disk.id()));
     }
 
+    public DiskReturns returns() {
+        return returns;
+    }
+
+    /** Keeps out the disks that an earlier server of this process has kept out, and goes on counting the failures of the others. */
+    public void continueFrom(DiskReturns earlier) {
+        returns.addAll(earlier);
+        disks.stream().filter(disk -> returns.keepsOut(disk.id())).forEach(disk -> {
+            disk.health().unwritable("see its failures in the log");
+            disk.health().keepOut();
+        });
+    }
+
     /** Whether a path may still get its disk. */
     boolean awaitsDisks() {
         return !unopened.awaited().isEmpty();
@@ -452,7 +465,7 @@ public final class DataServer implements AutoCloseable, Measured {
     /** Serves a disk that was missing, in the place of the closed one with its id or its path. */
     synchronized void join(ChunkDisk disk, Map<VolumeId, Long> epochs) {
         store.add(disk, epochs);
-        for (ChunkDisk closed : disks) {
+        for (ChunkDisk closed : List.copyOf(disks)) {
             if (closed.id().equals(disk.id())) {
                 disks.remove(closed);
             } else if (closed.path().equals(disk.path())) {

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Counts how often each disk was taken back after a failure, and keeps out those that fail again and again. Thread-safe. */
-final class DiskReturns {
+public final class DiskReturns {
     /** Each return makes the disk's volumes compare their members, and puts new data on a doubtful drive. */
     static final int MAX_RETURNS = 3;
 
@@ -50,6 +50,11 @@ final class DiskReturns {
                     failures.size());
         }
         return !keepsOut(disk);
+    }
+
+    /** Takes over the failures that a closed server has counted. */
+    synchronized void addAll(DiskReturns earlier) {
+        earlier.failedNanos.forEach((disk, failures) -> failedNanos.put(disk, new ArrayList<>(failures)));
     }
 
     synchronized boolean keepsOut(DiskId disk) {

@@ -56,7 +56,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -253,7 +252,7 @@ public final class MetaServer implements Closeable, Measured {
     public void keepCopyIn(FileSystem directory) throws IOException {
         // It may have been the one in use while a backup was made.
         LocalImages.clear(directory);
-        requireCopies().keepIn(directory, own -> {
+        copySet().keepIn(directory, own -> {
             config.identity().repair(own);
             config.identity().claim(own);
         });
@@ -263,20 +262,16 @@ public final class MetaServer implements Closeable, Measured {
 
     /** Gives up the copies that aren't where they were, so that {@link #copies} tells it. */
     public void dropMissingCopies() {
-        requireCopies().dropMissing();
+        copySet().dropMissing();
     }
 
     /** The directories with metadata, the one in use first. */
     public List<CopySet.Status> copies() {
-        return requireCopies().status();
+        return copySet().status();
     }
 
-    /** See {@link CopySet#complete}. */
-    public Set<String> completeCopies() {
-        return requireCopies().complete();
-    }
-
-    private CopySet requireCopies() {
+    /** The directories of a server without peers. */
+    public CopySet copySet() {
         return Optional.ofNullable(copies).orElseThrow(() -> new IllegalStateException("this server keeps no copies"));
     }
 

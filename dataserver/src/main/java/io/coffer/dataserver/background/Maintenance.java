@@ -95,7 +95,7 @@ public final class Maintenance implements AutoCloseable {
 
     /** Forgets the released disks that are closed, and on which no call is left. */
     private void forgetClosed() {
-        for (Upkeep upkeep : running) {
+        for (Upkeep upkeep : List.copyOf(running)) {
             Upkeep closer = released.get(upkeep.disk());
             if (closer != null
                     && !closer.thread().isAlive()

@@ -162,6 +162,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                     config.storage().scrubPeriod(),
                     config.storage().indexDirectory());
             this.data = data;
+            failover.map(Failover::returns).ifPresent(data::continueFrom);
             ChunkStores stores = node -> node.equals(identity.node()) ? Optional.of(data.chunks()) : Optional.empty();
             int classed = classedDirectories(group.map(), disks);
             int usable = usableDirectories(group.map(), classed);
@@ -324,8 +325,9 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         ServerConfig same = config.withDirectories(paths)
                 .withS3(new HostPort(config.s3().address().host(), s3().getPort()))
                 .withAdmin(new HostPort(config.admin().address().host(), admin().getPort()));
-        Optional<Failover> failover = Optional.of(new Failover(metadataDirectory, metadata.completeCopies(), hung));
-        return Failover.startWhenPossible(paths, () -> start(same, environment, AcceptedLosses.NONE, failover));
+        Failover failover = new Failover(metadataDirectory, metadata.copySet().complete(), data.returns(), hung);
+        return failover.startWhenPossible(
+                paths, () -> start(same, environment, AcceptedLosses.NONE, Optional.of(failover)));
     }
 
     /**

@@ -1,8 +1,12 @@
 package io.coffer.deploy.single;
 
+import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.IsolatedCalls;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.dataserver.DiskReturns;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.ServiceStatus;
+import io.coffer.metaserver.consensus.CompleteCopies;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,11 +21,10 @@ import org.slf4j.LoggerFactory;
  * The knowledge that a closed store hands to the one that starts in its place, in the same process.
  *
  * @param failed the directory whose metadata were in use
- * @param complete the paths of the metadata that have every acknowledged change. A copy whose drive was the first to go does not know that it is
- *     old, and may be the first to return
+ * @param returns the failures of the disks so far
  * @param hung the directories that the closed store ran without
  */
-record Failover(String failed, Set<String> complete, List<AbsentDirectory> hung) {
+record Failover(String failed, CompleteCopies complete, DiskReturns returns, List<AbsentDirectory> hung) {
     private static final Logger LOG = LoggerFactory.getLogger(Failover.class);
 
     private static final Duration POLL = Duration.ofSeconds(2);
@@ -35,7 +38,7 @@ record Failover(String failed, Set<String> complete, List<AbsentDirectory> hung)
     }
 
     /** Repeats a start for as long as it fails while drives are away. */
-    static CofferServer startWhenPossible(List<String> paths, Start start) throws StartException, InterruptedException {
+    CofferServer startWhenPossible(List<String> paths, Start start) throws StartException, InterruptedException {
         Map<String, IsolatedCalls> calls = new HashMap<>();
         paths.forEach(path -> calls.put(path, new IsolatedCalls("absent-directory", POLL)));
         while (true) {
@@ -48,17 +51,14 @@ record Failover(String failed, Set<String> complete, List<AbsentDirectory> hung)
                     throw e;
                 }
                 String waiting = "the store waits for the drives of " + String.join(", ", absent);
-                LOG.error(
-                        "{}: {}. Mount them again, and do not restart the server, which might then use outdated metadata",
-                        waiting,
-                        e.getMessage());
+                LOG.error("{}: {}. Mount them again, and it continues by itself", waiting, e.getMessage());
                 ServiceStatus.PROCESS.paused(waiting);
                 awaitDrives(calls, absent);
             }
         }
     }
 
-    private static void awaitDrives(Map<String, IsolatedCalls> calls, Set<String> first) throws InterruptedException {
+    private void awaitDrives(Map<String, IsolatedCalls> calls, Set<String> first) throws InterruptedException {
         Set<String> absent = first;
         int quiet = 0;
         while (!absent.isEmpty() && quiet < QUIET_POLLS) {
@@ -69,11 +69,11 @@ record Failover(String failed, Set<String> complete, List<AbsentDirectory> hung)
         }
     }
 
-    private static Set<String> absent(Map<String, IsolatedCalls> calls) {
+    private Set<String> absent(Map<String, IsolatedCalls> calls) {
         Set<String> absent = new TreeSet<>();
         calls.forEach((path, own) -> {
             try {
-                if (!own.call(() -> StoreDirectory.isPresent(path))) {
+                if (!own.call(() -> inspect(path))) {
                     absent.add(path);
                 }
             } catch (IOException e) {
@@ -81,6 +81,15 @@ record Failover(String failed, Set<String> complete, List<AbsentDirectory> hung)
             }
         });
         return absent;
+    }
+
+    /** Returns whether a directory is there. An old copy is told so at once, because an operator may restart the waiting server. */
+    private boolean inspect(String path) throws IOException {
+        boolean present = StoreDirectory.isPresent(path);
+        if (present) {
+            complete.markIfOld(RealFileSystem.at(DirectoryNames.canonical(path)).subdirectory(StoreDirectory.META));
+        }
+        return present;
     }
 
     /** Chooses the metadata among the directories that are there. Empty mount points must not become a new store. */
@@ -92,7 +101,7 @@ record Failover(String failed, Set<String> complete, List<AbsentDirectory> hung)
     }
 
     void requireComplete(StoreDirectory directory) throws IOException {
-        if (!complete.contains(directory.pathOf(StoreDirectory.META))) {
+        if (!complete.includes(directory.existing(StoreDirectory.META))) {
             throw new IOException("they lack changes that were acknowledged while their drive was away");
         }
     }

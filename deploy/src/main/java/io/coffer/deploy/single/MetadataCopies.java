@@ -123,9 +123,13 @@ final class MetadataCopies implements AutoCloseable {
 
     private void keepIn(StoreDirectory directory) throws IOException {
         try {
+            String disk = directory.pathOf(StoreDirectory.DISK);
+            if (data.hasLost(disk)) {
+                meta.copySet().release(directory.pathOf(StoreDirectory.META));
+            }
             if (!directory.clusterOfChunks().equals(Optional.of(cluster))) {
                 directories.noteAbsent(directory);
-            } else if (!data.keepsOut(directory.pathOf(StoreDirectory.DISK))) {
+            } else if (!data.keepsOut(disk) && !data.hasLost(disk)) {
                 directories.requireReplaceable(directory);
                 keys.copyTo(directory);
                 // A call that has hung until after the stop must not lock the directory again.

@@ -26,7 +26,8 @@ class DeadExt4IT {
                     "blockdev --flushbufs $0; truncate --size=0 \"$(losetup -nO BACK-FILE $0)\"; losetup --set-capacity $0",
                     Files.getFileStore(files.root()).name()));
 
-            assertThatIOException().isThrownBy(() -> RealFileSystem.at(files.root()).list(""));
+            assertThatIOException()
+                    .isThrownBy(() -> RealFileSystem.at(files.root()).list(""));
         }
     }
 }

@@ -127,7 +127,12 @@ class ReturningDriveIT {
         pull(drives.getFirst());
 
         drives.getLast().mount();
-        eventually(() -> assertThat(store.output()).contains("lack changes that were acknowledged"));
+        eventually(() -> assertThat(store.output()).contains("are an old copy"));
+        try (StoreProcess restarted =
+                StoreProcess.launch(drives.stream().map(LoopFileSystem::root).toList(), Map.of())) {
+            assertThat(restarted.awaitEnd(Duration.ofMinutes(2))).isOne();
+            assertThat(restarted.output()).contains("are an old copy");
+        }
         drives.get(1).mount();
         drives.getFirst().mount();
         awaitWhole();
@@ -144,9 +149,12 @@ class ReturningDriveIT {
         eventually(() -> assertThat(store.output()).contains("its disk keeps failing"));
         eventually(() -> assertThat(alarms()).contains("DISK_FAILED", "it keeps failing, and stays out"));
         assertThat(metric("coffer_disk_healthy")).isEqualTo(2);
-        drives.getLast().unmount();
         write(5);
-        readAll();
+
+        pull(drives.getFirst());
+        eventually(() -> assertThat(store.output()).contains("the store goes on"));
+        eventually(() -> assertThat(alarms()).as("after a failover").contains("it keeps failing, and stays out"));
+        eventually(this::readAll);
     }
 
     private void pull(LoopFileSystem drive) throws IOException {

@@ -11,12 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,7 +44,7 @@ public final class CopySet implements Closeable {
     /** Whether the groups are open, and the other directories know who is a member now. */
     private boolean begun;
 
-    private Set<String> completeWhenAbandoned = Set.of();
+    private @Nullable CompleteCopies completeWhenAbandoned;
 
     private volatile boolean abandoned;
 
@@ -326,6 +324,17 @@ public final class CopySet implements Closeable {
         }
     }
 
+    /** Closes a copy on a lost disk, unless it still works. A dead ext4 answers from its cache, so the copy seems to be there. */
+    public void release(String path) throws IOException {
+        CopyDirectory known = known(path);
+        synchronized (this) {
+            if (known == null || known.member) {
+                return;
+            }
+        }
+        retire(known);
+    }
+
     /** Closes all files of a copy, so that its drive can be mounted again. Returns false if the live directory cannot note the loss. */
     private boolean retire(CopyDirectory gone) throws IOException {
         synchronized (this) {
@@ -545,14 +554,9 @@ public final class CopySet implements Closeable {
         return true;
     }
 
-    /** The paths of the directories that have every acknowledged entry, also after the set was closed or abandoned. */
-    public synchronized Set<String> complete() {
-        return abandoned
-                ? completeWhenAbandoned
-                : status().stream()
-                        .filter(one -> one.role() != Role.BEHIND)
-                        .map(Status::path)
-                        .collect(Collectors.toSet());
+    /** The directories that have every acknowledged entry, also after the set was closed or abandoned. */
+    public synchronized CompleteCopies complete() {
+        return completeWhenAbandoned != null ? completeWhenAbandoned : new CompleteCopies(status(), record(live));
     }
 
     boolean isAbandoned() {

@@ -64,7 +64,7 @@ record DiskList(String key, String text) {
                             parser.getString(), index(parser.currentTokenLocation()), index(parser.currentLocation())));
                 }
             }
-            return tokens;
+            return List.copyOf(tokens);
         } catch (JacksonException e) {
             return List.of();
         }
