@@ -257,6 +257,7 @@ final class ArchitectureTest {
                         "StoreClient",
                         "ApiServer",
                         "VaultClient",
+                        "DiskList", // It reads the configuration of its host.
                         "ClusterLayout", // It and the next ones read their own stored data.
                         "Allowance",
                         "Author",

@@ -26,7 +26,7 @@ final class PhrasebookTest {
 
     /** Values, commands and punctuation separate the parts of a literal. */
     private static final Pattern GAP =
-            Pattern.compile("'(coffer|admin|journalctl) [^']*'?|%(\\d\\$)?[sd%]s?|[.:;,](?=[ %]|$)|[()]|^'|\\d");
+            Pattern.compile("'(coffer|admin|journalctl|umount) [^']*'?|%(\\d\\$)?[sd%]s?|[.:;,](?=[ %]|$)|[()]|^'|\\d");
 
     /** The summary, parts of commands, and states of drives that raise no alarm. */
     private static final Set<String> IN_NO_ALARM = Set.of(
