@@ -105,8 +105,7 @@ final class Rehearsal {
                 0,
                 gateways.getFirst(),
                 admins.getFirst(),
-                "initialize: true\nfounding.protection: ec-2+2\nfounding.bucket-groups: 1\n"
-                        + metaserver(metaserver, admin));
+                "initialize: true\nfounding.protection: ec-2+2\n" + metaserver(metaserver, admin));
         awaitReady(admin);
         try (AdminClient client =
                 new AdminClient(URI.create(url(admin)), ACCESS_KEY, SECRET_KEY, Trust.SYSTEM, InstantSource.system())) {
@@ -157,8 +156,10 @@ final class Rehearsal {
         }
     }
 
+    /** Any metaserver may come to lead, and would add groups up to its own setting. */
     private String metaserver(int rpc, int admin) throws IOException {
-        return address("rpc.address", rpc) + address("raft.address", freePort()) + address("metaserver.admin", admin);
+        return "founding.bucket-groups: 1\n" + address("rpc.address", rpc) + address("raft.address", freePort())
+                + address("metaserver.admin", admin);
     }
 
     private static String address(String key, int port) {

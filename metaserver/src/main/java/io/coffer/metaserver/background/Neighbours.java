@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * cannot call. A dead server complains about nobody, which tells it from one behind a broken link. Thread-safe.
  */
 public final class Neighbours {
-    /** Calls must fail for so long before they cause a complaint. It is longer than the time between two calls. */
-    private static final Duration COMPLAIN_AFTER = Duration.ofSeconds(3);
+    /** Calls must fail for so long before they cause a complaint. One call that times out is too little, because overload does that too. */
+    private static final Duration COMPLAIN_AFTER = Duration.ofSeconds(6);
 
     private static final Duration REPORT_LIFE = Duration.ofSeconds(5);
 

@@ -63,14 +63,14 @@ final class ReachWatchTest {
 
     @Test
     void aLeaderBehindAFirewallGivesWay() throws Exception {
-        pass(6, "1>0", "2>0");
+        pass(9, "1>0", "2>0");
         assertThat(leaders).containsExactly(0, 1);
     }
 
     @Test
     void theThirdServerLeadsWhileTheLinkBetweenTwoIsBroken() throws Exception {
         pass(3);
-        pass(7, "0>1", "1>0");
+        pass(10, "0>1", "1>0");
         assertThat(leaders).containsExactly(0, 2);
         assertThat(hosts).map(host -> host.status().shunned()).containsExactly(true, true, false);
     }
@@ -92,7 +92,7 @@ final class ReachWatchTest {
 
     @Test
     void aShortFaultOrAServerThatIsCutOffAndReturnsMovesNothing() throws Exception {
-        pass(2, "1>0", "2>0");
+        pass(5, "1>0", "2>0");
         pass(30, "0>1", "1>0", "1>2", "2>1");
         pass(3, "0>1", "1>0");
         pass(10);
