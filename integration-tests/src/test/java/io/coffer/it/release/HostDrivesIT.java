@@ -161,7 +161,7 @@ class HostDrivesIT {
                         .lines())
                 .containsExactlyInAnyOrder("/disks/1 rw", "/disks/3 ro");
 
-        // systemd itself unmounts a drive that vanishes, so a drive that is attached anew is no longer left alone.
+        // systemd itself unmounts a drive that vanishes, so a drive that is attached again is no longer left alone.
         rack.pull("B");
         rack.plug("B");
         awaitWritable("/disks/2");
