@@ -12,6 +12,7 @@ import io.coffer.deploy.cli.cluster.ClusterCommand;
 import io.coffer.deploy.cli.pod.PodCommand;
 import io.coffer.deploy.cli.setup.DiskCommand;
 import io.coffer.deploy.cli.setup.JoinCommand;
+import io.coffer.deploy.cli.setup.RecoverCommand;
 import io.coffer.deploy.cli.setup.RestartCommand;
 import io.coffer.deploy.cli.setup.SetupCommand;
 import io.coffer.deploy.cli.setup.ShareCommand;
@@ -43,6 +44,7 @@ public final class Coffer implements Callable<Integer> {
     private static final List<Class<?>> SUBCOMMANDS = List.of(
             SetupCommand.class,
             JoinCommand.class,
+            RecoverCommand.class,
             DiskCommand.class,
             RestartCommand.class,
             ServerCommand.class,

@@ -1,5 +1,6 @@
 package io.coffer.gateway;
 
+import io.coffer.common.backup.disk.DiskBackups;
 import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Job;
@@ -90,6 +91,7 @@ final class FeatureLayer implements Measured {
     final DeliveryAccess deliveryAccess;
     final Verifier verifier;
     final BackupJobs backups;
+    final DiskBackups diskBackups;
     final History history;
     final TrafficRecorder usage;
     final UsageReports usageReports;
@@ -208,6 +210,7 @@ final class FeatureLayer implements Measured {
         jobs.add(at -> verifier.background().job(at.share()));
 
         backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
+        diskBackups = new DiskBackups(parts.metadata(), parts.sealer().sealer(), clock);
         usage = measured(new TrafficRecorder(metadata, clock, parts.secrets().nextLong()));
         windowWatch = new WindowWatch(metadata, store.bucketService, clock);
         jobs.add(_ -> windowWatch.job());

@@ -1,5 +1,6 @@
 package io.coffer.gateway;
 
+import io.coffer.common.backup.disk.DiskBackups;
 import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
@@ -39,6 +40,7 @@ import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.acme.Acme;
 import io.coffer.gateway.feature.address.AddressWatch;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
+import io.coffer.gateway.feature.config.NodeSettings;
 import io.coffer.gateway.feature.config.SettingsWatch;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.domain.DomainWatch;
@@ -61,6 +63,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -295,6 +298,16 @@ public final class Gateway implements Measured {
 
     public CertificateInventory certificates() {
         return features.health.certificates();
+    }
+
+    /** The keys and the state of the backup on the data disks. */
+    public DiskBackups diskBackups() {
+        return features.diskBackups;
+    }
+
+    /** Asks all nodes for their settings. */
+    public Map<NodeId, NodeSettings> nodeSettings() {
+        return features.clusterSettings.ofNodes();
     }
 
     /** Returns the queue of backups that the admin API has requested. */

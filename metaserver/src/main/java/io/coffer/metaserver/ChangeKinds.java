@@ -23,7 +23,9 @@ final class ChangeKinds {
             ValueNames.DRIVES,
             ValueNames.ALARM_LEDGER,
             ValueNames.ALARM_ONSETS,
-            ValueNames.BACKUP_MARKS);
+            ValueNames.BACKUP_MARKS,
+            ValueNames.DISK_BACKUP,
+            ValueNames.RENAME_HOLD);
 
     private ChangeKinds() {}
 

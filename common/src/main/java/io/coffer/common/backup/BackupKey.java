@@ -21,8 +21,24 @@ public final class BackupKey {
 
     private final List<byte[]> secrets;
 
+    private final boolean random;
+
     private BackupKey(List<byte[]> secrets) {
+        this(secrets, false);
+    }
+
+    private BackupKey(List<byte[]> secrets, boolean random) {
         this.secrets = secrets;
+        this.random = random;
+    }
+
+    /** A passphrase that nobody can guess, so that its derivation need not be slow. */
+    public static BackupKey ofRandom(String passphrase) {
+        return new BackupKey(List.of(passphrase.getBytes(StandardCharsets.UTF_8)), true);
+    }
+
+    boolean isRandom() {
+        return random;
     }
 
     /** Takes the text unconverted, as earlier releases did. Tests make the repositories of those releases with it. */

@@ -39,7 +39,7 @@ public final class BackupRepository {
      */
     public static BackupRepository open(BackupTarget target, BackupKey key, BackupOwner owner, WallClock clock)
             throws IOException {
-        return open(target, key, owner, Environment.system(clock));
+        return open(target, key, owner, Environment.system(clock, target.pieceBytes()));
     }
 
     static BackupRepository open(BackupTarget target, BackupKey key, BackupOwner owner, Environment environment)

@@ -35,6 +35,11 @@ public interface BackupTarget extends Closeable {
     /** Deletes for good what is there of these. */
     void delete(Collection<String> names) throws IOException;
 
+    /** The size of the pieces into which a writer cuts files. It holds a few of them in memory. */
+    default int pieceBytes() {
+        return Environment.PIECE_BYTES;
+    }
+
     /** Sees to it that {@link #useReserve} will make room, as far as there is any now. */
     default void keepReserve() throws IOException {}
 

@@ -21,7 +21,7 @@ record Environment(
         SecureRandom random,
         PassphraseCost cost,
         int pieceBytes) {
-    private static final int PIECE_BYTES = 8 << 20;
+    static final int PIECE_BYTES = 8 << 20;
 
     /** Lets time pass. */
     interface Pause {
@@ -29,6 +29,10 @@ record Environment(
     }
 
     static Environment system(WallClock clock) {
+        return system(clock, PIECE_BYTES);
+    }
+
+    static Environment system(WallClock clock, int pieceBytes) {
         return new Environment(
                 clock,
                 Ticker.SYSTEM,
@@ -36,7 +40,7 @@ record Environment(
                 Threads.PLATFORM,
                 new SecureRandom(),
                 PassphraseCost.DEFAULT,
-                PIECE_BYTES);
+                pieceBytes);
     }
 
     private static void sleep(Duration time) throws InterruptedIOException {

@@ -12,6 +12,9 @@ record PassphraseCost(int memoryKib, int passes, int lanes) {
     /** The RFC's second choice, for where memory is scarce: half a second. */
     static final PassphraseCost DEFAULT = new PassphraseCost(64 << 10, 3, 4);
 
+    /** The least that Argon2id allows. */
+    static final PassphraseCost LEAST = new PassphraseCost(8, 1, 1);
+
     /** More isn't asked for by any release; a damaged or forged header could ask for anything. */
     private static final int MAX_MEMORY_KIB = 1 << 20;
 

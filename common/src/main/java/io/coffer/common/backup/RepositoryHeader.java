@@ -37,7 +37,7 @@ record RepositoryHeader(BackupMessages.RepositoryHeader message) {
             header.setKey(ByteString.copyFrom(made));
         } else {
             byte[] salt = environment.randomBytes(SALT_BYTES);
-            PassphraseCost cost = environment.cost();
+            PassphraseCost cost = key.isRandom() ? PassphraseCost.LEAST : environment.cost();
             Sealer sealer = new Sealer(cost.derive(key.secret(), salt, RepositoryKey.BYTES), environment.random());
             header.setDerivation(BackupMessages.KeyDerivation.newBuilder()
                             .setSalt(ByteString.copyFrom(salt))

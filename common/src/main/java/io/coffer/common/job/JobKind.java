@@ -42,6 +42,16 @@ public enum JobKind {
     /** It reads at most 64 MiB/s from each disk, or 81 TB in 14 days. It is late one period after the start of a pass. */
     DATA_SCRUB(Ownership.EVERY_PROCESS, Pause.REFUSED, "bytes", "Verifies the checksums of all chunks."),
     DIRECTORY_SYNC(Ownership.SHARE, Pause.REFUSED, "", "Compares users with the LDAP directory."),
+    DISK_BACKUP(
+            Ownership.LEASE,
+            Pause.REFUSED,
+            "",
+            "Writes the backup of the metadata to the data disks, and verifies it."),
+    DISK_BACKUP_SEEDS(
+            Ownership.LEASE,
+            Pause.REFUSED,
+            "",
+            "Gives every data disk the keys and settings with which a recovery begins."),
     DISK_REMOVAL(Ownership.LEADER, Pause.REFUSED, "", "Removes replaced disks from the cluster map."),
     DISK_REPORTS(Ownership.LEADER, Pause.REFUSED, "", "Records the state and free space of disks."),
     DOMAIN_WATCH(

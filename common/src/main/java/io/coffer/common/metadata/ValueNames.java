@@ -31,6 +31,9 @@ public final class ValueNames {
     public static final String BACKUP_JOBS = listed("backup-jobs");
     public static final String BACKUP_NOTES = listed("backup-notes");
     public static final String BACKUP_MARKS = listed("backup-marks");
+    public static final String RECOVERY_KEYS = listed("recovery-keys");
+    public static final String DISK_BACKUP = listed("disk-backup");
+    public static final String HOST_CONFIGURATIONS = listed("host-configurations");
     public static final String RENAME_HOLD = listed("rename-hold");
     public static final String OUTGROWN_GROUPS = listed("outgrown-groups");
     public static final String REBALANCE_PREFERENCE = listed("rebalance-preference");

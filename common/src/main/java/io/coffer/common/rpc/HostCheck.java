@@ -1,10 +1,16 @@
 package io.coffer.common.rpc;
 
+import com.google.protobuf.ByteString;
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskClass;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.cluster.HostConfigurations;
 import io.coffer.proto.rpc.JoinMessages.CheckHostResponse;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A cluster's answer to a host that prepares to join. The addresses are those of nodes that are up.
@@ -23,10 +29,38 @@ public record HostCheck(
         List<String> unreachable,
         List<String> sharedAddresses,
         String sharedName,
-        List<DiskClass> diskClasses) {
+        List<DiskClass> diskClasses,
+        Return back) {
+
+    /**
+     * The cluster's answer to a {@link HostPast}.
+     *
+     * @param cluster empty from an earlier release
+     * @param recovering whether {@code coffer recover} answers
+     * @param name that of the absent host whose place this one takes; empty if there is none
+     * @param dataserver that host's dataserver, if this host can go on as that node
+     * @param settings those of that host
+     * @param forgotten whether the host's first node must join again, as after a recovery
+     */
+    public record Return(
+            Optional<ClusterId> cluster,
+            boolean recovering,
+            String name,
+            String location,
+            Optional<NodeId> dataserver,
+            HostConfigurations settings,
+            boolean forgotten) {}
+
     public CheckHostResponse toMessage() {
-        return CheckHostResponse.newBuilder()
-                .setNowMillis(nowMillis)
+        CheckHostResponse.Builder m = CheckHostResponse.newBuilder()
+                .setRecovering(back.recovering)
+                .setFormerName(back.name)
+                .setFormerLocation(back.location)
+                .setSettings(ByteString.copyFrom(back.settings.encode()))
+                .setForgotten(back.forgotten);
+        back.cluster.ifPresent(id -> m.setCluster(IdCodec.encode(id.value())));
+        back.dataserver.ifPresent(id -> m.setDataserver(IdCodec.encode(id)));
+        return m.setNowMillis(nowMillis)
                 .setNeedsMetaserver(needsMetaserver)
                 .addAllMetaservers(Messages.map(metaservers, HostPort::toString))
                 .addAllRaftAddresses(Messages.map(raftAddresses, HostPort::toString))
@@ -48,6 +82,14 @@ public record HostCheck(
                 List.copyOf(m.getUnreachableList()),
                 List.copyOf(m.getSharedAddressesList()),
                 m.getSharedName(),
-                Messages.map(m.getDiskClassesList(), DiskClass::new));
+                Messages.map(m.getDiskClassesList(), DiskClass::new),
+                new Return(
+                        m.hasCluster() ? Optional.of(IdCodec.cluster(m.getCluster())) : Optional.empty(),
+                        m.getRecovering(),
+                        m.getFormerName(),
+                        m.getFormerLocation(),
+                        m.hasDataserver() ? Optional.of(IdCodec.node(m.getDataserver())) : Optional.empty(),
+                        HostConfigurations.decode(m.getSettings().asReadOnlyByteBuffer()),
+                        m.getForgotten()));
     }
 }

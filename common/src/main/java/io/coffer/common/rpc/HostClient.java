@@ -2,6 +2,8 @@ package io.coffer.common.rpc;
 
 import com.google.protobuf.ByteString;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -25,13 +27,15 @@ public final class HostClient {
 
     private final JoinLine line;
     private final String name;
+    private final HostPast past;
     private final WallClock clock;
 
     /** A one-time token, and the role that it admits. */
     public record Ticket(Invitation token, Node.Role role) {}
 
     /** @param name the host's name in the cluster */
-    public HostClient(JoinLine line, String name, WallClock clock) {
+    public HostClient(JoinLine line, String name, HostPast past, WallClock clock) {
+        this.past = past;
         this.line = line;
         this.name = name;
         this.clock = clock;
@@ -45,6 +49,8 @@ public final class HostClient {
                 .setName(name)
                 .setHost(host)
                 .addAllPorts(ports)
+                .addAllFormerNodes(Messages.map(past.formerNodes(), IdCodec::encode))
+                .addAllMembers(Messages.map(past.members(), IdCodec::encode))
                 .build();
         return HostCheck.fromMessage(call(stub -> stub.checkHost(request)));
     }
@@ -60,6 +66,8 @@ public final class HostClient {
                 .setNewSecretHash(ByteString.copyFrom(own.secretHash()))
                 .setRole(role.toMessage())
                 .setMetaserverIfNeeded(metaserverIfNeeded)
+                .addAllFormerNodes(Messages.map(past.formerNodes(), IdCodec::encode))
+                .addAllMembers(Messages.map(past.members(), IdCodec::encode))
                 .build();
         return new Ticket(
                 own, Node.Role.fromMessage(call(stub -> stub.exchange(request)).getRole()));

@@ -70,6 +70,13 @@ public final class JoinClient {
         return found.filter(identity -> identity.expires().isAfter(clock.now()));
     }
 
+    /** Makes the next join that of a node which the cluster knows already. */
+    public static void succeed(FileSystem keys, NodeId former, SecureRandom random) throws IOException {
+        keys.createDirectories("");
+        PendingJoin.forget(keys);
+        var _ = PendingJoin.find(keys, former, random);
+    }
+
     /**
      * Joins, or does nothing when that was done before. A node whose certificate has expired joins again as the one it was.
      *

@@ -11,6 +11,7 @@ import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.PendingCalls;
+import io.coffer.dataserver.disk.BackupFiles;
 import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskHealth;
 import io.coffer.dataserver.disk.DiskOptions;
@@ -501,6 +502,10 @@ public final class ChunkDisk implements AutoCloseable {
 
     long epoch(ChunkKey key, ChunkEntry entry) {
         return epochs.getOrDefault(key.volume(), entry.volumeEpoch());
+    }
+
+    BackupFiles backups() {
+        return disk.backups();
     }
 
     public HangWatch hangWatch() {

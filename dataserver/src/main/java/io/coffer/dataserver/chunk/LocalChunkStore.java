@@ -17,6 +17,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.trace.Work;
+import io.coffer.dataserver.disk.BackupFiles;
 import io.coffer.dataserver.disk.HangWatch;
 import io.coffer.dataserver.format.ChunkKey;
 import java.io.IOException;
@@ -148,6 +149,20 @@ public final class LocalChunkStore implements OwnChunks {
     /** @throws ChunkException DISK_FAILED if the disk isn't here */
     public HangWatch hangWatch(DiskId disk) throws ChunkException {
         return disk(disk).hangWatch();
+    }
+
+    /** The metadata backup on a disk. The path of a disk that has gone may lead to an empty mount point, so nothing is written there. */
+    public BackupFiles backups(DiskId id, boolean toChange) throws ChunkException {
+        ChunkDisk disk = disk(id);
+        disk.health().requireReadable();
+        if (toChange) {
+            requireChangeable();
+            disk.health().requireAppendable();
+            if (disk.directory().isRemoved()) {
+                throw new ChunkException(ChunkError.DISK_FAILED, "disk " + id + " is gone from its path");
+            }
+        }
+        return disk.backups();
     }
 
     /** A short access costs a disk about as much as a whole block does. Repair's own calls belong to no request. */

@@ -337,7 +337,7 @@ public final class DiskDirectory implements AutoCloseable {
     }
 
     /** Whether the disk is known to be gone from its path. Nothing may be written there then: the next start would refuse the directory. */
-    boolean isRemoved() {
+    public boolean isRemoved() {
         try {
             return !files.exists(DiskIdentity.FILE_NAME);
         } catch (IOException e) {

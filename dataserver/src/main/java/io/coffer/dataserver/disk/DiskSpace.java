@@ -5,6 +5,7 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
@@ -22,6 +23,9 @@ final class DiskSpace {
     private final long segmentBytes;
     private final long reserveBytes;
     private volatile FileSystem.Space last;
+
+    /** The size of the metadata backup on this disk. Records leave as much again free, because a new backup is written before the old one goes. */
+    private final AtomicLong backupBytes = new AtomicLong();
 
     /** Held from a look at the free space until the allocation that relies on it. Guards the fields that follow. */
     private final ReentrantLock allocating = new ReentrantLock();
@@ -50,7 +54,25 @@ final class DiskSpace {
 
     /** The free bytes beside the reserve, as last seen; negative while the reserve is in use. */
     long roomBytes() {
-        return last.usableBytes() - reserveBytes;
+        return last.usableBytes() - withheldBytes();
+    }
+
+    private long withheldBytes() {
+        return reserveBytes + backupBytes.get();
+    }
+
+    void countBackup(long bytes) {
+        backupBytes.addAndGet(bytes);
+    }
+
+    /**
+     * The backup may also use a quarter of the reserve, so that a full disk can take the place of a lost one. Its small records may use a little
+     * more, because it needs them to delete its pieces.
+     */
+    void requireRoomForBackup(long bytes, boolean isPiece) throws ChunkException {
+        if (sample().usableBytes() - bytes < reserveBytes / 8 * (isPiece ? 6 : 5)) {
+            throw new ChunkException(ChunkError.DISK_FULL, "the disk is full");
+        }
     }
 
     /** Whether so little is free that holes are worth their price. */
@@ -94,10 +116,10 @@ final class DiskSpace {
 
     private void requireRoom(long bytes, boolean reclaiming) throws ChunkException {
         long usable = sample().usableBytes();
-        if (usable - bytes < (reclaiming ? reserveBytes / 2 : reserveBytes)) {
+        if (usable - bytes < (reclaiming ? reserveBytes / 2 : withheldBytes())) {
             refusedBytes = bytes;
             checksSinceRefusal = 0;
-            health.full("%d bytes are free, %d of them in reserve".formatted(usable, reserveBytes));
+            health.full("%d bytes are free, %d of them in reserve".formatted(usable, withheldBytes()));
             throw new ChunkException(ChunkError.DISK_FULL, "disk " + path + " is full");
         }
     }
@@ -112,7 +134,7 @@ final class DiskSpace {
             }
             if (usable < reserveBytes / 2) {
                 health.full("%d bytes are free, half of the reserve is gone".formatted(usable));
-            } else if (usable - reserveBytes >= Math.max(refusedBytes, DataserverLimits.MIN_ROOM_BYTES)) {
+            } else if (usable - withheldBytes() >= Math.max(refusedBytes, DataserverLimits.MIN_ROOM_BYTES)) {
                 health.roomAgain();
             }
         } finally {

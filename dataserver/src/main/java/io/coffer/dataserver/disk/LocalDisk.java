@@ -45,6 +45,7 @@ public final class LocalDisk implements AutoCloseable {
     private final DiskSpeed speed;
     private final DriveWatch drive;
     private final DiskSpace space;
+    private final BackupFiles backups;
     private final SegmentTable table;
     private final OpenSegments openSegments;
     private final CommitSequence sequence = new CommitSequence(1);
@@ -62,6 +63,8 @@ public final class LocalDisk implements AutoCloseable {
         drive = new DriveWatch(directory, health);
         FileSystem files = speed.files();
         space = new DiskSpace(files, directory.path(), health, options, hooks.liveBytes);
+        backups = new BackupFiles(directory.files(), space);
+        backups.open(directory.readOnly());
         if (directory.readOnly()) {
             health.readOnly("mounted read-only");
         }
@@ -413,6 +416,10 @@ public final class LocalDisk implements AutoCloseable {
                 .withClass(directory.label().diskClass())
                 .withDrive(directory.files().drive())
                 .withAccessMicros(speed.timer().accessMicros());
+    }
+
+    public BackupFiles backups() {
+        return backups;
     }
 
     public long totalBytes() {

@@ -19,6 +19,7 @@ import io.coffer.common.chunk.wire.FrameReceiver;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.chunk.wire.ProtocolException;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.id.ClusterId;
@@ -187,6 +188,7 @@ final class ServerConnection implements FrameReceiver {
             case LOCATE -> locate(stream, ChunkMessages.Locate.parseFrom(head));
             case REPAIR -> repair(stream, ChunkMessages.Repair.parseFrom(head));
             case FENCE -> fence(stream, ChunkMessages.Fence.parseFrom(head));
+            case BACKUP -> backup(stream, new BackupCall(service.store(), ChunkMessages.Backup.parseFrom(head)));
             default -> throw new ProtocolException("a second " + type);
         }
     }
@@ -201,7 +203,7 @@ final class ServerConnection implements FrameReceiver {
             why = "the caller speaks no version that this node does";
         } else if (!theirs.equals(service.cluster())) {
             why = "this node is of cluster " + service.cluster() + ", the caller of " + theirs;
-        } else if (!isCaller(node)) {
+        } else if (!isCaller(peer -> peer.node().equals(node))) {
             why = "the caller shows another node's certificate";
         } else if (dismissed.test(node)) {
             why = Removal.text(node);
@@ -244,11 +246,10 @@ final class ServerConnection implements FrameReceiver {
         }
     }
 
-    private boolean isCaller(NodeId named) {
+    private boolean isCaller(Predicate<PeerIdentity> expected) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         try {
-            return tls == null
-                    || PeerIdentity.of(tls.engine().getSession()).node().equals(named);
+            return tls == null || expected.test(PeerIdentity.of(tls.engine().getSession()));
         } catch (CertificateException e) {
             return false;
         }
@@ -470,6 +471,13 @@ final class ServerConnection implements FrameReceiver {
             service.store().fence(disk, volume, fence.getEpoch());
             return ChunkMessages.Fenced.getDefaultInstance();
         });
+    }
+
+    private void backup(int stream, BackupCall backup) throws ProtocolException {
+        if (!isCaller(peer -> peer.role() == Node.Role.METASERVER)) {
+            throw new ProtocolException("only metaservers may touch the backup");
+        }
+        call(stream, backup.disk(), backup.kind(), "", backup.request().getTimeoutMillis(), backup);
     }
 
     @Override

@@ -18,9 +18,6 @@ final class BackupPace {
     /** How far a backup may run ahead of its pace, so that a small one never waits. */
     private static final Duration BURST = Duration.ofSeconds(2);
 
-    /** A backup that would take longer within these limits exceeds them. */
-    private static final Duration LONGEST = Duration.ofHours(1);
-
     /** A thread holds up to four copies of a piece, which is an eighth of this. */
     private static final long HEAP_PER_THREAD = 256L << 20;
 
@@ -31,12 +28,17 @@ final class BackupPace {
 
     private final Map<Thread, Long> processorNanos = new ConcurrentHashMap<>();
     private final long totalBytes;
+    private final Duration longest;
 
     /** When the work so far is paid for. */
     private long paidNanos = System.nanoTime() - BURST.toNanos();
 
-    /** @param totalBytes the bytes that the backup has to read */
-    BackupPace(long totalBytes) {
+    /**
+     * @param totalBytes the bytes that the backup has to read
+     * @param longest a backup that would take longer within these limits exceeds them
+     */
+    BackupPace(long totalBytes, Duration longest) {
+        this.longest = longest;
         this.totalBytes = Math.max(1, totalBytes);
     }
 
@@ -49,7 +51,7 @@ final class BackupPace {
     /** The time that some work counts for. */
     long costNanos(long bytes, long usedNanos) {
         long gentle = Math.max(TimeUnit.SECONDS.toNanos(bytes) / BYTES_PER_SECOND, (long) (usedNanos / processors));
-        return Math.min(gentle, (long) ((double) bytes / totalBytes * LONGEST.toNanos()));
+        return Math.min(gentle, (long) ((double) bytes / totalBytes * longest.toNanos()));
     }
 
     private synchronized long delayNanos(long cost) {

@@ -6,25 +6,18 @@ import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.BackupWriter;
-import io.coffer.common.backup.ClusterPoint;
 import io.coffer.common.backup.ExpiryRule;
 import io.coffer.common.backup.WatchedTarget;
 import io.coffer.common.backup.job.BackupJob;
 import io.coffer.common.backup.job.BackupJobs;
-import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.image.MetadataImages;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
@@ -157,56 +150,17 @@ final class BackupRun {
                 MetadataImages taken = source.meta().takeImages()) {
             images = taken;
             try {
-                copy(taken, writer);
+                advance(before -> BackupJob.Progress.running(0, ImageCopy.bytesOf(taken.entries())));
+                ImageCopy.GENTLE.add(taken, writer, this::moved);
             } finally {
                 images = null;
             }
-            for (Map.Entry<String, byte[]> file : source.belongings().read().entrySet()) {
-                writer.add(file.getKey(), file.getValue().length, new ByteArrayInputStream(file.getValue()));
-            }
-            return writer.finish(new ClusterPoint(source.release(), taken.version(), taken.applied()));
+            return source.finish(writer, taken);
         }
-    }
-
-    /** Little of a large state changes between two backups, and what the last one has is not read again. */
-    private void copy(MetadataImages taken, BackupWriter writer) throws IOException {
-        List<MetadataImages.Entry> entries = taken.entries();
-        long total = entries.stream().mapToLong(entry -> entry.file().length()).sum();
-        advance(before -> BackupJob.Progress.running(0, total));
-        List<MetadataImages.Entry> unknown = new ArrayList<>();
-        for (MetadataImages.Entry entry : entries) {
-            if (writer.addKnown(
-                    BackupSource.GROUPS + entry.path(),
-                    markOf(entry),
-                    entry.file().length())) {
-                moved(entry.file().length());
-            } else {
-                unknown.add(entry);
-            }
-        }
-        // This mixes the groups, so that all their metaservers are read side by side.
-        Collections.shuffle(unknown, new Random(0));
-        BackupPace pace = new BackupPace(
-                unknown.stream().mapToLong(entry -> entry.file().length()).sum());
-        Parallel.forEach(
-                "backup",
-                BackupPace.threads(),
-                unknown,
-                entry -> writer.add(
-                        BackupSource.GROUPS + entry.path(),
-                        markOf(entry),
-                        entry.file().length(),
-                        new ImageInput(taken, entry, pace, this::moved)));
     }
 
     private void moved(long bytes) {
         advance(before -> BackupJob.Progress.running(before.bytes() + bytes, before.totalBytes()));
-    }
-
-    private static String markOf(MetadataImages.Entry entry) {
-        return entry.file().mark().isEmpty()
-                ? ""
-                : " " + entry.group().value() + " " + entry.file().mark();
     }
 
     /** Returns what went wrong, or an empty text. The new backup is whole in any case. */

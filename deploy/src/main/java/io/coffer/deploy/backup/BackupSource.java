@@ -1,10 +1,16 @@
 package io.coffer.deploy.backup;
 
+import io.coffer.common.backup.BackupSummary;
+import io.coffer.common.backup.BackupWriter;
+import io.coffer.common.backup.ClusterPoint;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServerIdentity;
+import io.coffer.metaserver.image.MetadataImages;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -17,13 +23,21 @@ import java.util.SortedMap;
 public record BackupSource(
         MetaServer meta, MetaServerIdentity identity, String release, List<String> directories, Belongings belongings) {
     /** Where the files of the groups are in a backup. */
-    static final String GROUPS = "groups/";
+    public static final String GROUPS = "groups/";
 
     /** The identity file, which only the backup of a single-node deployment has. */
     public static final String STORE = "store";
 
     /** Where the cluster's key is in a backup. */
     public static final String CLUSTER_KEY = "keys/" + ClusterKey.FILE;
+
+    /** Adds the files beside the groups, and makes the backup count. */
+    BackupSummary finish(BackupWriter writer, MetadataImages images) throws IOException {
+        for (Map.Entry<String, byte[]> file : belongings.read().entrySet()) {
+            writer.add(file.getKey(), file.getValue().length, new ByteArrayInputStream(file.getValue()));
+        }
+        return writer.finish(new ClusterPoint(release, images.version(), images.applied()));
+    }
 
     /** Small files, such as keys, by their paths in a backup. */
     @FunctionalInterface

@@ -52,7 +52,7 @@ public final class RestoreSource implements Closeable {
     private Consumer<String> display = _ -> {};
     private final Map<String, byte[]> belongings = new TreeMap<>();
 
-    RestoreSource(BackupTarget target, BackupReader backup, Consumer<String> out) throws IOException {
+    public RestoreSource(BackupTarget target, BackupReader backup, Consumer<String> out) throws IOException {
         this.target = target;
         this.backup = backup;
         this.out = out;
@@ -138,7 +138,7 @@ public final class RestoreSource implements Closeable {
     }
 
     /** Has the progress shown in a line that replaces itself. */
-    void showProgress(Consumer<String> line) {
+    public void showProgress(Consumer<String> line) {
         display = line;
     }
 

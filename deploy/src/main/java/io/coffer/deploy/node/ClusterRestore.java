@@ -4,6 +4,7 @@ import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.AlreadyLockedException;
@@ -37,8 +38,11 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Restores the metadata of a cluster from a backup into the directory of one metaserver. It becomes a new node with the old cluster's id, key and
@@ -47,6 +51,8 @@ import java.util.Optional;
 public final class ClusterRestore {
     /** How long dataservers are waited for, unless an operator says otherwise. */
     public static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private static final int PROBES_AT_ONCE = 32;
 
     private final MetaserverConfig config;
     private final RestoreSource backup;
@@ -95,8 +101,6 @@ public final class ClusterRestore {
     }
 
     private void restore(MetadataRestore restore) throws StartException, IOException, InterruptedException {
-        ClusterKey key = backup.clusterKey();
-        String raft = config.raft().reachedAt().toString();
         NodeIdentity identity;
         Optional<RootCredentials> root;
         Map<GroupId, LogPosition> positions;
@@ -107,23 +111,45 @@ public final class ClusterRestore {
             root = secrets.root();
             ClusterTls tls = new ClusterTls(() -> identity);
             requireNoMetaserver(states.map(), tls);
-            try (SurvivingDataservers dataservers =
-                    new SurvivingDataservers(states, identity, tls, config.rpc().address(), backup::tell)) {
-                dataservers.survey(patience);
+            try (SurvivingDataservers dataservers = new SurvivingDataservers(
+                    states.ask(new ClusterQuery.GetClusterId()),
+                    states.map(),
+                    identity,
+                    config.rpc().address(),
+                    List.of(),
+                    backup::tell)) {
+                dataservers.survey(states.survey(), patience);
             }
-            Node self = new Node(
-                    identity.node(),
-                    Node.Role.METASERVER,
-                    config.node().name(),
-                    config.node().location(),
-                    config.rpc().reachedAt().toString(),
-                    raft,
-                    Node.State.UP,
-                    false);
-            positions = backup.renew(states, Optional.of(self));
+            positions = backup.renew(states, Optional.of(founder(config, identity)));
         } catch (RefusedException e) {
             throw new StartException("the backup's cluster can't be read: " + e.getMessage(), e);
         }
+        install(config, restore, identity, backup.clusterKey(), root, positions);
+    }
+
+    /** The only metaserver of the restored cluster. */
+    public static Node founder(MetaserverConfig config, NodeIdentity identity) throws IOException {
+        return new Node(
+                identity.node(),
+                Node.Role.METASERVER,
+                config.node().name(),
+                config.node().location(),
+                config.rpc().reachedAt().toString(),
+                config.raft().reachedAt().toString(),
+                Node.State.UP,
+                false);
+    }
+
+    /** Makes the renewed groups the metaserver's. */
+    public static void install(
+            MetaserverConfig config,
+            MetadataRestore restore,
+            NodeIdentity identity,
+            ClusterKey key,
+            Optional<RootCredentials> root,
+            Map<GroupId, LogPosition> positions)
+            throws IOException, StartException {
+        FileSystem keys = config.node().keys();
         // The keys come first: a metaserver that has them never founds another cluster.
         keys.createDirectories("");
         key.save(keys);
@@ -131,7 +157,10 @@ public final class ClusterRestore {
         if (root.isPresent()) {
             root.get().save(keys);
         }
-        restore.finish(new MetaServerIdentity(identity.cluster(), identity.node()), raft, positions);
+        restore.finish(
+                new MetaServerIdentity(identity.cluster(), identity.node()),
+                config.raft().reachedAt().toString(),
+                positions);
     }
 
     /** The secrets that a restore opens with the cluster's key. */
@@ -176,11 +205,21 @@ public final class ClusterRestore {
     private void requireNoMetaserver(ClusterMap map, ClusterTls tls) throws BackupException {
         Metaservers known = new Metaservers(config.node().metaservers());
         known.follow(() -> map);
-        for (HostPort address : known.all()) {
-            if (MetaserverProbe.answers(JoinedNode.connector(tls), address.toString())) {
-                throw new BackupException("a metaserver of this cluster still answers at " + address
-                        + ": a lost metaserver is filled by the others, and a restore needs all of them stopped");
-            }
+        List<HostPort> answering = answering(tls, known.all());
+        if (!answering.isEmpty()) {
+            throw new BackupException("a metaserver of this cluster still answers at " + answering.getFirst()
+                    + ": a lost metaserver is filled by the others, and a restore needs all of them stopped");
         }
+    }
+
+    /** Those of some addresses at which a metaserver of the caller's cluster answers. */
+    public static List<HostPort> answering(ClusterTls tls, List<HostPort> addresses) {
+        Set<HostPort> answering = ConcurrentHashMap.newKeySet();
+        Parallel.forEach("probe", PROBES_AT_ONCE, addresses, address -> {
+            if (MetaserverProbe.answers(JoinedNode.connector(tls), address.toString())) {
+                answering.add(address);
+            }
+        });
+        return addresses.stream().filter(answering::contains).toList();
     }
 }

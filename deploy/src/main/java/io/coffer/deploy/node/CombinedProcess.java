@@ -1,6 +1,7 @@
 package io.coffer.deploy.node;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.io.FileSystem;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.RolesConfig;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * them from separate processes. They start side by side, because each may have to wait for other hosts. A role that is removed from the cluster ends alone.
  */
 public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
+    /** This file in the dataserver's directory makes the other roles wait until {@code coffer recover} has ended. */
+    public static final String AWAITS_RECOVERY = "awaits-recovery";
+
     /** Requests in flight still need the roles after theirs. */
     private static final List<Node.Role> CLOSING_ORDER =
             List.of(Node.Role.GATEWAY, Node.Role.DATASERVER, Node.Role.METASERVER);
@@ -85,7 +90,7 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
         try {
             process.startParts();
             return process;
-        } catch (StartException | InterruptedException e) {
+        } catch (StartException | IOException | InterruptedException e) {
             process.close();
             throw e;
         }
@@ -117,14 +122,28 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
         };
     }
 
-    private void startParts() throws StartException, InterruptedException {
-        parts.forEach(part -> part.starter.start());
-        for (int i = 0; i < parts.size(); i++) {
+    private void start(List<Part> some) throws StartException, InterruptedException {
+        some.forEach(part -> part.starter.start());
+        for (int i = 0; i < some.size(); i++) {
             Optional<StartException> failure = outcomes.take();
             if (failure.isPresent()) {
                 throw failure.get();
             }
         }
+    }
+
+    private void startParts() throws StartException, IOException, InterruptedException {
+        FileSystem ofDataserver = config.node(Node.Role.DATASERVER).files();
+        List<Part> first = List.of();
+        if (config.process().roles().contains(Node.Role.DATASERVER) && ofDataserver.exists(AWAITS_RECOVERY)) {
+            // The start of a dataserver ends with its registration, which only the recovered cluster takes.
+            first = parts.stream()
+                    .filter(part -> part.role == Node.Role.DATASERVER)
+                    .toList();
+            start(first);
+            ofDataserver.delete(AWAITS_RECOVERY);
+        }
+        start(parts.stream().filter(Predicate.not(first::contains)).toList());
         if (endIfAllRemoved()) {
             throw new StartException("no role is left to run");
         }

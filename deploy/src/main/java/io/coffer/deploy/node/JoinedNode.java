@@ -47,8 +47,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A process's membership in a cluster: its locked directory, its identity, and its certificate, which is renewed periodically. */
-final class JoinedNode implements AutoCloseable {
-    static final String LOCK = "lock";
+public final class JoinedNode implements AutoCloseable {
+    public static final String LOCK = "lock";
     static final String KEYS = RootCredentials.KEYS;
 
     /** How long a start goes on asking metaservers that don't answer: a whole cluster may be starting. */
@@ -84,7 +84,7 @@ final class JoinedNode implements AutoCloseable {
         this.lock = lock;
         this.renewal = renewal;
         this.clock = clock;
-        this.tls = new ClusterTls(renewal, metaservers::isRemoved, clock);
+        this.tls = new ClusterTls(renewal, node -> metaservers.isRemoved(node) || stored.wasRemoved(node), clock);
     }
 
     /** Says who a process is that isn't a node yet. */

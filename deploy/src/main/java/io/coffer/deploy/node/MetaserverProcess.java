@@ -1,7 +1,10 @@
 package io.coffer.deploy.node;
 
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.disk.DiskBackups;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.remote.ChunkClientOptions;
+import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
@@ -71,7 +74,7 @@ import org.slf4j.LoggerFactory;
 /** The process {@code coffer metaserver}, which founds or joins a cluster, runs the metaserver role, serves the admin API and admits new nodes. */
 public final class MetaserverProcess implements RoleProcess {
     private static final Logger LOG = LoggerFactory.getLogger(MetaserverProcess.class);
-    static final String META = "meta";
+    public static final String META = "meta";
 
     private final CloseStack resources = new CloseStack();
     private final MetaserverConfig config;
@@ -110,11 +113,8 @@ public final class MetaserverProcess implements RoleProcess {
 
             Supplier<ClusterMap> map = meta.watch()::current;
             resources.add(environment.local().offer(meta));
-            ChunkStores stores = environment
-                    .local()
-                    .chunkStores(
-                            node.identity().node(),
-                            resources.add(node.chunkStores(map, null, ChunkClientOptions.DEFAULT)));
+            RemoteChunkStores remote = resources.add(node.chunkStores(map, null, ChunkClientOptions.DEFAULT));
+            ChunkStores stores = environment.local().chunkStores(node.identity().node(), remote);
             MetadataClient metadata = meta.client();
             DefaultPolicy policies = new DefaultPolicy(metadata);
             if (config.initialize()) {
@@ -144,11 +144,12 @@ public final class MetaserverProcess implements RoleProcess {
                                     .anyMatch(group ->
                                             group.leads() && group.group().equals(GroupId.SYSTEM)))));
             // The authority is in the system group and a restored metaserver gets a new identity, so the key suffices.
-            role.startBackups(
+            BackupSource source = role.startBackups(
                     gateway,
                     List.of(config.node().directory()),
                     () -> new TreeMap<>(Map.of(BackupSource.CLUSTER_KEY, key.bytes())),
                     (backup, states) -> ClusterRestore.Secrets.of(backup, states, context.random()));
+            role.startDiskBackup(gateway, source, remote, key);
             this.admin = gateway.serveAdminOnly();
             resources.add(environment.local().offer(context.node(), context.metrics()));
             environment.local().joined(node, metadata);
@@ -256,6 +257,9 @@ public final class MetaserverProcess implements RoleProcess {
         StartupRetry.until("the system group has no leader", () -> {
             try {
                 foundation.handOver(metadata, node.clusterKey());
+                if (!policies.isDecided(node.clock().millis(), random)) {
+                    new DiskBackups(metadata, node.clusterKey().sealer(random), node.clock()::now).switchOn();
+                }
                 return policies.decide(
                                 config.founding().protection(),
                                 new DiskClass(config.founding().smallClass()),
@@ -263,7 +267,7 @@ public final class MetaserverProcess implements RoleProcess {
                                 random)
                         ? Optional.of(true)
                         : Optional.empty();
-            } catch (MetadataUnavailableException e) {
+            } catch (MetadataUnavailableException | BackupException e) {
                 return Optional.empty();
             } catch (IOException | RefusedException e) {
                 throw new StartException("can't found the cluster: " + e.getMessage(), e);

@@ -50,6 +50,11 @@ public final class DefaultPolicy {
                 "mixed", scheme, standard.small(), smallBelow, null, Sites.ANY, false, DiskClass.DEFAULT, smallClass);
     }
 
+    /** Whether the founding of the cluster has ended. */
+    public boolean isDecided(long nowMillis, SecureRandom random) throws MetadataUnavailableException {
+        return value(() -> nowMillis, random).read().revision() != 0;
+    }
+
     /** Stores the policy unless one is stored. Returns whether one is stored now. */
     public boolean decide(String policy, DiskClass smallClass, long nowMillis, SecureRandom random)
             throws InterruptedException {

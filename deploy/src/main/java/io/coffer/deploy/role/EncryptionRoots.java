@@ -72,7 +72,7 @@ public final class EncryptionRoots {
         }
     }
 
-    private static RootKey local(String where, String base64, SecureRandom random) throws StartException {
+    public static RootKey local(String where, String base64, SecureRandom random) throws StartException {
         try {
             return new LocalRootKey(ClusterKey.of(Base64.getDecoder().decode(base64.strip())), random);
         } catch (IllegalArgumentException e) {
@@ -118,7 +118,7 @@ public final class EncryptionRoots {
         }
     }
 
-    static String content(String file) throws IOException {
+    public static String content(String file) throws IOException {
         byte[] saved = directory(file).readSmall(new File(file).getName(), MAX_FILE_BYTES);
         return SavedText.strip(SavedText.decodeLeniently(saved));
     }

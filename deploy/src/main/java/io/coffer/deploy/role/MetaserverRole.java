@@ -1,12 +1,18 @@
 package io.coffer.deploy.role;
 
+import io.coffer.common.backup.disk.DiskBackups;
 import io.coffer.common.chunk.ChunkStores;
+import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.deploy.backup.BackupProof;
 import io.coffer.deploy.backup.BackupShelf;
 import io.coffer.deploy.backup.BackupSource;
 import io.coffer.deploy.backup.BackupWorker;
+import io.coffer.deploy.backup.DiskBackupWorker;
+import io.coffer.deploy.backup.HostSurvey;
+import io.coffer.deploy.backup.SeedKeeper;
 import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.gateway.feature.inspect.StoredBackups;
@@ -61,7 +67,7 @@ public final class MetaserverRole {
      * @param files the files that a restore needs besides the metadata groups
      * @param check verifies those files in a backup
      */
-    public void startBackups(
+    public BackupSource startBackups(
             GatewayRole admin, List<String> directories, BackupSource.Belongings files, BackupProof.Check check) {
         BackupProof.Check ofOwnKind = (backup, states) -> {
             if (backup.isOfSingleNode() != map.get().groups().isEmpty()) {
@@ -89,6 +95,18 @@ public final class MetaserverRole {
                 .observe(context.resources()
                         .add(BackupWorker.start(
                                 context.scheduler(), source, admin.gateway().backups(), map, context.clock())));
+        return source;
+    }
+
+    /** Starts to keep the backup on the data disks of a cluster. */
+    public void startDiskBackup(GatewayRole admin, BackupSource source, RemoteChunkStores stores, ClusterKey key) {
+        DiskBackups values = admin.gateway().diskBackups();
+        DiskBackupWorker.Parts parts =
+                new DiskBackupWorker.Parts(source, values, admin.gateway().backups(), stores, map, context.clock());
+        DiskBackupWorker writer = context.resources().add(new DiskBackupWorker(context.scheduler(), parts));
+        context.metrics().observe(writer);
+        HostSurvey hosts = new HostSurvey(values, context.metadata().changes(), admin.gateway()::nodeSettings);
+        context.resources().add(context.scheduler().start(new SeedKeeper(parts, writer, hosts, key).job()));
     }
 
     /** The reason why the metadata groups cannot serve now; empty if they can. It does not wait for any disk. */

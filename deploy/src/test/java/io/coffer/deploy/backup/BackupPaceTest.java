@@ -13,10 +13,11 @@ class BackupPaceTest {
 
     @Test
     void onlyABackupThatWouldTakeMoreThanAnHourExceedsTheLimits() {
-        assertThat(Duration.ofNanos(new BackupPace(1024 * MIB).costNanos(64 * MIB, 0)))
+        assertThat(Duration.ofNanos(new BackupPace(1024 * MIB, ImageCopy.GENTLE.longest()).costNanos(64 * MIB, 0)))
                 .hasSeconds(1);
         long reads = 1_600_000;
-        assertThat(Duration.ofNanos(reads * new BackupPace(reads * MIB).costNanos(MIB, 5_000_000)))
+        assertThat(Duration.ofNanos(
+                        reads * new BackupPace(reads * MIB, ImageCopy.GENTLE.longest()).costNanos(MIB, 5_000_000)))
                 .isBetween(Duration.ofMinutes(59), Duration.ofHours(1));
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
@@ -47,6 +48,7 @@ public final class BackupHold implements Measured {
     private final MetricSet metrics = new MetricSet();
     private final Calls calls;
     private final NamedValue<BackupMarks, MetadataUnavailableException> marks;
+    private final NamedValue<DiskBackupState, MetadataUnavailableException> onDisks;
     private final BackupRetention retention;
     private final Map<GroupId, Tally> tallies = new ConcurrentHashMap<>();
     private final LongAdder givenUpBytes = metrics.counter(
@@ -102,6 +104,12 @@ public final class BackupHold implements Measured {
                 BackupMarks.NONE,
                 BackupMarks::decode,
                 BackupMarks::encode);
+        this.onDisks = new NamedValue<>(
+                calls.systemGroup(),
+                ValueNames.DISK_BACKUP,
+                DiskBackupState.NONE,
+                DiskBackupState::decode,
+                DiskBackupState::encode);
         this.retention = retention;
         metrics.gauge(
                 "coffer.backup.kept.bytes",
@@ -114,9 +122,27 @@ public final class BackupHold implements Measured {
         if (retention.keepDeleted().isZero()) {
             return OptionalLong.empty();
         }
-        return marks.read()
-                .value()
-                .earliest(group, nowMillis - retention.keepDeleted().toMillis());
+        return earliest(allMarks(), group, nowMillis);
+    }
+
+    /** The marks of the outside backups, and those of the backup on the data disks. */
+    private List<BackupMarks> allMarks() throws MetadataUnavailableException {
+        return List.of(
+                marks.read().value(), new BackupMarks(onDisks.read().value().marks(), Map.of()));
+    }
+
+    private OptionalLong earliest(List<BackupMarks> all, GroupId group, long nowMillis) {
+        return all.stream()
+                .flatMapToLong(one ->
+                        one.earliest(group, nowMillis - retention.keepDeleted().toMillis()).stream())
+                .min();
+    }
+
+    /** The latest due time of the extents that a shortage may cost. The backup on the data disks releases later ones by itself, unless it stalls. */
+    long expendableUntil(GroupId group, long mark, long nowMillis) throws MetadataUnavailableException {
+        return earliest(List.of(marks.read().value()), group, nowMillis).equals(OptionalLong.of(mark))
+                ? nowMillis
+                : nowMillis - DiskBackupState.STALLED_AFTER.toMillis();
     }
 
     /** The latest time until which a backup can have kept an extent with this due time. Thread-safe. */
@@ -247,11 +273,10 @@ public final class BackupHold implements Measured {
     /** A group that does not answer cannot end the shortage, so it is not waited for. */
     private List<KeptReply> replacedInAllGroups(ClusterMap map, Set<VolumeId> volumes, long nowMillis)
             throws MetadataUnavailableException, InterruptedException {
-        BackupMarks known = marks.read().value();
+        List<BackupMarks> known = allMarks();
         List<KeptReply> replies = new ArrayList<>();
         for (GroupId group : map.bucketGroups()) {
-            OptionalLong mark =
-                    known.earliest(group, nowMillis - retention.keepDeleted().toMillis());
+            OptionalLong mark = earliest(known, group, nowMillis);
             try {
                 replies.add(find(new Search(group, Loss.REPLACED), mark.orElse(Long.MAX_VALUE), volumes, 1));
             } catch (MetadataUnavailableException | RefusedException e) {

@@ -125,7 +125,8 @@ final class Reclaimer implements Step, Measured {
             }
             deleteUnshared(group, due, keptElsewhere);
         } else if (mark.isPresent()) {
-            BackupHold.Choice choice = calls.ask(group, new ReclaimQuery.DueExtents(now, 1))
+            long expendable = hold.expendableUntil(group, mark.getAsLong(), now);
+            BackupHold.Choice choice = calls.ask(group, new ReclaimQuery.DueExtents(expendable, 1))
                             .extents()
                             .isEmpty()
                     ? BackupHold.Choice.NOTHING

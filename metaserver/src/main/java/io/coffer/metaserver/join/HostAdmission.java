@@ -8,18 +8,25 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
+import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand.ExchangeToken;
+import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterMap;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetDocument;
 import io.coffer.common.metadata.cluster.ClusterQuery.ListTokens;
+import io.coffer.common.metadata.cluster.HostConfigurations;
 import io.coffer.common.metadata.cluster.JoinToken;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.rpc.HostCheck;
+import io.coffer.common.rpc.HostPast;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.Reachability;
 import io.coffer.common.time.WallClock;
@@ -27,7 +34,8 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -49,9 +57,9 @@ public final class HostAdmission {
     private final SecureRandom random;
 
     /** @param secretHash SHA-256 of the host token's secret */
-    public record Host(String tokenId, ByteBuffer secretHash, String name) {}
+    public record Host(String tokenId, ByteBuffer secretHash, String name, HostPast past) {}
 
-    private record State(ClusterMap map, List<JoinToken> tokens) {}
+    private record State(ClusterMap map, List<JoinToken> tokens, Optional<FormerHost> former) {}
 
     HostAdmission(MetadataClient metadata, WallClock clock, SecureRandom random) {
         this.metadata = metadata;
@@ -59,22 +67,26 @@ public final class HostAdmission {
         this.random = random;
     }
 
-    /** Describes the cluster to a host, and tries to reach it at some addresses. It changes nothing. */
-    public CompletableFuture<HostCheck> check(Host host, List<HostPort> addresses) {
+    CompletableFuture<HostCheck> check(Host host, List<HostPort> addresses) {
         return admit(host)
                 .thenCompose(state -> metadata.query(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
-                        .thenCompose(cluster -> describe(host, addresses, state, cluster.version())));
+                        .thenCompose(cluster -> value(
+                                        ValueNames.HOST_CONFIGURATIONS,
+                                        HostConfigurations::decode,
+                                        HostConfigurations.NONE)
+                                .thenCompose(settings -> describe(host, addresses, state, cluster, settings))));
     }
 
-    private CompletableFuture<HostCheck> describe(Host host, List<HostPort> addresses, State state, int version) {
-        List<DiskClass> classes = version < KnownVersions.RELEASE_0_4
+    private CompletableFuture<HostCheck> describe(
+            Host host, List<HostPort> addresses, State state, ClusterIdReply cluster, HostConfigurations settings) {
+        List<DiskClass> classes = cluster.version() < KnownVersions.RELEASE_0_4
                 ? List.of()
                 : Stream.concat(Stream.of(DiskClass.DEFAULT), state.map.diskClasses().stream())
                         .distinct()
                         .toList();
         return Reachability.problems(addresses)
                 .thenCombine(
-                        sharedAddresses(),
+                        value(ValueNames.SHARED_ADDRESSES, SharedAddresses::decode, SharedAddresses.NONE),
                         (problems, shared) -> new HostCheck(
                                 clock.millis(),
                                 JoinToken.needsMetaserver(
@@ -91,15 +103,27 @@ public final class HostAdmission {
                                         .map(SharedAddress::address)
                                         .toList(),
                                 shared.name(),
-                                classes));
+                                classes,
+                                FormerHost.answer(
+                                        state.former,
+                                        Objects.requireNonNull(cluster.cluster()),
+                                        false,
+                                        settings,
+                                        isForgotten(state.map, host.past.members()))));
     }
 
-    private CompletableFuture<SharedAddresses> sharedAddresses() {
-        return metadata.query(GroupId.SYSTEM, new GetDocument(ValueNames.SHARED_ADDRESSES))
-                .thenApply(document -> SharedAddresses.decode(document.value().duplicate()))
+    private static boolean isForgotten(ClusterMap map, List<NodeId> members) {
+        return !members.isEmpty()
+                && !map.nodes().containsKey(members.getFirst())
+                && members.stream().skip(1).noneMatch(map.removed()::containsKey);
+    }
+
+    private <T> CompletableFuture<T> value(String name, Function<ByteBuffer, T> decoder, T missing) {
+        return metadata.query(GroupId.SYSTEM, new GetDocument(name))
+                .thenApply(document -> decoder.apply(document.value().duplicate()))
                 .exceptionallyCompose(failure -> failure.getCause() instanceof RefusedException refused
                                 && refused.refusal() == Refusal.NO_SUCH_DOCUMENT
-                        ? CompletableFuture.completedFuture(SharedAddresses.NONE)
+                        ? CompletableFuture.completedFuture(missing)
                         : CompletableFuture.failedFuture(failure));
     }
 
@@ -114,18 +138,32 @@ public final class HostAdmission {
                 .toList();
     }
 
-    /** Creates the host's one-time token, and returns the role that it admits. */
-    public CompletableFuture<Node.Role> exchange(
+    CompletableFuture<Node.Role> exchange(
             Host host, ByteBuffer newSecretHash, Node.Role role, boolean metaserverIfNeeded) {
         ExchangeToken command = new ExchangeToken(
                 host.tokenId, host.secretHash, Invitation.idOfHost(host.name), newSecretHash, role, metaserverIfNeeded);
         return admit(host)
-                .thenCompose(_ -> metadata.submit(
-                        GroupId.SYSTEM, RequestId.create(metadata.birthMillis(clock.millis()), random), command))
+                .thenCompose(state -> makeWay(host, state))
+                .thenCompose(_ -> submit(command))
                 .thenApply(reply -> {
                     LOG.info("host {} exchanged token {} for token {}", host.name, host.tokenId, command.id());
                     return reply.tokens().getFirst().role();
                 });
+    }
+
+    /** The former nodes of a reinstalled host leave as after {@code host replace}. */
+    private CompletableFuture<?> makeWay(Host host, State state) {
+        List<NodeId> succeeded = state.former
+                .filter(former -> former.name().equals(host.name))
+                .map(FormerHost::succeeded)
+                .orElse(List.of());
+        return succeeded.isEmpty()
+                ? CompletableFuture.completedFuture(Reply.DONE)
+                : submit(new NodeCommand.SetDeparture(succeeded, Node.Departure.AWAITING_SUCCESSOR));
+    }
+
+    private <R extends Reply> CompletableFuture<R> submit(Command<R> command) {
+        return metadata.submit(GroupId.SYSTEM, RequestId.create(metadata.birthMillis(clock.millis()), random), command);
     }
 
     private CompletableFuture<State> admit(Host host) {
@@ -137,20 +175,26 @@ public final class HostAdmission {
                         "the token is for a single node; 'coffer admin token create --role host --bare' prints a join line");
             }
             return metadata.query(GroupId.SYSTEM, new GetClusterMap()).thenApply(reply -> {
-                requireFreeName(reply.map(), host.name);
-                return new State(reply.map(), tokens.tokens());
+                ClusterMap map = reply.map();
+                // Only the disks prove that a host is an absent one, and not another with its name.
+                Optional<FormerHost> former = FormerHost.find(map, host, node -> node.state() != Node.State.UP)
+                        .filter(_ -> host.past.formerNodes().stream().anyMatch(map.nodes()::containsKey));
+                if (former.isEmpty()) {
+                    requireFreeName(map, host);
+                }
+                return new State(map, tokens.tokens(), former);
             });
         });
     }
 
-    private static void requireFreeName(ClusterMap map, String name) {
-        for (Node node : map.nodes().values()) {
-            if (node.name().equals(name + "-" + node.role().name().toLowerCase(Locale.ROOT)) && !node.yieldsName()) {
+    private static void requireFreeName(ClusterMap map, Host host) {
+        for (Node node : FormerHost.nodesOf(map, host.name)) {
+            if (!node.yieldsName() && !host.past.members().contains(node.id())) {
                 throw NodeAdmission.refused(
                         Refusal.INVALID_ARGUMENT,
                         "the cluster already has a node called '" + node.name()
                                 + "': give this host another --name. To reuse the name, that host must be down, and"
-                                + " 'coffer admin host replace " + name + "' must have been run");
+                                + " 'coffer admin host replace " + host.name + "' must have been run");
             }
         }
     }

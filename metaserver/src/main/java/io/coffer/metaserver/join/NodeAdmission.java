@@ -2,6 +2,7 @@ package io.coffer.metaserver.join;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.config.HostPort;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
@@ -15,6 +16,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery.ListTokens;
 import io.coffer.common.metadata.cluster.JoinToken;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRequest;
+import io.coffer.common.rpc.HostCheck;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.common.seal.ClusterKey;
@@ -41,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * INVALID_TOKEN, INVALID_ARGUMENT when another node has the name or the node another role, NO_SUCH_NODE for a renewal by a node that
  * was removed.
  */
-public final class NodeAdmission {
+public final class NodeAdmission implements Admissions {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAdmission.class);
 
     private final MetadataClient metadata;
@@ -92,6 +94,7 @@ public final class NodeAdmission {
      * Uses a token up for a node. The same node may come again with the same key, after a lost answer or a crash. A
      * token admits any node of its role, also one that was a member before.
      */
+    @Override
     public CompletableFuture<Admitted> join(Applicant applicant) {
         PublicKey key;
         try {
@@ -159,9 +162,15 @@ public final class NodeAdmission {
         return token;
     }
 
-    /** The admission of whole hosts, which get one-time tokens for {@link #join}. */
-    public HostAdmission hosts() {
-        return new HostAdmission(metadata, clock, random);
+    @Override
+    public CompletableFuture<HostCheck> check(HostAdmission.Host host, List<HostPort> addresses) {
+        return new HostAdmission(metadata, clock, random).check(host, addresses);
+    }
+
+    @Override
+    public CompletableFuture<Node.Role> exchange(
+            HostAdmission.Host host, ByteBuffer newSecretHash, Node.Role role, boolean metaserverIfNeeded) {
+        return new HostAdmission(metadata, clock, random).exchange(host, newSecretHash, role, metaserverIfNeeded);
     }
 
     private static void checkPlace(ClusterMap map, Applicant applicant) {
@@ -218,7 +227,7 @@ public final class NodeAdmission {
         return new CompletionException(new RefusedException(refusal, detail));
     }
 
-    private static byte[] bytes(ByteBuffer buffer) {
+    static byte[] bytes(ByteBuffer buffer) {
         byte[] bytes = new byte[buffer.remaining()];
         buffer.duplicate().get(bytes);
         return bytes;

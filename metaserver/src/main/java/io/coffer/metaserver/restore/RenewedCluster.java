@@ -1,6 +1,8 @@
 package io.coffer.metaserver.restore;
 
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.disk.DiskBackupState;
+import io.coffer.common.backup.disk.RecoveryKeys;
 import io.coffer.common.backup.job.BackupAgenda;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.ValueNames;
@@ -108,6 +110,13 @@ final class RenewedCluster {
             put(
                     ValueNames.BACKUP_JOBS,
                     BackupAgenda.open(agenda.value(), sealer).withoutJob().seal(sealer));
+        }
+        DocumentReply keys = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.RECOVERY_KEYS));
+        if (keys != null) {
+            put(
+                    ValueNames.RECOVERY_KEYS,
+                    RecoveryKeys.open(keys.value(), sealer).restored(nowMillis).seal(sealer));
+            put(ValueNames.DISK_BACKUP, DiskBackupState.NONE.encode());
         }
         each(
                 tx,

@@ -15,6 +15,7 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.ClusterQuery;
@@ -25,6 +26,7 @@ import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.query.MapListener;
 import io.coffer.metaserver.query.SystemGroupQueries;
 import io.coffer.metaserver.rules.BucketGroupRules;
+import io.coffer.metaserver.rules.SystemGroupRules;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.account.AccountIndexes;
 import io.coffer.metaserver.state.bucket.BucketRows;
@@ -32,6 +34,7 @@ import io.coffer.metaserver.state.bucket.StoredBucket;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
+import io.coffer.metaserver.state.cluster.CommittedMap;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.Relatives;
 import io.coffer.metaserver.state.content.RestoredCopies;
@@ -262,6 +265,16 @@ public final class RestoredMetadata implements AutoCloseable {
         } catch (StoreException | RefusedException e) {
             throw new IOException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Applies a command to the renewed system group, durably. */
+    public void tell(SystemGroupCommand<?> command) throws RefusedException {
+        Transaction tx = system().begin();
+        Stamp stamp = Stamp.after(tx);
+        new SystemGroupRules(new CommittedMap()).apply(tx, stamp, new RequestId(0, 0), command);
+        tx.put(Tables.NUMBERS, Tables.CLOCK, stamp.end());
+        system().commit(tx, system().applied());
+        system().flush();
     }
 
     /** Moves the live versions of deleted buckets into their history. The group's clock has been renewed, so every view still shows them. */

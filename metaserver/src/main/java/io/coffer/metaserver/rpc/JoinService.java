@@ -8,12 +8,14 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRequest;
 import io.coffer.common.rpc.HostCheck;
+import io.coffer.common.rpc.HostPast;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.time.Ticker;
+import io.coffer.metaserver.join.Admissions;
 import io.coffer.metaserver.join.HostAdmission;
-import io.coffer.metaserver.join.NodeAdmission;
 import io.coffer.metaserver.join.NodeAdmission.Admitted;
 import io.coffer.metaserver.join.NodeAdmission.Applicant;
+import io.coffer.proto.metadata.ValueMessages.Id128;
 import io.coffer.proto.metadata.ValueMessages.NodeRole;
 import io.coffer.proto.rpc.JoinGrpc;
 import io.coffer.proto.rpc.JoinMessages.CheckHostRequest;
@@ -26,6 +28,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.nio.ByteBuffer;
 import java.security.cert.CertificateEncodingException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -45,10 +48,10 @@ public final class JoinService extends JoinGrpc.JoinImplBase {
     /** A host has three ports for other nodes. */
     private static final int MAX_PORTS = 3;
 
-    private final NodeAdmission admission;
+    private final Admissions admission;
     private final AdmissionLimit limit;
 
-    public JoinService(NodeAdmission admission, Ticker ticker) {
+    public JoinService(Admissions admission, Ticker ticker) {
         this.admission = admission;
         this.limit = new AdmissionLimit(ticker);
     }
@@ -75,9 +78,12 @@ public final class JoinService extends JoinGrpc.JoinImplBase {
                 request.getTokenId(),
                 answer,
                 () -> admission
-                        .hosts()
                         .check(
-                                host(request.getTokenId(), request.getTokenSecret(), request.getName()),
+                                host(
+                                        request.getTokenId(),
+                                        request.getTokenSecret(),
+                                        request.getName(),
+                                        past(request.getFormerNodesList(), request.getMembersList())),
                                 request.getPortsList().stream()
                                         .map(port -> new HostPort(request.getHost(), port))
                                         .toList())
@@ -95,9 +101,12 @@ public final class JoinService extends JoinGrpc.JoinImplBase {
                 request.getTokenId(),
                 answer,
                 () -> admission
-                        .hosts()
                         .exchange(
-                                host(request.getTokenId(), request.getTokenSecret(), request.getName()),
+                                host(
+                                        request.getTokenId(),
+                                        request.getTokenSecret(),
+                                        request.getName(),
+                                        past(request.getFormerNodesList(), request.getMembersList())),
                                 request.getNewSecretHash().asReadOnlyByteBuffer(),
                                 Node.Role.fromMessage(request.getRole()),
                                 request.getMetaserverIfNeeded())
@@ -106,8 +115,20 @@ public final class JoinService extends JoinGrpc.JoinImplBase {
                                 .build()));
     }
 
-    private static HostAdmission.Host host(String tokenId, ByteString secret, String name) {
-        return new HostAdmission.Host(tokenId, ByteBuffer.wrap(Invitation.sha256(secret.toByteArray())), name);
+    private static HostAdmission.Host host(String tokenId, ByteString secret, String name, HostPast past) {
+        return new HostAdmission.Host(tokenId, ByteBuffer.wrap(Invitation.sha256(secret.toByteArray())), name, past);
+    }
+
+    private static HostPast past(List<Id128> formerNodes, List<Id128> members) {
+        return new HostPast(
+                formerNodes.stream()
+                        .limit(HostPast.MAX_DISKS)
+                        .map(IdCodec::node)
+                        .toList(),
+                members.stream()
+                        .limit(Node.Role.values().length)
+                        .map(IdCodec::node)
+                        .toList());
     }
 
     private <T> void serve(

@@ -52,6 +52,9 @@ public final class GroupStore implements AutoCloseable {
     /** RocksDB would allocate 4 MiB for the manifest of each group. */
     private static final long MANIFEST_STEP_BYTES = 64L << 10;
 
+    /** Every backup copies the manifest, which would otherwise grow with each flush up to a gigabyte. */
+    private static final long MAX_MANIFEST_BYTES = 256L << 10;
+
     /** New files go to the disk in steps of this size. Written all at once by their sync, they would hold up the sync of the Raft log. */
     private static final long WRITE_STEP_BYTES = 256 << 10;
 
@@ -146,6 +149,7 @@ public final class GroupStore implements AutoCloseable {
                 .setWriteBufferManager(resources.writeBuffers().manager())
                 .setMaxBackgroundJobs(BACKGROUND_JOBS)
                 .setManifestPreallocationSize(MANIFEST_STEP_BYTES)
+                .setMaxManifestFileSize(MAX_MANIFEST_BYTES)
                 .setBytesPerSync(WRITE_STEP_BYTES)
                 .setWritableFileMaxBufferSize(WRITE_STEP_BYTES)
                 .setMaxOpenFiles(MAX_OPEN_FILES)

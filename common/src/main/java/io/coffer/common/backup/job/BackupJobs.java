@@ -128,14 +128,19 @@ public final class BackupJobs {
         if (ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() < KnownVersions.RELEASE_0_3) {
             return Map.of();
         }
+        Map<GroupId, Long> begun = readMarks();
+        update(marks, before -> before.begin(begun));
+        return begun;
+    }
+
+    /** The marks of a backup that begins now. */
+    public Map<GroupId, Long> readMarks() throws BackupException {
         Map<GroupId, Long> all = new HashMap<>();
         for (GroupId group :
                 ask(GroupId.SYSTEM, new ClusterQuery.GetClusterMap()).map().bucketGroups()) {
             all.put(group, ask(group, ReclaimQuery.MeasureQueue.CLOCK).nowMillis());
         }
-        Map<GroupId, Long> begun = BackupMarks.bounded(all);
-        update(marks, before -> before.begin(begun));
-        return begun;
+        return BackupMarks.bounded(all);
     }
 
     /** Releases the extents that were kept for earlier backups. Call it when the backup with these marks is complete. */

@@ -206,7 +206,12 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
 
     private <T> T call(FrameType type, MessageLite head, CallStream.Answer<T> answer, Duration timeout)
             throws ChunkException {
-        PeerConnection connection = small.get();
+        return call(small.get(), type, head, answer, timeout);
+    }
+
+    private <T> T call(
+            PeerConnection connection, FrameType type, MessageLite head, CallStream.Answer<T> answer, Duration timeout)
+            throws ChunkException {
         CallStream<T> stream = new CallStream<>(answer);
         ask(connection, stream, type, head);
         return await(connection, stream, stream.outcome(), timeout);
@@ -423,6 +428,15 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
                         .build(),
                 answer -> wanted.apply(ChunkMessages.DiskList.parseFrom(answer)),
                 client.options().readTimeout());
+    }
+
+    ChunkMessages.BackupAnswer backup(ChunkMessages.Backup.Builder request) throws ChunkException {
+        return call(
+                bulk.getFirst().get(),
+                FrameType.BACKUP,
+                request.setTimeoutMillis(syncMillis()).build(),
+                ChunkMessages.BackupAnswer::parseFrom,
+                client.options().commitTimeout());
     }
 
     /** Fails the running requests. */

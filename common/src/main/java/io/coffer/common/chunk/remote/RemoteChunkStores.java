@@ -1,10 +1,14 @@
 package io.coffer.common.chunk.remote;
 
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -89,6 +93,23 @@ public final class RemoteChunkStores implements ChunkStores, AutoCloseable, Meas
         }
         RemoteChunkStore known = stores.get(id);
         return known != null && known.peer().equals(peer) ? Optional.of(known) : replaced(map, peer);
+    }
+
+    /** A generation of the metadata backup on a disk, which is always reached over the network. */
+    public RemoteBackupDisk backups(Node node, DiskId disk, String path, long generation) {
+        return new RemoteBackupDisk(
+                request -> {
+                    // Another node may have adopted the disk.
+                    Disk known = maps.get().disks().get(disk);
+                    if (of(known == null ? node.id() : known.node()).orElse(null) instanceof RemoteChunkStore store) {
+                        return store.backup(request);
+                    }
+                    throw new ChunkException(ChunkError.UNAVAILABLE, "its node is not on the cluster map");
+                },
+                disk,
+                generation,
+                node.label() + ":" + path,
+                false);
     }
 
     private Optional<ChunkStore> replaced(ClusterMap map, DataserverAddress peer) {

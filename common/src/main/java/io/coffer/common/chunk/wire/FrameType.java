@@ -24,7 +24,8 @@ public enum FrameType {
     ANSWER(18, Sender.SERVER, Bounds.ANSWER_HEAD, 0),
     FAILED(19, Sender.SERVER, Bounds.COMMIT_HEAD, 0),
     LOCATE(20, Sender.CLIENT, Bounds.SMALL_HEAD, 0),
-    REPAIR(21, Sender.CLIENT, Bounds.SMALL_HEAD, 0);
+    REPAIR(21, Sender.CLIENT, Bounds.SMALL_HEAD, 0),
+    BACKUP(22, Sender.CLIENT, Bounds.BODY + Bounds.SMALL_HEAD, 0);
 
     /** The longest body, in bytes; a body of a read ends at such a border of its chunk. */
     public static final int MAX_BODY_BYTES = Bounds.BODY;

@@ -95,7 +95,11 @@ final class DiskFormatter {
 
     /** The mount point that fstab has for a disk that this class has formatted, even if the disk is gone. */
     Optional<Path> mountPointOf(String serial) throws IOException {
-        String source = "UUID=" + uuid(serial);
+        return mountPointOfUuid(uuid(serial));
+    }
+
+    private Optional<Path> mountPointOfUuid(String uuid) throws IOException {
+        String source = "UUID=" + uuid;
         return fstab().stream()
                 .filter(entry -> entry.source.equals(source))
                 .map(Entry::mountPoint)
@@ -138,6 +142,10 @@ final class DiskFormatter {
                                 .formatted(device.serial(), FSTAB, entry.mountPoint));
             }
         }
+        return firstFree(entries, occupied);
+    }
+
+    private Path firstFree(List<Entry> entries, Set<Path> occupied) throws IOException {
         for (int number = 1; ; number++) {
             Path candidate = machine.path(MOUNTS + "/" + number);
             if (entries.stream().noneMatch(entry -> entry.mountPoint.equals(candidate))
@@ -145,6 +153,38 @@ final class DiskFormatter {
                 return candidate;
             }
         }
+    }
+
+    /** The same for a disk whose file system is kept. */
+    Path mountPointOfUsed(BlockDevice device, Set<Path> occupied) throws IOException {
+        Optional<Path> listed = mountPointOfUuid(device.uuid());
+        return listed.isPresent() ? listed.get() : firstFree(fstab(), occupied);
+    }
+
+    /** Mounts a disk with its data unless it is mounted, now and at every boot. */
+    void mountUsed(BlockDevice device, Path directory) throws SetupException, IOException, InterruptedException {
+        if (device.allMountPoints().isEmpty()) {
+            list(device.uuid(), directory);
+            machine.programs().run("mount", "-o", "noatime", device.path(), directory.toString());
+        }
+    }
+
+    /** Makes the mount point and its line in fstab. Returns whether the line was there before. */
+    private boolean list(String uuid, Path directory) throws IOException {
+        HostFiles.createDirectory(machine.path(MOUNTS));
+        HostFiles.createDirectory(directory);
+        boolean listed = mountPointOfUuid(uuid).isPresent();
+        if (!listed) {
+            String before = machine.read(FSTAB);
+            Files.writeString(
+                    machine.path(FSTAB),
+                    (before.isEmpty() || before.endsWith("\n") ? "" : "\n") + "UUID=" + uuid + " " + directory
+                            + " auto noatime,nofail 0 0\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND,
+                    StandardOpenOption.SYNC);
+        }
+        return listed;
     }
 
     /** The device for a source in fstab that is one of the links of udev, or else the source itself. */
@@ -183,19 +223,7 @@ final class DiskFormatter {
         if (action != DiskSurvey.Action.MOUNT) {
             format(device, uuid, action == DiskSurvey.Action.WIPE);
         }
-        HostFiles.createDirectory(machine.path(MOUNTS));
-        HostFiles.createDirectory(directory);
-        boolean listed = mountPointOf(serial).isPresent();
-        if (!listed) {
-            String before = machine.read(FSTAB);
-            Files.writeString(
-                    machine.path(FSTAB),
-                    (before.isEmpty() || before.endsWith("\n") ? "" : "\n") + "UUID=" + uuid + " " + directory
-                            + " auto noatime,nofail 0 0\n",
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND,
-                    StandardOpenOption.SYNC);
-        }
+        boolean listed = list(uuid, directory);
         programs.run("mount", "-o", "noatime", device.path(), directory.toString());
         Optional<String> obstacle = DiskSurvey.obstacle(directory);
         if (obstacle.isPresent()) {

@@ -40,7 +40,9 @@ final class DiskSurvey {
         /** An earlier run has formatted it. */
         MOUNT,
         FORMAT,
-        WIPE;
+        WIPE,
+        /** It has data of the cluster. */
+        ADOPT;
 
         @Override
         public String toString() {
@@ -100,6 +102,11 @@ final class DiskSurvey {
                                 .map(Path::of),
                         formatter.mountPointOf(serial).stream())
                 .toList();
+    }
+
+    boolean hasBlankDisk() {
+        return devices.stream()
+                .anyMatch(device -> device.isBlank() && !device.serial().isEmpty());
     }
 
     /** Whether the service would have both flash and hard disks. */
@@ -262,8 +269,12 @@ final class DiskSurvey {
     }
 
     private List<Path> conventional() throws IOException {
+        return inUse.isEmpty() ? belowMounts(machine) : List.of();
+    }
+
+    static List<Path> belowMounts(Machine machine) throws IOException {
         Path parent = machine.path(DiskFormatter.MOUNTS);
-        if (!inUse.isEmpty() || !Files.isDirectory(parent)) {
+        if (!Files.isDirectory(parent)) {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(parent)) {

@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.setup;
 
+import io.coffer.common.backup.BackupException;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
@@ -12,8 +13,10 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.rpc.HostCheck;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.deploy.cli.ServerCommand;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.node.CombinedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
@@ -26,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ExitCode;
@@ -46,7 +50,7 @@ abstract class HostCommand implements Callable<Integer> {
 
     final Machine machine;
     final HostFiles files;
-    private final NodeService service;
+    final NodeService service;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -101,23 +105,6 @@ abstract class HostCommand implements Callable<Integer> {
     private List<String> disks = new ArrayList<>();
 
     @Option(
-            names = "--format",
-            paramLabel = "SERIAL",
-            split = ",",
-            description = "Format, mount and use the blank disk with this serial number, or 'all' of them.")
-    private List<String> format = new ArrayList<>();
-
-    @Option(
-            names = "--wipe",
-            paramLabel = "SERIAL",
-            split = ",",
-            description = "Like --format, but erase whatever the disk contains.")
-    private List<String> wipe = new ArrayList<>();
-
-    @Option(names = "--disk-class", paramLabel = "DISK=CLASS", split = ",", description = ClassChoice.HELP)
-    private List<String> diskClasses = new ArrayList<>();
-
-    @Option(
             names = "--port",
             paramLabel = "NAME=NUMBER",
             description = "Change the port s3, console, rpc, raft, chunks, metaserver-admin or dataserver-admin.")
@@ -132,6 +119,17 @@ abstract class HostCommand implements Callable<Integer> {
     /** Checks and plans a fresh host, and writes its files if {@link #confirm} agrees. Returns whether it did. */
     abstract boolean configure(Answers answers, Dialogue dialogue)
             throws SetupException, StartException, JoinException, IOException, InterruptedException;
+
+    abstract NewDisks newDisks();
+
+    /** The configuration of a host whose node the operator starts; empty for a host with the service. */
+    Optional<String> ownConfiguration() {
+        return Optional.empty();
+    }
+
+    /** Does the command's work for such a host. */
+    void runWithoutService(CombinedConfig config, Dialogue dialogue)
+            throws SetupException, StartException, JoinException, IOException, InterruptedException {}
 
     /** Whether the host may run fewer than all roles. */
     abstract boolean mayOmitRoles();
@@ -155,12 +153,19 @@ abstract class HostCommand implements Callable<Integer> {
                 json,
                 yes || json || answerFile != null ? Optional.empty() : machine.terminal());
         dialogue.document().put("dryRun", dryRun);
-        try (FileSystem.Lock _ = lock(machine, dryRun)) {
-            run(dialogue);
+        try (FileSystem.Lock _ = lock(machine, dryRun || ownConfiguration().isPresent())) {
+            if (ownConfiguration().isPresent()) {
+                runWithoutService(
+                        CombinedConfig.load(ConfigSource.ofFile(
+                                ownConfiguration().get(), machine.environment(), ServerCommand.OTHER_VARIABLES)),
+                        dialogue);
+            } else {
+                run(dialogue);
+            }
             return ExitCode.OK;
         } catch (ConfigException | IllegalArgumentException e) {
             return fail(dialogue, String.valueOf(e.getMessage()), ExitCode.USAGE);
-        } catch (SetupException | StartException | JoinException e) {
+        } catch (SetupException | StartException | JoinException | BackupException e) {
             return fail(dialogue, String.valueOf(e.getMessage()), ExitCode.SOFTWARE);
         } catch (IOException | GeneralSecurityException e) {
             return fail(dialogue, e.toString(), ExitCode.SOFTWARE);
@@ -223,10 +228,16 @@ abstract class HostCommand implements Callable<Integer> {
             dialogue.change("Starting " + NodeService.UNIT);
             service.restart();
         }
-        if (restart || unfinished) {
+        if (awaitsRecovery(config)) {
+            service.awaitDisks(config);
+        } else if (restart || unfinished) {
             service.awaitStart(config);
         }
         finish(config, answers, unfinished, dialogue);
+    }
+
+    static boolean awaitsRecovery(CombinedConfig config) throws IOException {
+        return config.dataserver().node().files().exists(CombinedProcess.AWAITS_RECOVERY);
     }
 
     private void finish(CombinedConfig config, Answers answers, boolean unfinished, Dialogue dialogue)
@@ -238,7 +249,10 @@ abstract class HostCommand implements Callable<Integer> {
         if (unfinished) {
             dialogue.change("Writing " + files.authority());
         }
-        dialogue.say(dialogue.hasChanged() ? "\nThis host is running." : "Nothing was changed.");
+        dialogue.say(
+                awaitsRecovery(config)
+                        ? "\nThis host shows its disks to 'coffer recover', and serves clients by itself when that has ended."
+                        : dialogue.hasChanged() ? "\nThis host is running." : "Nothing was changed.");
         dialogue.fact("cluster", "Cluster", identity.cluster().toString());
         showRoles(config.process().roles(), dialogue);
         if (config.process().roles().contains(Node.Role.GATEWAY)) {
@@ -276,15 +290,16 @@ abstract class HostCommand implements Callable<Integer> {
         Answers file = answerFile == null
                 ? new Answers()
                 : ConfigLoader.load(Answers.class, ConfigSource.ofFile(answerFile, Map.of(), Set.of()));
+        NewDisks given = newDisks();
         return new Answers(
                 name.isEmpty() ? file.name() : name,
                 address.isEmpty() ? file.address() : address,
                 location.isEmpty() ? file.location() : location,
                 roles.isEmpty() ? file.roles() : roles,
                 disks.isEmpty() ? file.disks() : disks,
-                format.isEmpty() ? file.format() : format,
-                wipe.isEmpty() ? file.wipe() : wipe,
-                diskClasses.isEmpty() ? file.diskClasses() : diskClasses,
+                given.format.isEmpty() ? file.format() : given.format,
+                given.wipe.isEmpty() ? file.wipe() : given.wipe,
+                given.classes.isEmpty() ? file.diskClasses() : given.classes,
                 file.hosts(),
                 file.protection(),
                 file.sharedAddresses(),
@@ -298,17 +313,20 @@ abstract class HostCommand implements Callable<Integer> {
     }
 
     /** Asks for the host's names, and checks the host by itself. The plan has no disks yet. */
-    final HostPlan identify(Answers answers, Dialogue dialogue)
+    final HostPlan identify(Answers answers, Optional<HostCheck.Return> former, Dialogue dialogue)
             throws SetupException, IOException, InterruptedException {
+        Optional<HostCheck.Return> known = former.filter(host -> !host.name().isEmpty());
         String chosen = dialogue.ask(
                 answers.name(),
                 "Name of this host in the cluster",
-                machine.hostName().replaceFirst("\\..*", ""),
+                known.isPresent() ? known.get().name() : usualName(answers),
                 reply -> require(NAME, reply, "the name must have 1 to 52 letters, digits, dots and hyphens"));
         String place = dialogue.ask(
                 answers.location(),
                 "Its site, rack and host",
-                "site-1/rack-1/" + chosen,
+                known.filter(host -> host.name().equals(chosen))
+                        .map(HostCheck.Return::location)
+                        .orElse("site-1/rack-1/" + chosen),
                 reply -> require(LOCATION, reply, "the location must be SITE/RACK/HOST, in letters, digits and _.-"));
         require(LISTEN, answers.listen(), "listen must be an IP address");
         String reached = HostAddress.choose(machine, answers.address(), dialogue);
@@ -319,9 +337,14 @@ abstract class HostCommand implements Callable<Integer> {
                 reached,
                 place,
                 answers.listen(),
-                answers.ports(),
+                former.map(host -> FormerSettings.of(host.settings(), machine).over(answers.ports()))
+                        .orElse(answers.ports()),
                 answers.roles().isEmpty() ? HostPlan.ALL_ROLES : answers.roles(),
                 List.of());
+    }
+
+    final String usualName(Answers answers) throws IOException {
+        return answers.name().isEmpty() ? machine.hostName().replaceFirst("\\..*", "") : answers.name();
     }
 
     private static String require(Pattern form, String value, String rule) {
@@ -335,8 +358,10 @@ abstract class HostCommand implements Callable<Integer> {
      * Lists all disks, and adds the taken ones to the plan.
      *
      * @param cluster empty on the first host
+     * @param found the disks with data of that cluster
      */
-    final HostPlan chooseDisks(HostPlan plan, Optional<HostCheck> cluster, Answers answers, Dialogue dialogue)
+    final HostPlan chooseDisks(
+            HostPlan plan, Optional<HostCheck> cluster, FoundDisks found, Answers answers, Dialogue dialogue)
             throws SetupException, IOException, InterruptedException {
         boolean serials = !answers.format().isEmpty() || !answers.wipe().isEmpty();
         if (!plan.runs(Node.Role.DATASERVER)) {
@@ -346,7 +371,7 @@ abstract class HostCommand implements Callable<Integer> {
             return plan;
         }
         DiskSurvey survey = new DiskSurvey(machine, new DiskFormatter(machine), Set.of());
-        List<DiskSurvey.Verdict> verdicts = survey.decide(answers.disks(), answers.format(), answers.wipe());
+        List<DiskSurvey.Verdict> verdicts = found.beside(survey, answers, answers.format(), answers.wipe());
         dialogue.disks(verdicts);
         if (!serials
                 && verdicts.stream()
@@ -365,8 +390,9 @@ abstract class HostCommand implements Callable<Integer> {
                         }
                         return reply.isEmpty()
                                 ? List.of()
-                                : survey.decide(
-                                        answers.disks(),
+                                : found.beside(
+                                        survey,
+                                        answers,
                                         Stream.of(reply.split(",", -1))
                                                 .map(String::strip)
                                                 .toList(),
@@ -388,9 +414,16 @@ abstract class HostCommand implements Callable<Integer> {
                                     : ""));
         }
 
-        List<DiskSurvey.Verdict> classed = new ClassChoice(
-                        survey, cluster.map(HostCheck::diskClasses).orElse(List.of(DiskClass.DEFAULT)), dialogue)
-                .choose(taken, answers.diskClasses(), cluster.isEmpty(), _ -> Optional.empty());
+        Map<Boolean, List<DiskSurvey.Verdict>> adopted =
+                taken.stream().collect(Collectors.partitioningBy(disk -> disk.action() == DiskSurvey.Action.ADOPT));
+        List<DiskSurvey.Verdict> fresh = adopted.getOrDefault(false, List.of());
+        List<DiskSurvey.Verdict> classed = fresh.isEmpty()
+                ? fresh
+                : new ClassChoice(
+                                survey,
+                                cluster.map(HostCheck::diskClasses).orElse(List.of(DiskClass.DEFAULT)),
+                                dialogue)
+                        .choose(fresh, answers.diskClasses(), cluster.isEmpty(), _ -> Optional.empty());
         if (plan.runs(Node.Role.METASERVER)
                 && survey.rotates(files.state()).orElse(false)
                 && taken.stream().anyMatch(disk -> !survey.rotates(disk).orElse(true))) {
@@ -399,7 +432,8 @@ abstract class HostCommand implements Callable<Integer> {
                     "the metadata would be on a hard disk, which delays every write: mount flash at " + files.state()
                             + " first");
         }
-        return plan.withDisks(classed);
+        return plan.withDisks(Stream.concat(adopted.getOrDefault(true, List.of()).stream(), classed.stream())
+                .toList());
     }
 
     static void show(HostPlan plan, Dialogue dialogue) {
@@ -437,6 +471,14 @@ abstract class HostCommand implements Callable<Integer> {
 
     final void prepareDisks(HostPlan plan, Dialogue dialogue) throws SetupException, IOException, InterruptedException {
         for (DiskSurvey.Verdict disk : plan.disks()) {
+            if (disk.action() == DiskSurvey.Action.ADOPT) {
+                dialogue.change("Using the disk at " + disk.directory().orElseThrow() + " with its data");
+                if (disk.device().isPresent()) {
+                    new DiskFormatter(machine)
+                            .mountUsed(disk.device().get(), disk.directory().orElseThrow());
+                }
+                continue;
+            }
             if (disk.action() != DiskSurvey.Action.TAKE) {
                 String serial = disk.device().orElseThrow().serial();
                 dialogue.change("Preparing the disk " + serial + " at "

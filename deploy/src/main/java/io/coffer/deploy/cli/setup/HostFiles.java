@@ -5,8 +5,10 @@ import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.rpc.Invitation;
+import io.coffer.common.rpc.JoinClient;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.deploy.cli.admin.HostDefaults;
 import io.coffer.deploy.config.CombinedConfig;
@@ -97,6 +99,15 @@ final class HostFiles {
         return Optional.empty();
     }
 
+    /** The configuration that this run has just written. */
+    CombinedConfig written() throws SetupException {
+        try {
+            return load();
+        } catch (ConfigException e) {
+            throw new SetupException(String.valueOf(e.getMessage()));
+        }
+    }
+
     CombinedConfig load() throws ConfigException {
         return CombinedConfig.load(ConfigSource.ofFile(configuration().toString(), Map.of(), Set.of()));
     }
@@ -131,8 +142,24 @@ final class HostFiles {
     }
 
     /** @param protection present on the host that founds the cluster */
-    void writeConfiguration(HostPlan plan, List<HostPort> metaservers, Optional<ProtectionPolicy> protection)
+    void writeConfiguration(
+            HostPlan plan,
+            List<HostPort> metaservers,
+            Optional<ProtectionPolicy> protection,
+            FormerSettings settings,
+            Dialogue dialogue)
             throws SetupException, IOException, InterruptedException {
+        Path rootKeyFile = etc.resolve("encryption.key");
+        if (!settings.rootKey().isEmpty()) {
+            write(rootKeyFile, settings.rootKey() + "\n", "rw-------");
+            machine.programs().run("chown", OWNER, rootKeyFile.toString());
+        }
+        String yaml = yaml(plan, metaservers, protection);
+        try {
+            CombinedConfig.load(new ConfigSource("node.yaml", settings.addTo(yaml, rootKeyFile), Map.of(), Set.of()));
+        } catch (ConfigException | IllegalArgumentException e) {
+            settings.keepEssentials(String.valueOf(e.getMessage()), dialogue);
+        }
         for (Path disk : plan.directories()) {
             machine.programs().run("chown", OWNER, disk.toString());
         }
@@ -146,7 +173,28 @@ final class HostFiles {
                 authority().toString(),
                 metaserver ? directory(Node.Role.METASERVER).toString() : "");
         write(etc.resolve(HostDefaults.FILE), defaults.text(), "rw-r--r--");
-        write(configuration(), yaml(plan, metaservers, protection), "rw-r--r--");
+        write(configuration(), settings.addTo(yaml, rootKeyFile), "rw-r--r--");
+    }
+
+    /** Gives the service's user all that root has written, and the files of an earlier installation, whose user had another number. */
+    void handOver(List<Path> disks) throws SetupException, IOException, InterruptedException {
+        machine.programs()
+                .run("chown", "-R", "-h", OWNER, Files.createDirectories(state).toString());
+        for (Path disk : disks) {
+            // A dead disk must not stop the others.
+            machine.programs().attempt(List.of("chown", "-R", "-h", OWNER, disk.toString()));
+        }
+    }
+
+    void handOver(CombinedConfig config) throws SetupException, IOException, InterruptedException {
+        boolean hasDisks = config.process().roles().contains(Node.Role.DATASERVER);
+        handOver(hasDisks ? config.dataserver().disks().stream().map(Path::of).toList() : List.of());
+    }
+
+    /** Makes the host's next dataserver the node that its disks name. */
+    void succeed(NodeId dataserver) throws IOException {
+        Files.createDirectories(keys(Node.Role.DATASERVER));
+        JoinClient.succeed(RealFileSystem.at(keys(Node.Role.DATASERVER)), dataserver, new SecureRandom());
     }
 
     /** Every value has passed a check that allows neither quotes nor backslashes. */

@@ -11,16 +11,19 @@ import io.coffer.common.text.SavedText;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.recovery.ReturningHost;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -31,15 +34,26 @@ import picocli.CommandLine.Parameters;
 public final class JoinCommand extends HostCommand {
     private static final String VARIABLE = "COFFER_JOIN_LINE";
     private static final int MAX_LINE_BYTES = 4096;
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    /** Stands for the address in a check that connects to no port. */
+    private static final String LOCAL = "localhost";
 
     @Parameters(
             paramLabel = "LINE",
             arity = "0..*",
-            description = "The addresses and the token, as 'coffer setup' printed them. Default: " + VARIABLE)
+            description = "The addresses and the token, as 'coffer setup' or 'coffer recover' printed them. Default: "
+                    + VARIABLE)
     private List<String> words = new ArrayList<>();
 
     @Option(names = "--line-file", paramLabel = "FILE", description = "Read the line from a file.")
     private @Nullable String lineFile;
+
+    @Mixin
+    private NewDisks newDisks = new NewDisks();
+
+    @Mixin
+    private ReturnOptions returning = new ReturnOptions();
 
     public JoinCommand() {
         this(Machine.local());
@@ -79,24 +93,37 @@ public final class JoinCommand extends HostCommand {
     boolean configure(Answers answers, Dialogue dialogue)
             throws SetupException, StartException, JoinException, IOException, InterruptedException {
         JoinLine line = line();
-        HostPlan plan = identify(answers, dialogue);
-        HostClient client = new HostClient(line, plan.name(), machine.clock());
+        FoundDisks found = FoundDisks.on(machine, answers, dialogue);
+        HostPlan plan = identify(answers, formerHost(line, usualName(answers), found), dialogue);
+        HostClient client = new HostClient(line, plan.name(), found.past(), machine.clock());
         HostCheck cluster = client.check(plan.address(), List.of());
+        found = found.of(cluster.back().cluster());
         ClusterChecks.clock(cluster, machine.clock(), dialogue);
         boolean automatic = answers.roles().isEmpty();
         if (automatic && !cluster.needsMetaserver()) {
             plan = plan.without(Node.Role.METASERVER);
         }
         HostChecks.ports(plan, dialogue);
-        SharedAddressChecks.ofCluster(cluster, plan, dialogue);
+        SharedAddressChecks.ofCluster(cluster.sharedName(), cluster.sharedAddresses(), plan, dialogue);
         ClusterChecks.outward(plan, cluster, dialogue);
         ClusterChecks.inward(plan, client, dialogue);
-        plan = chooseDisks(plan, Optional.of(cluster), answers, dialogue);
+        plan = chooseDisks(plan, Optional.of(cluster), found, answers, dialogue);
         show(plan, dialogue);
+        FormerSettings settings = FormerSettings.of(cluster.back().settings(), machine);
+        settings.show(dialogue);
+        if (plan.runs(Node.Role.GATEWAY)) {
+            settings.askForRootKey(returning.encryptionKeyFile, dialogue);
+        }
         if (!confirm(dialogue)) {
             return false;
         }
         prepareDisks(plan, dialogue);
+        if (cluster.back().recovering()) {
+            dialogue.change("Writing " + files.configuration());
+            files.writeConfiguration(plan, cluster.metaservers(), Optional.empty(), settings, dialogue);
+            comeBack(files.written(), line, client, cluster, dialogue);
+            return true;
+        }
         // Another host may have taken the last metaserver's place since the check.
         HostClient.Ticket ticket = automatic
                 ? client.exchange(Node.Role.GATEWAY, plan.runs(Node.Role.METASERVER), new SecureRandom())
@@ -110,8 +137,111 @@ public final class JoinCommand extends HostCommand {
         }
         dialogue.change("Writing " + files.configuration());
         files.writeToken(ticket.token());
-        files.writeConfiguration(plan, metaservers, Optional.empty());
+        if (cluster.back().dataserver().isPresent()) {
+            files.succeed(cluster.back().dataserver().get());
+        }
+        if (!found.isEmpty()) {
+            files.handOver(plan.directories());
+        }
+        files.writeConfiguration(plan, metaservers, Optional.empty(), settings, dialogue);
         return true;
+    }
+
+    /** Asks the cluster which host these disks come from, because its name and its ports become the defaults. */
+    private Optional<HostCheck.Return> formerHost(JoinLine line, String name, FoundDisks found)
+            throws InterruptedException {
+        try {
+            return found.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new HostClient(line, name, found.past(), machine.clock())
+                            .check(LOCAL, List.of())
+                            .back());
+        } catch (JoinException e) {
+            // The check with the chosen name reports it.
+            return Optional.empty();
+        }
+    }
+
+    /** Prepares a stopped host for a cluster that is being recovered, or has been. */
+    private void comeBack(CombinedConfig config, JoinLine line, HostClient client, HostCheck cluster, Dialogue dialogue)
+            throws SetupException, StartException, JoinException, IOException, InterruptedException {
+        try {
+            new ReturningHost(config, dialogue::say).join(line, client, cluster);
+        } finally {
+            if (ownConfiguration().isEmpty()) {
+                files.handOver(config);
+            }
+        }
+        if (cluster.back().recovering() && !config.process().roles().contains(Node.Role.DATASERVER)) {
+            dialogue.say(
+                    "Waiting for the end of 'coffer recover', which needs nothing more from a host without disks.");
+            while (isRecovering(client)) {
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+
+    /** Nothing answers between the end of the recovery and the start of its metaserver. */
+    private static boolean isRecovering(HostClient client) throws InterruptedException {
+        try {
+            return client.check(LOCAL, List.of()).back().recovering();
+        } catch (JoinException e) {
+            return false;
+        }
+    }
+
+    /** Returns false if the host is an ordinary member of a running cluster, or is new to it. */
+    private boolean rejoin(CombinedConfig config, JoinLine line, Dialogue dialogue)
+            throws SetupException, StartException, JoinException, IOException, InterruptedException {
+        HostClient client = new HostClient(
+                line, config.process().node().name(), new ReturningHost(config, dialogue::say).past(), machine.clock());
+        HostCheck cluster;
+        try {
+            cluster = client.check(LOCAL, List.of());
+        } catch (JoinException e) {
+            if (ownConfiguration().isPresent()) {
+                throw e;
+            }
+            dialogue.warn("line", "it is not used: " + e.getMessage());
+            return false;
+        }
+        if (!cluster.back().recovering() && !cluster.back().forgotten()) {
+            return false;
+        }
+        dialogue.say("The cluster "
+                + (cluster.back().recovering() ? "is being recovered" : "has lost track of this host, as in a recovery")
+                + ". This host keeps its disks"
+                + (config.process().roles().contains(Node.Role.METASERVER) ? ", and gets a new metaserver." : "."));
+        if (!confirm(dialogue)) {
+            return false;
+        }
+        if (ownConfiguration().isEmpty()) {
+            dialogue.change("Stopping " + NodeService.UNIT);
+            service.stop();
+        }
+        comeBack(config, line, client, cluster, dialogue);
+        return true;
+    }
+
+    @Override
+    Optional<String> ownConfiguration() {
+        return Optional.ofNullable(returning.config);
+    }
+
+    @Override
+    void runWithoutService(CombinedConfig config, Dialogue dialogue)
+            throws SetupException, StartException, JoinException, IOException, InterruptedException {
+        if (rejoin(config, line(), dialogue)) {
+            dialogue.change("Now start this host's node.");
+        } else if (!isDryRun()) {
+            dialogue.say(
+                    "The cluster is running and needs nothing from this command. Start the node, with a token if it is new.");
+        }
+    }
+
+    @Override
+    NewDisks newDisks() {
+        return newDisks;
     }
 
     @Override
@@ -130,14 +260,21 @@ public final class JoinCommand extends HostCommand {
                 throw new SetupException("this host belongs to the cluster "
                         + identity.get().cluster() + ", but the line is of another one");
             }
-            return false;
+            return givenLine().isPresent() && rejoin(config, line(), dialogue);
         }
         if (config.metaserver().initialize()) {
             throw new SetupException(
                     files.configuration() + " founds a cluster: finish that with 'coffer setup', or remove the file");
         }
+        if (rejoin(config, line(), dialogue)) {
+            return true;
+        }
         // The one-time token of the earlier run may have expired.
-        HostClient client = new HostClient(line(), config.process().node().name(), machine.clock());
+        HostClient client = new HostClient(
+                line(),
+                config.process().node().name(),
+                new ReturningHost(config, dialogue::say).past(),
+                machine.clock());
         if (!isDryRun()) {
             HostClient.Ticket ticket = client.exchange(config.process().roles().getFirst(), false, new SecureRandom());
             dialogue.change("Renewing this host's token");

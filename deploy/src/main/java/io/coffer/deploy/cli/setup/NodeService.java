@@ -5,6 +5,7 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.rpc.Reachability;
 import io.coffer.common.time.Ticker;
 import io.coffer.deploy.config.CombinedConfig;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
@@ -46,6 +47,16 @@ final class NodeService {
 
     void enable() throws SetupException, InterruptedException {
         programs.run("systemctl", "enable", UNIT);
+    }
+
+    void stop() throws SetupException, InterruptedException {
+        programs.run("systemctl", "stop", UNIT);
+    }
+
+    /** Waits until the dataserver serves its disks, which is all that a host does during a recovery. */
+    void awaitDisks(CombinedConfig config) throws SetupException, IOException, InterruptedException {
+        HostPort port = config.dataserver().chunks().reachedAt();
+        await(() -> Reachability.problems(List.of(port)).join().isEmpty());
     }
 
     void restart() throws SetupException, InterruptedException {

@@ -4,6 +4,7 @@ import io.coffer.common.address.SharedAddress;
 import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.metadata.cluster.HostConfigurations;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.cli.admin.AdminFailure;
 import io.coffer.deploy.config.CombinedConfig;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code coffer setup}. */
@@ -59,6 +61,9 @@ public final class SetupCommand extends HostCommand {
             description = "The name that DNS resolves to the shared addresses.")
     private String sharedName = "";
 
+    @Mixin
+    private NewDisks newDisks = new NewDisks();
+
     public SetupCommand() {
         this(Machine.local());
     }
@@ -71,14 +76,14 @@ public final class SetupCommand extends HostCommand {
     boolean configure(Answers answers, Dialogue dialogue)
             throws SetupException, StartException, IOException, InterruptedException {
         Optional<RootCredentials> rootKey = givenRootKey();
-        HostPlan plan = identify(answers, dialogue);
+        HostPlan plan = identify(answers, Optional.empty(), dialogue);
         if (!plan.roles().equals(HostPlan.ALL_ROLES)) {
             throw new IllegalArgumentException("the first host runs all three roles; leave out --roles");
         }
         HostChecks.ports(plan, dialogue);
         SharedAddresses shared = shared(answers);
         SharedAddressChecks.ofNew(shared, plan, dialogue);
-        plan = chooseDisks(plan, Optional.empty(), answers, dialogue);
+        plan = chooseDisks(plan, Optional.empty(), FoundDisks.none(machine), answers, dialogue);
         List<DiskSurvey.Verdict> disks = plan.disks();
         List<String> drives = disks.stream()
                 .filter(disk -> disk.classOrDefault().isDefault())
@@ -108,7 +113,12 @@ public final class SetupCommand extends HostCommand {
         prepareDisks(plan, dialogue);
         dialogue.change("Writing " + files.configuration());
         files.writeRootKey(rootKey);
-        files.writeConfiguration(plan, List.of(plan.reachedAt(plan.ports().rpc())), Optional.of(forecast.policy()));
+        files.writeConfiguration(
+                plan,
+                List.of(plan.reachedAt(plan.ports().rpc())),
+                Optional.of(forecast.policy()),
+                FormerSettings.of(HostConfigurations.NONE, machine),
+                dialogue);
         return true;
     }
 
@@ -120,7 +130,7 @@ public final class SetupCommand extends HostCommand {
         return shared;
     }
 
-    private static void show(SharedAddresses shared, Dialogue dialogue) {
+    static void show(SharedAddresses shared, Dialogue dialogue) {
         if (!shared.name().isEmpty()) {
             dialogue.fact("sharedName", "Shared name", shared.name());
         }
@@ -174,6 +184,11 @@ public final class SetupCommand extends HostCommand {
                     "the number of hosts must be from 1 to " + MAX_HOSTS + ", not '" + reply + "'");
         }
         return Integer.parseInt(reply);
+    }
+
+    @Override
+    NewDisks newDisks() {
+        return newDisks;
     }
 
     @Override

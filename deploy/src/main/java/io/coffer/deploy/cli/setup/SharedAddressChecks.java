@@ -3,7 +3,6 @@ package io.coffer.deploy.cli.setup;
 import io.coffer.common.address.SharedAddress;
 import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.rpc.HostCheck;
 import io.coffer.gateway.feature.address.LocalNetwork;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,12 +23,13 @@ final class SharedAddressChecks {
     }
 
     /** A joining host outside the subnet is only warned, because a cluster may span several. */
-    static void ofCluster(HostCheck cluster, HostPlan plan, Dialogue dialogue) throws SetupException, IOException {
+    static void ofCluster(String name, List<String> addresses, HostPlan plan, Dialogue dialogue)
+            throws SetupException, IOException {
         if (!plan.runs(Node.Role.GATEWAY)) {
             return;
         }
-        new SharedAddresses(cluster.sharedName(), List.of()).requireOutsideName(plan.address());
-        for (String address : cluster.sharedAddresses()) {
+        new SharedAddresses(name, List.of()).requireOutsideName(plan.address());
+        for (String address : addresses) {
             if (LocalNetwork.linkFor(address, LocalNetwork.SYSTEM.links()).isEmpty()) {
                 dialogue.warn("shared address", address + " is in no subnet of this host, which will never hold it");
             } else {

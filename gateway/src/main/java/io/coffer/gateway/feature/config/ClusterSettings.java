@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.config;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.value.NamedValue;
@@ -13,6 +14,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.peer.Peers;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -79,6 +81,15 @@ public final class ClusterSettings {
     /** The values in effect on all nodes. It needs no metadata. */
     public SettingsSurvey survey() {
         return ask(Set.of(Node.Role.values()), false);
+    }
+
+    /** The answers of the nodes themselves. */
+    public Map<NodeId, NodeSettings> ofNodes() {
+        Map<NodeId, NodeSettings> answers = new HashMap<>();
+        peers.ask(topic, peers.of(Set.of(Node.Role.values())), _ -> new NodeSettings.Question(false))
+                .given()
+                .forEach((peer, answer) -> answers.put(peer.id(), answer));
+        return answers;
     }
 
     /** Lets all nodes apply the newest settings, and returns the states of their components. */

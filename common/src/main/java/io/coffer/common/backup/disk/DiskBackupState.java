@@ -1,0 +1,99 @@
+package io.coffer.common.backup.disk;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.proto.backup.DiskMessages;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The progress of the backup on the data disks: a named value that its writer keeps.
+ *
+ * @param writer the metaserver that writes it
+ * @param generation that of the newest backup that has reached all its disks; 0 before the first
+ * @param disks the disks that are to have a copy
+ * @param marks the marks of that backup, as in {@link BackupMarks}
+ * @param takenMillis that backup has every change that was acknowledged before this time
+ * @param verifiedMillis the time at which all copies were last read back; 0 if they never were
+ * @param behindSinceMillis the start of the first backup that is failing or slow; 0 while none is
+ * @param problem the reason for that; may be empty
+ */
+public record DiskBackupState(
+        Optional<NodeId> writer,
+        long generation,
+        List<DiskId> disks,
+        Map<GroupId, Long> marks,
+        long takenMillis,
+        long verifiedMillis,
+        long behindSinceMillis,
+        String problem) {
+    public static final DiskBackupState NONE =
+            new DiskBackupState(Optional.empty(), 0, List.of(), Map.of(), 0, 0, 0, "");
+
+    /** A backup that has been behind for this long counts as stalled. It outlasts the change of a writer. */
+    public static final Duration STALLED_AFTER = Duration.ofMinutes(2);
+
+    public DiskBackupState {
+        disks = List.copyOf(disks);
+        marks = Map.copyOf(marks);
+    }
+
+    /** The writer stays for as long as it is up, because another one's files differ and are copied in full. */
+    public Optional<NodeId> writerOn(ClusterMap map) {
+        return map.nodes().values().stream()
+                .filter(node -> node.role() == Node.Role.METASERVER && node.state() == Node.State.UP)
+                .min(Comparator.comparing((Node node) -> !writer.equals(Optional.of(node.id())))
+                        .thenComparing(Node::label))
+                .map(Node::id);
+    }
+
+    public boolean isStalled(long nowMillis) {
+        return behindSinceMillis != 0 && nowMillis - behindSinceMillis >= STALLED_AFTER.toMillis();
+    }
+
+    public ByteBuffer encode() {
+        DiskMessages.DiskBackupState.Builder m = DiskMessages.DiskBackupState.newBuilder()
+                .setWriter(writer.map(NodeId::toString).orElse(""))
+                .setGeneration(generation)
+                .addAllDisks(disks.stream().map(DiskId::toString).toList())
+                .setTakenMillis(takenMillis)
+                .setVerifiedMillis(verifiedMillis)
+                .setBehindSinceMillis(behindSinceMillis)
+                .setProblem(problem);
+        new TreeMap<>(marks)
+                .forEach((group, millis) ->
+                        m.addMarksBuilder().setGroup(group.value()).setMillis(millis));
+        return ByteBuffer.wrap(m.build().toByteArray());
+    }
+
+    /** @throws IllegalArgumentException if the value is damaged */
+    public static DiskBackupState decode(ByteBuffer value) {
+        try {
+            DiskMessages.DiskBackupState m = DiskMessages.DiskBackupState.parseFrom(value.duplicate());
+            return new DiskBackupState(
+                    Optional.of(m.getWriter()).filter(id -> !id.isEmpty()).map(NodeId::parse),
+                    m.getGeneration(),
+                    m.getDisksList().stream().map(DiskId::parse).toList(),
+                    m.getMarksList().stream()
+                            .collect(Collectors.toMap(
+                                    mark -> new GroupId(mark.getGroup()),
+                                    DiskMessages.DiskBackupState.Mark::getMillis)),
+                    m.getTakenMillis(),
+                    m.getVerifiedMillis(),
+                    m.getBehindSinceMillis(),
+                    m.getProblem());
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the state of the backup on the data disks is damaged", e);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.coffer.common.backup.disk;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.HostConfigurations;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metadata.value.TimedCalls;
+import io.coffer.common.seal.Sealer;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Reads and changes the named values of the backup on the data disks. Calls fail with a sentence for the operator. Thread-safe. */
+public final class DiskBackups {
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private final TimedCalls<BackupException> calls;
+    private final NamedValue<Optional<RecoveryKeys>, BackupException> keys;
+    private final NamedValue<DiskBackupState, BackupException> state;
+    private final NamedValue<HostConfigurations, BackupException> hosts;
+    private final InstantSource clock;
+    private final SecureRandom random = new SecureRandom();
+
+    /** @param sealer seals with the cluster's key */
+    public DiskBackups(MetadataClient metadata, Sealer sealer, InstantSource clock) {
+        this.calls = new TimedCalls<>(
+                metadata,
+                clock::millis,
+                random,
+                TIMEOUT,
+                cause -> new BackupException("the metadata do not answer: " + cause.getMessage()));
+        this.keys = new NamedValue<>(
+                calls,
+                ValueNames.RECOVERY_KEYS,
+                Optional.empty(),
+                bytes -> Optional.of(RecoveryKeys.open(bytes, sealer)),
+                value -> value.orElseThrow().seal(sealer));
+        this.state = new NamedValue<>(
+                calls, ValueNames.DISK_BACKUP, DiskBackupState.NONE, DiskBackupState::decode, DiskBackupState::encode);
+        this.hosts = new NamedValue<>(
+                calls,
+                ValueNames.HOST_CONFIGURATIONS,
+                HostConfigurations.NONE,
+                HostConfigurations::decode,
+                HostConfigurations::encode);
+        this.clock = clock;
+    }
+
+    /** Empty while the backup is switched off. */
+    public Optional<RecoveryKeys> keys() throws BackupException {
+        return keys.read().value();
+    }
+
+    /** Switches the backup of a new cluster on, with a key that the first {@link #offerKey} shows. It needs cluster version 8. */
+    public void switchOn() throws BackupException {
+        update(keys, before -> before.or(this::firstKeys));
+    }
+
+    private Optional<RecoveryKeys> firstKeys() {
+        return Optional.of(RecoveryKeys.first(RecoveryKey.make(random), clock.millis()));
+    }
+
+    /** Returns a key that nobody has seen, and switches the backup on if it is off. It needs cluster version 8. */
+    public RecoveryKey offerKey() throws BackupException {
+        return update(keys, before -> before.or(this::firstKeys).map(old -> old.offering(RecoveryKey.make(random))))
+                .orElseThrow()
+                .newest();
+    }
+
+    /** Notes that an operator has stored a key, which makes a replacement take effect. Returns false if it is not this cluster's. */
+    public boolean confirmKey(RecoveryKey stored) throws BackupException {
+        return update(
+                        keys,
+                        before -> before.map(
+                                old -> old.confirming(stored, clock.millis()).orElse(old)))
+                .filter(after -> after.key().equals(stored))
+                .isPresent();
+    }
+
+    public DiskBackupState state() throws BackupException {
+        return state.read().value();
+    }
+
+    /** Returns the stored state. */
+    public DiskBackupState changeState(UnaryOperator<DiskBackupState> rule) throws BackupException {
+        return update(state, rule);
+    }
+
+    public HostConfigurations hosts() throws BackupException {
+        return hosts.read().value();
+    }
+
+    public void storeHosts(HostConfigurations next) throws BackupException {
+        update(hosts, _ -> next);
+    }
+
+    /** The bytes of another named value; none if it was never written. */
+    public ByteBuffer value(String name) throws BackupException {
+        return NamedValue.ofBytes(calls, name).read().value();
+    }
+
+    public <R extends Reply> R ask(GroupId group, Query<R> query) throws BackupException {
+        try {
+            return calls.query(group, query);
+        } catch (RefusedException e) {
+            throw calls.failure(e);
+        }
+    }
+
+    private <T> T update(NamedValue<T, BackupException> value, UnaryOperator<T> rule) throws BackupException {
+        try {
+            return value.update(rule::apply).value();
+        } catch (RefusedException e) {
+            throw calls.failure(e);
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.coffer.common.chunk.remote;
+
+import com.google.protobuf.ByteString;
+import io.coffer.common.backup.BackupTarget;
+import io.coffer.common.backup.DamagedException;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.wire.FrameType;
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.io.NoSpaceException;
+import io.coffer.proto.rpc.ChunkMessages.Backup;
+import io.coffer.proto.rpc.ChunkMessages.BackupAnswer;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Gatherers;
+
+/** The directory of one generation of the metadata backup on a data disk. See docs/internals/formats/disk-backup.md. Thread-safe. */
+public final class RemoteBackupDisk implements BackupTarget {
+    /** Keeps a call with the longest names within its frame. */
+    private static final int NAMES_PER_CALL = 1000;
+
+    private final Caller caller;
+    private final DiskId disk;
+    private final long generation;
+    private final String label;
+    private final boolean uncached;
+
+    /** Sends a request to the dataserver that has the disk now. */
+    interface Caller {
+        BackupAnswer call(Backup.Builder request) throws ChunkException;
+    }
+
+    RemoteBackupDisk(Caller caller, DiskId disk, long generation, String label, boolean uncached) {
+        this.caller = caller;
+        this.disk = disk;
+        this.generation = generation;
+        this.label = label;
+        this.uncached = uncached;
+    }
+
+    /** The same directory, whose contents are read from the drive and not from the page cache. */
+    public RemoteBackupDisk uncached() {
+        return new RemoteBackupDisk(caller, disk, generation, label, true);
+    }
+
+    /** All generations on the disk, ascending. */
+    public List<Long> generations() throws IOException {
+        return call(Backup.Action.GENERATIONS, Backup.newBuilder()).getGenerationsList();
+    }
+
+    /** Deletes the backups of this generation, but not its seed. */
+    public void clear() throws IOException {
+        drop(generation);
+    }
+
+    /** Deletes an earlier generation. */
+    public void drop(long dropped) throws IOException {
+        boolean more;
+        do {
+            more = call(Backup.Action.DROP, Backup.newBuilder().setDropped(dropped))
+                    .getMore();
+        } while (more);
+    }
+
+    @Override
+    public void put(String name, byte[] content) throws IOException {
+        int offset = 0;
+        do {
+            int length = Math.min(FrameType.MAX_BODY_BYTES, content.length - offset);
+            call(
+                    Backup.Action.PUT,
+                    Backup.newBuilder()
+                            .addNames(name)
+                            .setOffset(offset)
+                            .setPart(ByteString.copyFrom(content, offset, length))
+                            .setLast(offset + length == content.length));
+            offset += length;
+        } while (offset < content.length);
+    }
+
+    @Override
+    public byte[] get(String name) throws IOException {
+        ByteString content = ByteString.EMPTY;
+        BackupAnswer answer;
+        do {
+            answer = call(
+                    Backup.Action.GET,
+                    Backup.newBuilder().addNames(name).setOffset(content.size()).setUncached(uncached));
+            content = content.concat(answer.getPart());
+            if (content.size() > MAX_BYTES) {
+                throw new DamagedException(name + " in " + this + " is longer than anything that was written");
+            }
+        } while (answer.getMore());
+        return content.toByteArray();
+    }
+
+    @Override
+    public List<String> list(String directory) throws IOException {
+        List<String> names = new ArrayList<>();
+        BackupAnswer answer;
+        do {
+            answer = call(
+                    Backup.Action.LIST,
+                    Backup.newBuilder().addNames(directory).addNames(names.isEmpty() ? "" : names.getLast()));
+            names.addAll(answer.getNamesList());
+        } while (answer.getMore());
+        return names;
+    }
+
+    @Override
+    public void delete(Collection<String> names) throws IOException {
+        for (List<String> some :
+                names.stream().gather(Gatherers.windowFixed(NAMES_PER_CALL)).toList()) {
+            call(Backup.Action.DELETE, Backup.newBuilder().addAllNames(some));
+        }
+    }
+
+    private BackupAnswer call(Backup.Action action, Backup.Builder request) throws IOException {
+        try {
+            return caller.call(request.setAction(action)
+                    .setDisk(IdCodec.encode(disk.value()))
+                    .setGeneration(generation));
+        } catch (ChunkException e) {
+            String message = label + ": " + e.getMessage();
+            throw switch (e.error()) {
+                case NOT_FOUND -> new FileNotFoundException(message);
+                case CORRUPT -> new DamagedException(message);
+                case DISK_FULL -> new NoSpaceException(message);
+                default -> new IOException(message, e);
+            };
+        }
+    }
+
+    @Override
+    public void close() {}
+
+    @Override
+    public String toString() {
+        return label;
+    }
+}

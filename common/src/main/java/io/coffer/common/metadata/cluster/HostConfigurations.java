@@ -1,0 +1,78 @@
+package io.coffer.common.metadata.cluster;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.coffer.proto.backup.DiskMessages;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The settings that the hosts have in their files and variables, beyond those that {@code coffer setup} writes. A reinstalled host gets them back.
+ *
+ * @param byLocation the values by their keys. That of a secret is empty, because secrets stay on their hosts
+ * @param rootKeys the names of the encryption root keys that stored data need
+ */
+public record HostConfigurations(
+        SortedMap<String, SortedMap<String, Optional<String>>> byLocation, SortedSet<String> rootKeys) {
+    public static final HostConfigurations NONE = new HostConfigurations(new TreeMap<>(), new TreeSet<>());
+
+    /** The part for one host. A host that is not listed gets the settings that most hosts have. */
+    public HostConfigurations forHost(String location) {
+        SortedMap<String, Optional<String>> usual = groups().entrySet().stream()
+                .max(Comparator.comparingInt(group -> group.getValue().size()))
+                .map(Map.Entry::getKey)
+                .orElseGet(TreeMap::new);
+        return new HostConfigurations(
+                new TreeMap<>(Map.of(location, byLocation.getOrDefault(location, usual))), rootKeys);
+    }
+
+    /** The locations of the hosts that have equal settings. */
+    public Map<SortedMap<String, Optional<String>>, List<String>> groups() {
+        Map<SortedMap<String, Optional<String>>, List<String>> groups = new LinkedHashMap<>();
+        byLocation.forEach((location, settings) ->
+                groups.computeIfAbsent(settings, _ -> new ArrayList<>()).add(location));
+        return groups;
+    }
+
+    public ByteBuffer encode() {
+        DiskMessages.HostConfigurations.Builder m =
+                DiskMessages.HostConfigurations.newBuilder().addAllRootKeys(rootKeys);
+        groups().forEach((settings, locations) -> {
+            DiskMessages.HostConfigurations.Group.Builder group =
+                    m.addGroupsBuilder().addAllLocations(locations);
+            settings.forEach((key, value) -> {
+                DiskMessages.HostSetting.Builder setting =
+                        group.addSettingsBuilder().setKey(key);
+                value.ifPresent(setting::setValue);
+            });
+        });
+        return ByteBuffer.wrap(m.build().toByteArray());
+    }
+
+    /** @throws IllegalArgumentException if the value is damaged */
+    public static HostConfigurations decode(ByteBuffer value) {
+        try {
+            DiskMessages.HostConfigurations m = DiskMessages.HostConfigurations.parseFrom(value.duplicate());
+            SortedMap<String, SortedMap<String, Optional<String>>> byLocation = new TreeMap<>();
+            for (DiskMessages.HostConfigurations.Group group : m.getGroupsList()) {
+                SortedMap<String, Optional<String>> settings = new TreeMap<>();
+                for (DiskMessages.HostSetting setting : group.getSettingsList()) {
+                    settings.put(
+                            setting.getKey(), Optional.of(setting.getValue()).filter(_ -> setting.hasValue()));
+                }
+                group.getLocationsList().forEach(location -> byLocation.put(location, settings));
+            }
+            return new HostConfigurations(byLocation, new TreeSet<>(m.getRootKeysList()));
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the stored settings of the hosts are damaged", e);
+        }
+    }
+}

@@ -1,0 +1,257 @@
+package io.coffer.dataserver.disk;
+
+import io.coffer.common.backup.BackupTarget;
+import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.OpenMode;
+import io.coffer.common.io.PendingCalls;
+import io.coffer.common.io.StorageFile;
+import io.coffer.common.io.StoragePaths;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The metadata backup on one disk, with a directory for each generation. See docs/internals/formats/disk-backup.md. The dataserver cannot read its
+ * contents. Thread-safe.
+ */
+public final class BackupFiles {
+    public static final String DIRECTORY = "backup";
+
+    private static final Pattern NAME = Pattern.compile("([a-z]{1,20}/)?[a-z0-9-]{1,100}");
+    private static final Pattern GENERATION = Pattern.compile("[1-9][0-9]{0,17}");
+    private static final String PIECES = "pieces";
+    private static final String RECORDS = "backups";
+
+    /** The files that one call deletes, so that it ends long before the disk counts as hanging. */
+    private static final int DROPPED_AT_ONCE = 100;
+
+    private static final Duration UNFINISHED_FOR = Duration.ofMinutes(10);
+
+    private final FileSystem files;
+    private final DiskSpace space;
+    private final ReentrantLock changing = new ReentrantLock();
+
+    /** The unfinished contents that this process has begun, with the times of their last parts. Guarded by the lock. */
+    private final Map<String, Long> unfinished = new HashMap<>();
+
+    /** A part of a content. */
+    public record Part(ByteBuffer bytes, boolean more) {}
+
+    BackupFiles(FileSystem disk, DiskSpace space) {
+        this.files = disk.subdirectory(DIRECTORY);
+        this.space = space;
+    }
+
+    /** Counts the bytes of the backup, and deletes the contents that an earlier process has left unfinished. A failure must not cost the disk. */
+    void open(boolean readOnly) {
+        try {
+            for (long generation : generations()) {
+                for (String file : filesBelow(Long.toString(generation))) {
+                    space.countBackup(sizeOf(file));
+                    if (!readOnly && file.endsWith(FileSystem.TEMPORARY_SUFFIX)) {
+                        remove(file);
+                    }
+                }
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(BackupFiles.class)
+                    .warn("the metadata backup in {} cannot be read: {}", files, e.getMessage());
+        }
+    }
+
+    /** The generations in the directory of a disk, ascending. */
+    public static List<Long> generations(FileSystem backups) throws IOException {
+        return (backups.exists("") ? backups.list("") : List.<String>of())
+                .stream()
+                        .filter(GENERATION.asMatchPredicate())
+                        .map(Long::valueOf)
+                        .sorted()
+                        .toList();
+    }
+
+    public List<Long> generations() throws IOException {
+        return generations(files);
+    }
+
+    /** The names in a directory, ascending. */
+    public List<String> list(long generation, String directory) throws IOException {
+        String path = path(generation, directory);
+        return files.exists(path)
+                ? files.list(path).stream().filter(NAME.asMatchPredicate()).toList()
+                : List.of();
+    }
+
+    /** @throws FileNotFoundException if there is no such content */
+    public Part read(long generation, String name, long offset, int limit, boolean uncached) throws IOException {
+        try (StorageFile file = files.open(path(generation, name), OpenMode.READ)) {
+            ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(file.size() - offset, 0, limit));
+            try {
+                if (uncached && offset == 0) {
+                    file.dropCache();
+                }
+                file.readFully(bytes, offset);
+            } catch (IOException e) {
+                throw new ChunkException(ChunkError.CORRUPT, name + " cannot be read: " + e.getMessage(), e);
+            }
+            return new Part(bytes.flip(), offset + bytes.limit() < file.size());
+        }
+    }
+
+    /** Takes the parts of a content in their order. The last one replaces the name at once. A piece is durable with the next closing record. */
+    public void write(long generation, String name, long offset, ByteBuffer part, boolean last) throws IOException {
+        String path = path(generation, name);
+        String draft = path + FileSystem.TEMPORARY_SUFFIX;
+        change(generation, () -> {
+            if (offset == 0) {
+                removeAbandoned();
+                remove(draft);
+                files.createDirectories(StoragePaths.parent(path));
+            }
+            if (sizeOf(draft) != offset || offset + part.remaining() > BackupTarget.MAX_BYTES) {
+                throw new IOException("a part of " + name + " is out of place");
+            }
+            space.requireRoomForBackup(part.remaining(), name.startsWith(PIECES));
+            unfinished.put(draft, System.nanoTime());
+            try (StorageFile file = files.open(draft, OpenMode.CREATE)) {
+                try {
+                    file.write(part, offset);
+                } finally {
+                    space.countBackup(file.size() - offset);
+                }
+                if (last) {
+                    file.sync();
+                }
+            }
+            if (last) {
+                complete(generation, name);
+            }
+        });
+    }
+
+    private void complete(long generation, String name) throws IOException {
+        String path = path(generation, name);
+        if (name.startsWith(RECORDS) && files.exists(path(generation, PIECES))) {
+            files.syncDirectory(path(generation, PIECES));
+        }
+        long replaced = sizeOf(path);
+        files.rename(path + FileSystem.TEMPORARY_SUFFIX, path);
+        unfinished.remove(path + FileSystem.TEMPORARY_SUFFIX);
+        space.countBackup(-replaced);
+        if (!name.startsWith(PIECES)) {
+            files.syncDirectory(StoragePaths.parent(path));
+        }
+    }
+
+    private void removeAbandoned() throws IOException {
+        for (Map.Entry<String, Long> draft : Map.copyOf(unfinished).entrySet()) {
+            if (System.nanoTime() - draft.getValue() > UNFINISHED_FOR.toNanos()) {
+                remove(draft.getKey());
+            }
+        }
+    }
+
+    public void delete(long generation, List<String> names) throws IOException {
+        change(generation, () -> {
+            Set<String> directories = new TreeSet<>();
+            for (String name : names) {
+                if (remove(path(generation, name))) {
+                    directories.add(StoragePaths.parent(path(generation, name)));
+                }
+            }
+            for (String directory : directories) {
+                files.syncDirectory(directory);
+            }
+        });
+    }
+
+    /** Deletes some files of a generation up to the caller's own, its closing records first. The caller's own seed stays. Returns whether more are left. */
+    public boolean drop(long generation, long dropped) throws IOException {
+        if (dropped > generation) {
+            throw new IllegalArgumentException("a later generation");
+        }
+        change(generation, () -> {
+            for (String file :
+                    toDrop(generation, dropped).stream().limit(DROPPED_AT_ONCE).toList()) {
+                remove(file);
+            }
+            if (dropped < generation && toDrop(generation, dropped).isEmpty()) {
+                files.deleteRecursively(Long.toString(dropped));
+            }
+        });
+        return !toDrop(generation, dropped).isEmpty();
+    }
+
+    private List<String> toDrop(long generation, long dropped) throws IOException {
+        String root = Long.toString(dropped);
+        return (files.exists(root) ? filesBelow(root) : List.<String>of())
+                .stream()
+                        .filter(file -> !file.equals(path(generation, Seed.NAME)))
+                        .toList();
+    }
+
+    /** Former metaservers that return after a recovery must not replace the backup of their successors, or delete the one that those came from. */
+    private void change(long generation, PendingCalls.Action<IOException> change) throws IOException {
+        changing.lock();
+        try {
+            if (generations().stream().anyMatch(other -> other > generation)) {
+                throw new ChunkException(ChunkError.STALE_EPOCH, "the disk has a later generation of the backup");
+            }
+            change.run();
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    private List<String> filesBelow(String root) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (String name : files.list(root)) {
+            String path = root + "/" + name;
+            if (List.of(RECORDS, PIECES, "known", "withdrawn", "leases").contains(name)) {
+                files.list(path).forEach(inner -> found.add(path + "/" + inner));
+            } else {
+                found.add(path);
+            }
+        }
+        return found;
+    }
+
+    /** Returns whether the file was there. */
+    private boolean remove(String path) throws IOException {
+        unfinished.remove(path);
+        if (!files.exists(path)) {
+            return false;
+        }
+        long size = sizeOf(path);
+        files.delete(path);
+        space.countBackup(-size);
+        return true;
+    }
+
+    private long sizeOf(String path) throws IOException {
+        try (StorageFile file = files.open(path, OpenMode.READ)) {
+            return file.size();
+        } catch (FileNotFoundException e) {
+            return 0;
+        }
+    }
+
+    private static String path(long generation, String name) {
+        if (generation < 1 || !NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("not a name in a backup");
+        }
+        return generation + "/" + name;
+    }
+}

@@ -1,0 +1,88 @@
+package io.coffer.deploy.backup;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Host;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Chooses the data disks that have a copy of the metadata backup. */
+public final class CopyPlacement {
+    /** Even objects without redundancy would all be lost with a single copy. */
+    private static final int LEAST = 2;
+
+    private CopyPlacement() {}
+
+    /** One more than the number of disks that the best protected objects can lose. */
+    public static int copies(ClusterMap map) {
+        return map.volumes().values().stream()
+                .map(Volume::scheme)
+                .distinct()
+                .mapToInt(scheme -> {
+                    int spare = scheme.spare(_ -> true);
+                    // A code that is repeated for each site has every chunk several times.
+                    return (spare + 1) * scheme.width() / (spare + scheme.readQuorum());
+                })
+                .reduce(LEAST, Math::max);
+    }
+
+    /**
+     * Spreads the copies over as many sites, racks, hosts and drives as possible. A copy stays on an absent disk until that is lost, as a chunk does.
+     *
+     * @param present the disks that have a copy
+     * @param failing the disks that are chosen only if there are no others
+     */
+    static List<Disk> choose(ClusterMap map, Collection<DiskId> present, Set<DiskId> failing) {
+        List<Disk> candidates = new ArrayList<>(map.disks().values().stream()
+                .filter(disk -> !map.isDraining(disk.id()))
+                .filter(disk -> present.contains(disk.id()) ? !map.isGone(locationOf(disk)) : answers(map, disk))
+                .toList());
+        Map<String, Integer> used = new HashMap<>();
+        Comparator<Disk> order = Comparator.comparing((Disk disk) -> failing.contains(disk.id()));
+        for (int level = 0; level < 4; level++) {
+            int at = level;
+            order = order.thenComparing(
+                    disk -> used.getOrDefault(domains(map, disk).get(at), 0));
+        }
+        order = order.thenComparing(disk -> !present.contains(disk.id()))
+                .thenComparing(disk -> -disk.freeBytes())
+                .thenComparing(disk -> disk.id().value());
+        List<Disk> chosen = new ArrayList<>();
+        for (int left = Math.min(copies(map), candidates.size()); left > 0; left--) {
+            Disk best = Collections.min(candidates, order);
+            candidates.remove(best);
+            chosen.add(best);
+            domains(map, best).forEach(domain -> used.merge(domain, 1, Integer::sum));
+        }
+        chosen.sort(Comparator.comparing(disk -> disk.id().value()));
+        return chosen;
+    }
+
+    static boolean answers(ClusterMap map, Disk disk) {
+        return map.answers(locationOf(disk));
+    }
+
+    private static Member.Location locationOf(Disk disk) {
+        return new Member.Location(disk.node(), disk.id());
+    }
+
+    /** The site, rack, host and drive. */
+    private static List<String> domains(ClusterMap map, Disk disk) {
+        String host = Host.locationOf(Objects.requireNonNull(map.nodes().get(disk.node())));
+        return List.of(
+                "site " + host.replaceFirst("/.*", ""),
+                "rack " + host.replaceFirst("/[^/]*$", ""),
+                "host " + host,
+                "drive " + host + " " + (disk.drive().isEmpty() ? disk.id() : disk.drive()));
+    }
+}

@@ -1,0 +1,398 @@
+package io.coffer.deploy.backup;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.disk.DiskBackupState;
+import io.coffer.common.backup.disk.DiskBackups;
+import io.coffer.common.backup.disk.RecoveryKeys;
+import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.chunk.remote.RemoteBackupDisk;
+import io.coffer.common.chunk.remote.RemoteChunkStores;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.concurrent.Signal;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
+import io.coffer.common.metadata.Changes;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.common.time.WallClock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the backup on the data disks current, and reads it back every day. It runs in every metaserver, and works in the one that the {@link
+ * DiskBackupState} names. Thread-safe.
+ */
+public final class DiskBackupWorker implements AutoCloseable, Measured {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskBackupWorker.class);
+    private static final Duration LOOKS = Duration.ofSeconds(5);
+
+    /** With the delay of a look, this leaves a backup half a minute. */
+    private static final Duration INTERVAL = Duration.ofSeconds(24);
+
+    private static final Duration VERIFIED_EVERY = Duration.ofDays(1);
+
+    /** A disk that has failed for so long loses its copy to another, and is avoided for {@link #AVOIDED_FOR}. */
+    private static final Duration FAILING_AFTER = Duration.ofMinutes(1);
+
+    private static final Duration AVOIDED_FOR = Duration.ofHours(1);
+    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
+
+    private final MetricSet metrics = new MetricSet();
+    private final LongAdder writtenBytes = metrics.counter(
+            "coffer.backup.disks.written.bytes",
+            "Bytes that this server has written for the backup on the data disks, with all copies");
+    private final Parts parts;
+    private final Signal ended = new Signal();
+    private final Scheduler.Running looks;
+
+    /** Changed under this object's lock. */
+    private final Map<DiskId, DiskCopy> copies = new ConcurrentHashMap<>();
+
+    /** The disks from which a former copy is being deleted. Guarded by this object's lock. */
+    private final Set<DiskId> clearing = new HashSet<>();
+
+    private volatile DiskBackupState known = DiskBackupState.NONE;
+    private volatile @Nullable Verification verification;
+
+    /** The remaining fields belong to the job's thread. */
+    private final Map<DiskId, Long> avoidedSince = new HashMap<>();
+
+    private final List<DiskRound> rounds = new ArrayList<>();
+    private long generation;
+    private long begunNanos = System.nanoTime() - INTERVAL.toNanos();
+    private String problem = "";
+    private boolean hasWork;
+
+    /** The dependencies of the backup on the data disks. */
+    public record Parts(
+            BackupSource source,
+            DiskBackups values,
+            BackupJobs jobs,
+            RemoteChunkStores stores,
+            Supplier<ClusterMap> map,
+            WallClock clock) {
+        NodeId self() {
+            return source.identity().node();
+        }
+
+        RemoteBackupDisk disk(ClusterMap in, Disk disk, long generation) {
+            return stores.backups(
+                    Objects.requireNonNull(in.nodes().get(disk.node())), disk.id(), disk.path(), generation);
+        }
+    }
+
+    private record Verification(long generation, long begunMillis, Thread thread, CompletableFuture<String> problem) {}
+
+    public DiskBackupWorker(Scheduler scheduler, Parts parts) {
+        this.parts = parts;
+        metrics.gauge(
+                "coffer.backup.disks.behind.seconds",
+                "The time for which the backup on the data disks has been trying to catch up; 0 while it is current",
+                () -> known.behindSinceMillis() == 0 ? 0 : secondsSince(known.behindSinceMillis()));
+        metrics.gauge(
+                "coffer.backup.disks.verified.age.seconds",
+                "The time since the backup on the data disks was read back; NaN if it never was",
+                () -> known.verifiedMillis() == 0 ? Double.NaN : secondsSince(known.verifiedMillis()));
+        this.looks = scheduler.start(Job.every(JobKind.DISK_BACKUP, LOOKS, this::look)
+                .watching(Changes.Kind.DATA)
+                .awakeWhile(() -> hasWork)
+                .wokenBy(ended)
+                .abandonedAfter(CLOSE_PATIENCE));
+    }
+
+    private double secondsSince(long millis) {
+        return Math.max(0, parts.clock.millis() - millis) / 1000.0;
+    }
+
+    private void look() throws BackupException {
+        rounds.removeIf(DiskRound::hasEnded);
+        rounds.forEach(DiskBackupWorker::keepImages);
+        Optional<RecoveryKeys> keys = parts.values.keys();
+        known = keys.isPresent() ? parts.values.state() : DiskBackupState.NONE;
+        ClusterMap map = parts.map.get();
+        if (keys.isEmpty() || !isWriter(known, map)) {
+            abandonAll();
+            hasWork = false;
+            return;
+        }
+        if (keys.get().generation() != generation || !known.writer().equals(Optional.of(parts.self()))) {
+            abandonAll();
+            generation = keys.get().generation();
+        }
+        List<DiskCopy> reachable = place(keys.get(), map);
+        List<DiskCopy> outdated = outdated(reachable);
+        if (!outdated.isEmpty() && System.nanoTime() - begunNanos >= INTERVAL.toNanos()) {
+            begin(outdated, reachable);
+        }
+        publish(reachable, known.marks());
+        verifyIfDue(reachable);
+        hasWork = !outdated.isEmpty()
+                || verification != null
+                || reachable.stream().anyMatch(DiskCopy::isWriting);
+    }
+
+    private boolean isWriter(DiskBackupState state, ClusterMap map) {
+        return state.writerOn(map).equals(Optional.of(parts.self()));
+    }
+
+    private static void keepImages(DiskRound round) {
+        try {
+            round.images.keep();
+        } catch (IOException e) {
+            LOG.debug("the copies that still read these images fail", e);
+        }
+    }
+
+    /** Returns the copies whose disks answer. */
+    private synchronized List<DiskCopy> place(RecoveryKeys keys, ClusterMap map) {
+        long now = parts.clock.millis();
+        avoidedSince.values().removeIf(since -> Math.abs(now - since) > AVOIDED_FOR.toMillis());
+        copies.forEach((disk, copy) -> {
+            if (!copy.problem().isEmpty()
+                    && problem.isEmpty()
+                    && now - copy.behindSinceMillis() > FAILING_AFTER.toMillis()
+                    && Stream.ofNullable(map.disks().get(disk)).anyMatch(one -> CopyPlacement.answers(map, one))) {
+                avoidedSince.putIfAbsent(disk, now);
+            }
+        });
+        List<Disk> chosen = CopyPlacement.choose(map, known.disks(), avoidedSince.keySet()).stream()
+                .filter(disk -> !clearing.contains(disk.id()))
+                .toList();
+        for (DiskId former : List.copyOf(copies.keySet())) {
+            if (chosen.stream().noneMatch(disk -> disk.id().equals(former))) {
+                Objects.requireNonNull(copies.remove(former)).abandon();
+            }
+        }
+        List<DiskCopy> reachable = new ArrayList<>();
+        for (Disk disk : chosen) {
+            DiskCopy copy = copies.computeIfAbsent(
+                    disk.id(), _ -> new DiskCopy(parts.disk(map, disk, generation), keys, parts.source));
+            if (CopyPlacement.answers(map, disk)) {
+                reachable.add(copy);
+            } else {
+                copy.noteAbsence();
+            }
+        }
+        return reachable;
+    }
+
+    private List<DiskCopy> outdated(List<DiskCopy> reachable) throws BackupException {
+        Map<DiskRound.Moment, Boolean> passed = new HashMap<>();
+        List<DiskCopy> outdated = new ArrayList<>();
+        for (DiskCopy copy : reachable) {
+            Optional<DiskRound.Moment> written = copy.written();
+            if (written.isPresent() && !passed.containsKey(written.get())) {
+                passed.put(written.get(), hasPassed(written.get()));
+            }
+            if (!copy.isWriting()
+                    && (copy.isIncomplete() || written.map(passed::get).orElse(true))) {
+                outdated.add(copy);
+            }
+        }
+        return outdated;
+    }
+
+    /** Whether the metadata have changed since a backup. The release of deleted data counts too, because their space waits for the next one. */
+    private boolean hasPassed(DiskRound.Moment moment) throws BackupException {
+        Changes changes = parts.source.meta().client().changes();
+        for (Changes.Kind kind : Changes.Kind.values()) {
+            if (changes.calm(kind).toNanos() < System.nanoTime() - moment.nanos()) {
+                return true;
+            }
+        }
+        for (Map.Entry<GroupId, Long> mark : moment.marks().entrySet()) {
+            if (parts.values
+                            .ask(mark.getKey(), new ReclaimQuery.MeasureQueue(mark.getValue()))
+                            .bytes()
+                    > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The attempt is stored first, so that the alarm does not depend on this process. */
+    private void begin(List<DiskCopy> outdated, List<DiskCopy> reachable) throws BackupException {
+        begunNanos = System.nanoTime();
+        long millis = parts.clock.millis();
+        outdated.forEach(copy -> copy.noteAttempt(millis));
+        publish(reachable, known.marks());
+        try {
+            Map<GroupId, Long> marks = parts.jobs.readMarks();
+            if (known.marks().isEmpty()) {
+                publish(reachable, marks);
+            }
+            DiskRound round = new DiskRound(
+                    parts.source.meta().takeImages(), new DiskRound.Moment(millis, begunNanos, marks), outdated.size());
+            rounds.add(round);
+            problem = "";
+            outdated.forEach(copy -> copy.start(round, bytes -> {
+                writtenBytes.add(bytes);
+                ended.raise();
+            }));
+        } catch (IOException e) {
+            if (problem.isEmpty()) {
+                LOG.warn("the backup on the data disks is behind: {}", e.getMessage());
+            }
+            problem = String.valueOf(e.getMessage());
+        }
+    }
+
+    /** Stores the state of the oldest reachable copy. */
+    private void publish(List<DiskCopy> reachable, Map<GroupId, Long> marks) throws BackupException {
+        long now = parts.clock.millis();
+        Optional<DiskRound.Moment> oldest = reachable.stream()
+                .flatMap(copy -> copy.written().stream())
+                .min(Comparator.comparingLong(DiskRound.Moment::nanos))
+                .filter(_ -> reachable.stream().allMatch(copy -> copy.written().isPresent()));
+        // A new writer or disk inherits the delay of its predecessor.
+        long inherited = known.behindSinceMillis() == 0 ? now : known.behindSinceMillis();
+        long behindSince = oldest.isEmpty()
+                ? (copies.isEmpty() && known.generation() == 0 ? 0 : inherited)
+                : reachable.stream()
+                        .mapToLong(DiskCopy::behindSinceMillis)
+                        .filter(millis -> millis != 0)
+                        .min()
+                        .orElse(0);
+        long complete = oldest.isPresent() ? generation : known.generation();
+        DiskBackupState next = new DiskBackupState(
+                Optional.of(parts.self()),
+                complete,
+                copies.keySet().stream()
+                        .sorted(Comparator.comparing(DiskId::value))
+                        .toList(),
+                oldest.map(DiskRound.Moment::marks).orElse(marks),
+                oldest.map(DiskRound.Moment::millis).orElse(known.takenMillis()),
+                complete != known.generation() ? 0 : verifiedMillis(),
+                behindSince,
+                describe(reachable, behindSince));
+        if (!next.equals(known)) {
+            ClusterMap map = parts.map.get();
+            known = parts.values.changeState(stored -> isWriter(stored, map) ? next : stored);
+        }
+    }
+
+    private long verifiedMillis() {
+        Verification last = verification;
+        return last != null && last.generation == generation && "".equals(last.problem.getNow(null))
+                ? last.begunMillis
+                : known.verifiedMillis();
+    }
+
+    private String describe(List<DiskCopy> reachable, long behindSince) {
+        Verification last = verification;
+        return Stream.concat(
+                        Stream.of(
+                                problem,
+                                reachable.isEmpty() && behindSince != 0 ? "none of its disks answers" : "",
+                                last == null ? "" : last.problem.getNow("")),
+                        reachable.stream().map(DiskCopy::problem))
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** A failed verification is repeated after the backup that repairs its damage. */
+    private void verifyIfDue(List<DiskCopy> reachable) {
+        long now = parts.clock.millis();
+        Verification last = verification;
+        if (last != null && last.begunMillis == known.verifiedMillis()) {
+            verification = null;
+        } else if ((last == null
+                        || last.problem.isDone() && Math.abs(now - last.begunMillis) > FAILING_AFTER.toMillis())
+                && known.generation() == generation
+                && Math.abs(now - known.verifiedMillis()) >= VERIFIED_EVERY.toMillis()
+                && !reachable.isEmpty()
+                && reachable.stream().allMatch(DiskCopy::isReadable)) {
+            CompletableFuture<String> outcome = new CompletableFuture<>();
+            Thread thread = Thread.ofPlatform()
+                    .daemon()
+                    .name("disk-backup-verify")
+                    .start(() -> {
+                        outcome.complete(verify(reachable, now));
+                        ended.raise();
+                    });
+            verification = new Verification(generation, now, thread, outcome);
+        }
+    }
+
+    /** Returns the problem, or an empty text. */
+    private static String verify(List<DiskCopy> reachable, long nowMillis) {
+        String found = "";
+        for (DiskCopy copy : reachable) {
+            try {
+                copy.verify(nowMillis);
+            } catch (IOException | RuntimeException e) {
+                found = "its verification has failed: " + e.getMessage();
+                LOG.warn("the metadata backup on {} was not verified: {}", copy, e.getMessage());
+            }
+        }
+        return found;
+    }
+
+    /** Deletes the backup from a disk, unless that has been chosen for a copy. Returns whether it has. */
+    boolean clearUnlessChosen(DiskId disk, RemoteBackupDisk files) throws IOException {
+        synchronized (this) {
+            if (copies.isEmpty() || copies.containsKey(disk)) {
+                return false;
+            }
+            clearing.add(disk);
+        }
+        try {
+            files.clear();
+            return true;
+        } finally {
+            synchronized (this) {
+                clearing.remove(disk);
+            }
+        }
+    }
+
+    private synchronized void abandonAll() {
+        copies.values().forEach(DiskCopy::abandon);
+        copies.clear();
+        Verification running = verification;
+        if (running != null) {
+            running.thread.interrupt();
+            verification = null;
+        }
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        looks.close();
+        List<DiskCopy> running = List.copyOf(copies.values());
+        abandonAll();
+        for (DiskCopy copy : running) {
+            copy.await(CLOSE_PATIENCE);
+        }
+    }
+}

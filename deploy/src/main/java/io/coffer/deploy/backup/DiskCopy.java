@@ -1,0 +1,220 @@
+package io.coffer.deploy.backup;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.BackupListing;
+import io.coffer.common.backup.BackupOwner;
+import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.BackupSummary;
+import io.coffer.common.backup.BackupTarget;
+import io.coffer.common.backup.BackupWriter;
+import io.coffer.common.backup.DamagedException;
+import io.coffer.common.backup.ExpiryRule;
+import io.coffer.common.backup.SoleWriterTarget;
+import io.coffer.common.backup.disk.RecoveryKeys;
+import io.coffer.common.chunk.remote.RemoteBackupDisk;
+import io.coffer.common.id.ClusterId;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The copy of the metadata backup on one data disk. It is a whole repository, and has its own thread, so that no disk depends on another. Thread-safe. */
+public final class DiskCopy {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskCopy.class);
+
+    /** Several copies are written at once, also on a small heap. */
+    public static final int PIECE_BYTES = 2 << 20;
+
+    private static final ImageCopy COPY = new ImageCopy(1, Duration.ofSeconds(5));
+    private static final ExpiryRule NEWEST = new ExpiryRule(1, 0);
+
+    private final RemoteBackupDisk disk;
+    private final RecoveryKeys keys;
+    private final BackupSource source;
+
+    /** Held while a backup is verified, which must not expire meanwhile. */
+    private final ReentrantLock keeping = new ReentrantLock();
+
+    private volatile @Nullable Thread thread;
+    private volatile DiskRound.@Nullable Moment written;
+    private volatile long behindSinceMillis;
+    private volatile boolean damaged;
+    private volatile String problem = "";
+
+    DiskCopy(RemoteBackupDisk disk, RecoveryKeys keys, BackupSource source) {
+        this.disk = disk;
+        this.keys = keys;
+        this.source = source;
+    }
+
+    /** Opens the repository of a generation, or founds it. Backups get the given time. */
+    public static BackupRepository open(BackupTarget target, RecoveryKeys keys, ClusterId cluster, long millis)
+            throws IOException {
+        return BackupRepository.open(
+                new SoleWriterTarget(target, PIECE_BYTES),
+                keys.key().backupKey(),
+                new BackupOwner(cluster, new UUID(0, keys.generation())),
+                () -> millis);
+    }
+
+    /** The moment of the newest backup that this process has written here. */
+    Optional<DiskRound.Moment> written() {
+        return Optional.ofNullable(written);
+    }
+
+    /** The start of the first attempt since the last success; 0 if there is none. */
+    long behindSinceMillis() {
+        return behindSinceMillis;
+    }
+
+    /** Whether it needs a backup even if nothing has changed. */
+    boolean isIncomplete() {
+        return written == null || behindSinceMillis != 0 || damaged;
+    }
+
+    String problem() {
+        return problem;
+    }
+
+    boolean isWriting() {
+        return thread != null;
+    }
+
+    void noteAttempt(long millis) {
+        if (behindSinceMillis == 0) {
+            behindSinceMillis = millis;
+        }
+    }
+
+    /** The time for which the disk's node is away does not count against it. */
+    void noteAbsence() {
+        if (!isWriting()) {
+            written = null;
+            behindSinceMillis = 0;
+            problem = "";
+        }
+    }
+
+    /** Whether it has a backup in which no damage is known. */
+    boolean isReadable() {
+        return written != null && !damaged;
+    }
+
+    /** @param ended is told the number of new bytes */
+    void start(DiskRound round, LongConsumer ended) {
+        Thread started = Thread.ofPlatform().daemon().name("disk-backup").unstarted(() -> {
+            long bytes = 0;
+            try {
+                bytes = write(round);
+            } catch (IOException | RuntimeException e) {
+                fail(e);
+            } finally {
+                round.endCopy();
+                thread = null;
+                ended.accept(bytes);
+            }
+        });
+        thread = started;
+        started.start();
+    }
+
+    private long write(DiskRound round) throws IOException {
+        boolean repairs = damaged;
+        BackupRepository repository = openOrClear(round.moment.millis());
+        BackupSummary made;
+        try (BackupWriter writer = repository.write()) {
+            COPY.add(round.images, writer, _ -> {});
+            made = source.finish(writer, round.images);
+        }
+        // This reads the new pieces back, and keeps the older backup if one is damaged.
+        expire(repository);
+        if (!repository.markedAsDamaged(repository.list()).contains(made.id())) {
+            written = round.moment;
+            behindSinceMillis = 0;
+            problem = "";
+            damaged = damaged && !repairs;
+            return made.newBytes();
+        }
+        throw new DamagedException(disk + " has not returned the bytes that were written");
+    }
+
+    /** Nothing can be read without the header, so a copy that has lost it begins again. */
+    private BackupRepository openOrClear(long millis) throws IOException {
+        try {
+            return open(disk, keys, source.identity().cluster(), millis);
+        } catch (DamagedException e) {
+            LOG.warn("the backup on {} is written again: {}", disk, e.getMessage());
+            disk.clear();
+            return open(disk, keys, source.identity().cluster(), millis);
+        }
+    }
+
+    private void expire(BackupRepository repository) throws IOException {
+        if (keeping.tryLock()) {
+            try {
+                BackupListing listing = repository.list();
+                for (String unreadable : listing.unreadable().keySet()) {
+                    repository.delete(unreadable);
+                }
+                for (String marked : repository.markedAsDamaged(listing)) {
+                    if (!marked.equals(listing.backups().getFirst().id())) {
+                        repository.delete(marked);
+                    }
+                }
+                var _ = repository.expire(NEWEST);
+            } finally {
+                keeping.unlock();
+            }
+        }
+    }
+
+    private void fail(Exception failure) {
+        String reason = failure instanceof IOException ? String.valueOf(failure.getMessage()) : failure.toString();
+        if (problem.isEmpty() && !Thread.currentThread().isInterrupted()) {
+            LOG.warn("the metadata backup has not reached {}: {}", disk, reason);
+        }
+        problem = reason;
+    }
+
+    /** Reads the newest backup from the drive, as a recovery would. The next backup repairs any damage. */
+    void verify(long nowMillis) throws IOException {
+        keeping.lock();
+        try {
+            BackupRepository repository =
+                    open(disk.uncached(), keys, source.identity().cluster(), nowMillis);
+            BackupListing listing = repository.list();
+            if (listing.backups().isEmpty() || !listing.unreadable().isEmpty()) {
+                throw new DamagedException("the backup on " + disk + " is missing or damaged");
+            }
+            repository.read(listing.backups().getFirst().id()).verify(_ -> {});
+        } catch (BackupException e) {
+            damaged = true;
+            throw e;
+        } finally {
+            keeping.unlock();
+        }
+    }
+
+    /** Ends a running backup. */
+    void abandon() {
+        Thread running = thread;
+        if (running != null) {
+            running.interrupt();
+        }
+    }
+
+    boolean await(Duration atMost) throws InterruptedException {
+        Thread running = thread;
+        return running == null || running.join(atMost);
+    }
+
+    @Override
+    public String toString() {
+        return disk.toString();
+    }
+}

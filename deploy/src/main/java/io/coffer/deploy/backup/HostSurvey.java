@@ -1,0 +1,109 @@
+package io.coffer.deploy.backup;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.disk.DiskBackups;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Host;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.config.GivenKeys;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.Changes;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.HostConfigurations;
+import io.coffer.common.metadata.encryption.KeyStoreCodec;
+import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.gateway.core.audit.Redaction;
+import io.coffer.gateway.feature.config.NodeSettings;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Asks the nodes for the settings of their hosts, and stores them as {@link HostConfigurations}. Used by one thread. */
+public final class HostSurvey {
+    /** The keys that belong to one installation, and the rescue key, which must not outlast its emergency. */
+    private static final Pattern NOT_KEPT = Pattern.compile(
+            "(node|founding|rpc|raft|chunks|metaserver|dataserver|gateway|recovery)\\..*|roles|initialize|disks|advertise|locks\\.rescue-key");
+
+    /** Settings change only with a restart, which changes the map. This limits the questions while the map keeps changing. */
+    private static final Duration PAUSE = Duration.ofSeconds(20);
+
+    private final DiskBackups values;
+    private final Changes changes;
+    private final Supplier<Map<NodeId, NodeSettings>> settings;
+    private long askedNanos = System.nanoTime() - PAUSE.toNanos();
+    private boolean complete;
+
+    /** @param settings asks all gateways, metaservers and dataservers, and returns the answers that have come */
+    public HostSurvey(DiskBackups values, Changes changes, Supplier<Map<NodeId, NodeSettings>> settings) {
+        this.values = values;
+        this.changes = changes;
+        this.settings = settings;
+    }
+
+    /** Returns whether the stored settings are those of all hosts that are up. */
+    boolean update(ClusterMap map) throws BackupException {
+        long age = System.nanoTime() - askedNanos;
+        if (complete && changes.calm(Changes.Kind.SETTINGS).toNanos() >= age) {
+            return true;
+        }
+        if (age < PAUSE.toNanos()) {
+            return false;
+        }
+        askedNanos = System.nanoTime();
+        complete = false;
+        Map<NodeId, NodeSettings> answers = settings.get();
+        HostConfigurations before = values.hosts();
+        SortedMap<String, SortedMap<String, Optional<String>>> hosts = new TreeMap<>();
+        boolean all = true;
+        for (Host host : Host.allOf(map)) {
+            SortedMap<String, Optional<String>> known = before.byLocation().get(host.location());
+            if (host.nodes().stream().allMatch(node -> answers.containsKey(node.id()))) {
+                hosts.put(host.location(), given(host, answers));
+            } else {
+                all &= host.nodes().stream().anyMatch(node -> node.state() != Node.State.UP);
+                if (known != null) {
+                    hosts.put(host.location(), known);
+                }
+            }
+        }
+        values.storeHosts(new HostConfigurations(hosts, rootKeys()));
+        complete = all;
+        return all;
+    }
+
+    /** The roles of one process share their keys. Only the admin address differs between them. */
+    private static SortedMap<String, Optional<String>> given(Host host, Map<NodeId, NodeSettings> answers) {
+        SortedMap<String, Optional<String>> given = new TreeMap<>();
+        for (Node node : host.nodes()) {
+            for (NodeSettings.Value value :
+                    Objects.requireNonNull(answers.get(node.id())).values()) {
+                boolean isGiven =
+                        value.source() == GivenKeys.Source.FILE || value.source() == GivenKeys.Source.VARIABLE;
+                boolean isOwn = node.role() == Node.Role.GATEWAY || !value.key().equals("admin.address");
+                if (isGiven && isOwn && !NOT_KEPT.matcher(value.key()).matches()) {
+                    boolean isWhole = value.digest().isEmpty() && !value.shown().contains(Redaction.HIDDEN);
+                    given.merge(
+                            value.key(),
+                            Optional.of(value.shown()).filter(_ -> isWhole),
+                            (one, other) -> one.isEmpty() ? one : other);
+                }
+            }
+        }
+        return given;
+    }
+
+    private SortedSet<String> rootKeys() throws BackupException {
+        return KeyStoreCodec.decodeKeys(values.value(ValueNames.KEY_STORE)).stream()
+                .flatMap(key -> key.versions().stream())
+                .map(MasterKey.Version::root)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,174 @@
+package io.coffer.deploy.backup;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.DamagedException;
+import io.coffer.common.backup.disk.DiskBackupState;
+import io.coffer.common.backup.disk.RecoveryKey;
+import io.coffer.common.backup.disk.RecoveryKeys;
+import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.chunk.remote.RemoteBackupDisk;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.concurrent.Parallel;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.metadata.Changes;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.metaserver.join.AuthorityDocument;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Gives every data disk the current {@link Seed}, and deletes the backups that a disk no longer needs. It works beside the writer. Used by one thread. */
+public final class SeedKeeper {
+    private static final Logger LOG = LoggerFactory.getLogger(SeedKeeper.class);
+    private static final Duration LOOKS = Duration.ofSeconds(5);
+    private static final Duration CHECKED_EVERY = Duration.ofDays(1);
+    private static final int DISKS_AT_ONCE = 16;
+
+    private final DiskBackupWorker.Parts parts;
+    private final DiskBackupWorker writer;
+    private final HostSurvey hosts;
+    private final ClusterKey clusterKey;
+    private final Map<DiskId, Visit> visits = new ConcurrentHashMap<>();
+    private @Nullable ByteBuffer authority;
+    private @Nullable Seed last;
+    private volatile boolean hasWork;
+
+    /** The state in which a disk should be. */
+    private record Wanted(long generation, Seed seed, boolean withoutCopy, boolean withoutEarlier) {}
+
+    private record Visit(Wanted wanted, long millis) {}
+
+    public SeedKeeper(DiskBackupWorker.Parts parts, DiskBackupWorker writer, HostSurvey hosts, ClusterKey clusterKey) {
+        this.parts = parts;
+        this.writer = writer;
+        this.hosts = hosts;
+        this.clusterKey = clusterKey;
+    }
+
+    public Job job() {
+        return Job.every(JobKind.DISK_BACKUP_SEEDS, LOOKS, this::look)
+                .watching(Changes.Kind.SETTINGS)
+                .awakeWhile(() -> hasWork)
+                .abandonedAfter(Duration.ZERO);
+    }
+
+    private void look() throws BackupException {
+        hasWork = false;
+        ClusterMap map = parts.map().get();
+        Optional<RecoveryKeys> stored = parts.values().keys();
+        DiskBackupState state = parts.values().state();
+        if (!state.writerOn(map).equals(Optional.of(parts.self()))) {
+            visits.clear();
+            return;
+        }
+        int version = parts.values()
+                .ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
+                .version();
+        if (version < KnownVersions.RELEASE_0_5) {
+            return;
+        }
+        // A reinstalled host gets its settings back even in a cluster without the backup.
+        hasWork = !hosts.update(map);
+        if (stored.isEmpty()) {
+            return;
+        }
+        RecoveryKeys keys = stored.get();
+        Seed seed = unlessEqual(new Seed(
+                authority(),
+                ByteBuffer.wrap(clusterKey.bytes()),
+                version,
+                map,
+                CopyPlacement.copies(map),
+                parts.values().hosts(),
+                parts.values().value(ValueNames.SHARED_ADDRESSES)));
+        long now = parts.clock().millis();
+        boolean proven = state.generation() == keys.generation() && state.verifiedMillis() != 0;
+        visits.keySet().retainAll(map.disks().keySet());
+        Function<Disk, Wanted> wanted = disk -> new Wanted(
+                keys.generation(),
+                seed,
+                proven && !state.disks().contains(disk.id()),
+                proven && now >= keys.keepEarlierUntilMillis());
+        List<Disk> due = map.disks().values().stream()
+                .filter(disk -> CopyPlacement.answers(map, disk) && !isVisited(disk, wanted.apply(disk), now))
+                .toList();
+        Parallel.forEach("seeds", DISKS_AT_ONCE, due, disk -> {
+            RemoteBackupDisk files = parts.disk(map, disk, keys.generation());
+            try {
+                visit(disk.id(), files, wanted.apply(disk), keys.key(), state.behindSinceMillis() == 0, now);
+            } catch (IOException e) {
+                LOG.debug("{} has no current seed yet", files, e);
+                if (disk.state() == Disk.State.HEALTHY) {
+                    hasWork = true;
+                }
+            }
+        });
+    }
+
+    /** Returns the former seed if it is equal, so that each disk's visit is compared by identity. */
+    private Seed unlessEqual(Seed next) {
+        if (last == null || !last.equals(next)) {
+            last = next;
+        }
+        return last;
+    }
+
+    private boolean isVisited(Disk disk, Wanted wanted, long now) {
+        Visit visit = visits.get(disk.id());
+        return visit != null && visit.wanted.equals(wanted) && Math.abs(now - visit.millis) < CHECKED_EVERY.toMillis();
+    }
+
+    /** @param isCurrent whether all copies are complete, so that a former one can go */
+    private void visit(DiskId disk, RemoteBackupDisk files, Wanted wanted, RecoveryKey key, boolean isCurrent, long now)
+            throws IOException {
+        if (!read(files, key).equals(Optional.of(wanted.seed))) {
+            files.put(Seed.NAME, wanted.seed.seal(key));
+        }
+        if (wanted.withoutEarlier) {
+            for (long earlier : files.generations()) {
+                if (earlier < wanted.generation) {
+                    files.drop(earlier);
+                }
+            }
+        }
+        if (!wanted.withoutCopy || isCurrent && writer.clearUnlessChosen(disk, files)) {
+            visits.put(disk, new Visit(wanted, now));
+        } else {
+            hasWork = true;
+        }
+    }
+
+    private static Optional<Seed> read(RemoteBackupDisk files, RecoveryKey key) throws IOException {
+        try {
+            return Seed.open(files.uncached().get(Seed.NAME), key);
+        } catch (FileNotFoundException | DamagedException e) {
+            return Optional.empty();
+        }
+    }
+
+    private ByteBuffer authority() throws BackupException {
+        if (authority == null) {
+            authority = ByteBuffer.wrap(
+                    AuthorityDocument.open(parts.values().value(ValueNames.AUTHORITY), clusterKey, new SecureRandom())
+                            .encode());
+        }
+        return authority;
+    }
+}

@@ -1,0 +1,326 @@
+package io.coffer.deploy.recovery;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.BackupKey;
+import io.coffer.common.backup.BackupOwner;
+import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.DamagedException;
+import io.coffer.common.backup.DirectoryTarget;
+import io.coffer.common.backup.SoleWriterTarget;
+import io.coffer.common.backup.disk.RecoveryKey;
+import io.coffer.common.backup.disk.RecoveryKeys;
+import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.io.DamagedFileException;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.rpc.Invitation;
+import io.coffer.common.rpc.JoinException;
+import io.coffer.common.rpc.JoinLine;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
+import io.coffer.deploy.backup.DiskCopy;
+import io.coffer.deploy.backup.RestoreSource;
+import io.coffer.deploy.config.CombinedConfig;
+import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.node.ClusterRestore;
+import io.coffer.deploy.node.CombinedProcess;
+import io.coffer.deploy.node.DataserverProcess;
+import io.coffer.deploy.node.JoinedNode;
+import io.coffer.deploy.node.MetaserverProcess;
+import io.coffer.deploy.node.ProcessEnvironment;
+import io.coffer.deploy.node.RemovedNodeExit;
+import io.coffer.deploy.node.SurvivingDataservers;
+import io.coffer.metaserver.MetadataRestore;
+import io.coffer.metaserver.consensus.LogPosition;
+import io.coffer.metaserver.join.RecoveryAdmission;
+import io.coffer.metaserver.restore.RestoredMetadata;
+import io.coffer.metaserver.rpc.JoinService;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+/**
+ * The work of {@code coffer recover} on a stopped host. It stands in for the metaservers, admits the other hosts, restores the newest state, and
+ * leaves it to this host's metaserver. No stored object changes before the operator has agreed. Used by one thread.
+ */
+public final class ClusterRecovery {
+    /** The directory for the work that must outlast an interruption, in that of the metaserver. */
+    private static final String WORK = "recovery";
+
+    private static final String SURVIVOR = "survivor";
+
+    /** A host that comes later must not need an approval either. */
+    private static final Duration LINE_LIFE = Duration.ofDays(1);
+
+    private static final int LISTED = 10;
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+
+    private final CombinedConfig config;
+    private final Sources sources;
+    private final Operator operator;
+    private final ReturningHost host;
+    private final FileSystem directory;
+    private final SecureRandom random = new SecureRandom();
+
+    /** The person or program that runs the command. */
+    public interface Operator {
+        void tell(String line);
+
+        /** Is told the line for the other hosts as soon as it works. */
+        void invite(JoinLine line) throws IOException;
+
+        /** Throws unless the operator accepts the losses that were told. */
+        void confirm() throws IOException;
+    }
+
+    /**
+     * The outcome.
+     *
+     * @param summary as {@link RestoreSource#result} has it
+     */
+    public record Recovered(String source, Map<String, Object> summary) {}
+
+    public ClusterRecovery(CombinedConfig config, Sources sources, Operator operator) throws IOException {
+        this.config = config;
+        this.sources = sources;
+        this.operator = operator;
+        this.host = new ReturningHost(config, operator::tell);
+        this.directory = config.metaserver().node().files();
+        if (!config.process().roles().contains(Node.Role.METASERVER)) {
+            throw new BackupException("this host runs no metaserver: run this command on one that does");
+        }
+    }
+
+    /** The sealed seeds on this host's disks. */
+    public List<SortedMap<Long, ByteBuffer>> seeds() throws IOException {
+        List<SortedMap<Long, ByteBuffer>> seeds = new ArrayList<>();
+        for (String disk : host.disks().keySet()) {
+            seeds.add(DiskSeeds.read(RealFileSystem.at(disk)));
+        }
+        return seeds;
+    }
+
+    /** Whether this host has metadata, or has set them aside in an interrupted run. */
+    public boolean hasSurvivor() throws IOException {
+        return MetadataRestore.isInUse(directory.subdirectory(MetaserverProcess.META))
+                || directory.exists(WORK + "/" + SURVIVOR);
+    }
+
+    /**
+     * @param known empty if only the other sources can supply it
+     * @param patience see {@link HostWait#await}
+     */
+    public Recovered run(Optional<Seed> known, Optional<Duration> patience)
+            throws IOException, StartException, JoinException, InterruptedException {
+        host.requireStopped();
+        try (FileSystem.Lock _ = directory.lock(JoinedNode.LOCK)) {
+            FileSystem work = directory.subdirectory(WORK);
+            FormerMetaserver former = new FormerMetaserver(config.metaserver().node(), operator::tell);
+            former.export((cluster, _, millis) -> BackupRepository.open(
+                    new SoleWriterTarget(new DirectoryTarget(work.subdirectory(SURVIVOR)), DiskCopy.PIECE_BYTES),
+                    BackupKey.NONE,
+                    new BackupOwner(cluster, cluster.value()),
+                    () -> millis));
+            sources.addSurvivor(work.subdirectory(SURVIVOR));
+            Seed seed = known.isPresent() ? known.get() : SourceSeed.of(sources, work);
+            if (known.isEmpty()) {
+                ServingCheck.refuseIfServing(seed);
+            }
+            former.retire();
+            Recovered recovered = gather(seed, patience);
+            directory.deleteRecursively(WORK);
+            return recovered;
+        }
+    }
+
+    private Recovered gather(Seed seed, Optional<Duration> patience)
+            throws IOException, StartException, JoinException, InterruptedException {
+        MetaserverConfig metaserver = config.metaserver();
+        NodeIdentity self = ServingCheck.identity(seed, metaserver.hosts());
+        JoinLine line = new JoinLine(List.of(metaserver.rpc().reachedAt()), Invitation.make(self.authority(), random));
+        AtomicReference<HostWait> waiting = new AtomicReference<>();
+        RecoveryAdmission admission = new RecoveryAdmission(
+                seed,
+                line,
+                () -> Stream.ofNullable(waiting.get())
+                        .flatMap(wait -> wait.present().keySet().stream())
+                        .toList(),
+                WallClock.SYSTEM);
+        try (SurvivingDataservers dataservers = new SurvivingDataservers(
+                new ClusterIdReply(self.cluster(), seed.clusterVersion(), Map.of()),
+                seed.map(),
+                self,
+                metaserver.rpc().address(),
+                List.of(new JoinService(admission, Ticker.SYSTEM)),
+                operator::tell)) {
+            host.admitOthers(
+                    line, RecoveryAdmission.back(seed, config.process().node().name(), host.past(), _ -> true));
+            host.remember(line.metaservers());
+            ServingCheck former = new ServingCheck(self, seed.map());
+            HostWait wait = new HostWait(
+                    seed,
+                    dataservers,
+                    admission,
+                    () -> former.running(line.metaservers().getFirst().toString()),
+                    operator::tell);
+            waiting.set(wait);
+            FutureTask<?> own = new FutureTask<>(this::serveOwnDisks);
+            Thread starter = Thread.ofPlatform().name("start-dataserver").start(own);
+            try {
+                operator.invite(line);
+                wait.await(patience, own);
+                sources.addDisks(dataservers, wait.present());
+                if (wait.missingDisks() >= seed.copies()) {
+                    operator.tell("WARNING: " + wait.missingDisks()
+                            + " disks are missing, and may have a newer backup than those that are here.");
+                }
+                return restoreNewest(new Hosts(self, line, dataservers, wait.present()));
+            } finally {
+                starter.interrupt();
+                starter.join(STOP_TIMEOUT);
+            }
+        }
+    }
+
+    /** The start of a dataserver serves its disks, and then waits for a registration until it is interrupted. */
+    private boolean serveOwnDisks() throws StartException, IOException, InterruptedException {
+        if (config.process().roles().contains(Node.Role.DATASERVER)) {
+            ProcessEnvironment environment =
+                    new ProcessEnvironment(Map.of(), WallClock.SYSTEM, new RemovedNodeExit(() -> {}));
+            DataserverProcess.start(config.dataserver(), environment).close();
+        }
+        return true;
+    }
+
+    /** The new metaserver and the hosts that it has gathered. */
+    private record Hosts(
+            NodeIdentity self, JoinLine line, SurvivingDataservers dataservers, Map<Node, List<DiskStatus>> present) {}
+
+    private Recovered restoreNewest(Hosts hosts) throws IOException, StartException {
+        List<Source> ordered = sources.newestFirst().stream()
+                .filter(source -> {
+                    boolean own = source.backup().summary().cluster().equals(hosts.self.cluster());
+                    if (!own) {
+                        operator.tell(source.label() + " is of another cluster than the disks.");
+                    }
+                    return own;
+                })
+                .toList();
+        operator.tell("\nSources of metadata, the newest first");
+        ordered.stream()
+                .map(source -> "  " + source.time() + "  " + source.label())
+                .distinct()
+                .limit(LISTED)
+                .forEach(operator::tell);
+        for (Source source : ordered) {
+            try (MetadataRestore restore = MetadataRestore.begin(directory.subdirectory(MetaserverProcess.META))) {
+                return restore(source, restore, hosts);
+            } catch (DamagedException | DamagedFileException e) {
+                operator.tell("The next source is tried, because " + source.label() + " is damaged: " + e.getMessage());
+            } catch (RefusedException e) {
+                throw new StartException("the metadata in " + source.label() + " cannot be used: " + e.getMessage(), e);
+            }
+        }
+        throw new BackupException(
+                "these hosts have no intact backup of the metadata: bring further disks, or name an outside backup with --from");
+    }
+
+    private Recovered restore(Source source, MetadataRestore restore, Hosts hosts)
+            throws IOException, StartException, RefusedException {
+        operator.tell("\nTaking " + source.label() + ".");
+        RestoreSource backup = new RestoreSource(source.target(), source.backup(), operator::tell);
+        Optional<RootCredentials> root;
+        Map<GroupId, LogPosition> positions;
+        try (RestoredMetadata states = backup.unpack(restore)) {
+            root = ClusterRestore.Secrets.of(backup, states, random).root();
+            ClusterMap before = states.map();
+            hosts.dataservers.survey(states.survey(), hosts.present.keySet());
+            positions = backup.renew(states, Optional.of(ClusterRestore.founder(config.metaserver(), hosts.self)));
+            dismissFormerDataservers(states, before, hosts.present);
+            long now = WallClock.SYSTEM.millis();
+            Invitation token = hosts.line.token();
+            states.tell(new ClusterCommand.CreateToken(
+                    token.id(),
+                    Node.Role.METASERVER,
+                    ByteBuffer.wrap(token.secretHash()),
+                    now + LINE_LIFE.toMillis(),
+                    true));
+            keepKey(states, backup.clusterKey(), now);
+        }
+        operator.tell("All changes after " + source.time() + " will be lost, if there were any.");
+        operator.confirm();
+        ClusterRestore.install(config.metaserver(), restore, hosts.self, backup.clusterKey(), root, positions);
+        FileSystem ofDataserver = config.dataserver().node().files();
+        ofDataserver.deleteRecursively(CombinedProcess.AWAITS_RECOVERY);
+        return new Recovered(source.label(), backup.result());
+    }
+
+    /** A dataserver whose name or disks another one has now will not return. It leaves the map when its missing disks are rebuilt. */
+    private static void dismissFormerDataservers(
+            RestoredMetadata states, ClusterMap before, Map<Node, List<DiskStatus>> present) throws RefusedException {
+        Set<NodeId> former = new LinkedHashSet<>();
+        present.forEach((node, disks) -> {
+            disks.forEach(disk -> Stream.ofNullable(before.disks().get(disk.disk()))
+                    .map(Disk::node)
+                    .forEach(former::add));
+            before.nodes().values().stream()
+                    .filter(other -> other.name().equals(node.name()))
+                    .map(Node::id)
+                    .forEach(former::add);
+        });
+        present.keySet().forEach(node -> former.remove(node.id()));
+        for (NodeId node : former) {
+            states.tell(new NodeCommand.SetNodeState(node, Node.State.LOST));
+            states.tell(new NodeCommand.SetDeparture(List.of(node), Node.Departure.LEAVING));
+        }
+    }
+
+    /** The key that the operator has just used opens the next backups too, whichever one the restored state had. */
+    private void keepKey(RestoredMetadata states, ClusterKey clusterKey, long nowMillis) throws RefusedException {
+        Optional<RecoveryKey> key = sources.provenKey();
+        if (key.isPresent() && states.ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_5) {
+            states.tell(new ClusterCommand.SetDocument(
+                    ValueNames.RECOVERY_KEYS,
+                    revisionOfKeys(states),
+                    RecoveryKeys.recovered(key.get(), sources.highestGeneration(), nowMillis)
+                            .seal(clusterKey.sealer(random))));
+        }
+    }
+
+    private static long revisionOfKeys(RestoredMetadata states) {
+        try {
+            return states.ask(new ClusterQuery.GetDocument(ValueNames.RECOVERY_KEYS))
+                    .revision();
+        } catch (RefusedException e) {
+            return 0;
+        }
+    }
+}

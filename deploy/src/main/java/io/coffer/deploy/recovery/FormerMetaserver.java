@@ -1,0 +1,104 @@
+package io.coffer.deploy.recovery;
+
+import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.BackupTarget;
+import io.coffer.common.backup.BackupWriter;
+import io.coffer.common.backup.ClusterPoint;
+import io.coffer.common.backup.disk.RecoveryKeys;
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.time.WallClock;
+import io.coffer.deploy.backup.BackupSource;
+import io.coffer.deploy.config.NodeConfig;
+import io.coffer.deploy.config.ProgramVersion;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.node.MetaserverProcess;
+import io.coffer.metaserver.MetaServerIdentity;
+import io.coffer.metaserver.MetadataRestore;
+import io.coffer.metaserver.SurvivingGroups;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The stopped metaserver of a host that takes part in a recovery. Its state becomes one more backup, and its directory is made free. */
+final class FormerMetaserver {
+    /** The file by which such a backup is known. It holds the metaserver's name. */
+    static final String MARK = "survivor";
+
+    private final NodeConfig config;
+    private final FileSystem directory;
+    private final Consumer<String> out;
+
+    /** Opens the repository that gets the state. */
+    @FunctionalInterface
+    interface Destination {
+        BackupRepository open(ClusterId cluster, Optional<RecoveryKeys> keys, long millis) throws IOException;
+    }
+
+    FormerMetaserver(NodeConfig config, Consumer<String> out) throws IOException {
+        this.config = config;
+        this.directory = config.files();
+        this.out = out;
+    }
+
+    /** Writes the state as a backup. A state that cannot be used is only reported, because there are other sources. */
+    void export(Destination destination) throws IOException {
+        FileSystem metadata = directory.subdirectory(MetaserverProcess.META);
+        if (!MetadataRestore.isInUse(metadata)) {
+            return;
+        }
+        try {
+            NodeIdentity self =
+                    NodeIdentity.load(config.keys()).orElseThrow(() -> new IOException("it has lost its certificate"));
+            ClusterKey key =
+                    ClusterKey.load(config.keys()).orElseThrow(() -> new IOException("it has lost the cluster's key"));
+            try (SurvivingGroups groups =
+                    SurvivingGroups.take(metadata, new MetaServerIdentity(self.cluster(), self.node()))) {
+                Optional<RecoveryKeys> keys = groups.recoveryKeys().isPresent()
+                        ? Optional.of(RecoveryKeys.open(groups.recoveryKeys().get(), key.sealer(new SecureRandom())))
+                        : Optional.empty();
+                write(groups, key, destination.open(self.cluster(), keys, groups.timeMillis()));
+                out.accept("The recovery has the state of " + config.name() + " as one of its sources.");
+            }
+        } catch (IOException e) {
+            out.accept("The recovery cannot use the state of " + config.name() + ": " + e.getMessage());
+        }
+    }
+
+    private void write(SurvivingGroups groups, ClusterKey key, BackupRepository repository) throws IOException {
+        try (BackupWriter writer = repository.write()) {
+            ClusterPoint point = groups.addTo(writer, BackupSource.GROUPS, ProgramVersion.text());
+            byte[] name = config.name().getBytes(StandardCharsets.UTF_8);
+            writer.add(BackupSource.CLUSTER_KEY, ClusterKey.BYTES, new ByteArrayInputStream(key.bytes()));
+            writer.add(MARK, name.length, new ByteArrayInputStream(name));
+            var _ = writer.finish(point);
+        }
+    }
+
+    /** Moves the metadata and the certificate aside, so that the host can have a new metaserver. */
+    void retire() throws IOException {
+        String certificate = RootCredentials.KEYS + "/" + NodeIdentity.FILE;
+        if (MetadataRestore.isInUse(directory.subdirectory(MetaserverProcess.META))) {
+            String former = "former-" + WallClock.SYSTEM.now().getEpochSecond();
+            directory.createDirectories(former);
+            if (directory.exists(certificate)) {
+                directory.replace(
+                        former + "/" + NodeIdentity.FILE, directory.readSmall(certificate, BackupTarget.MAX_BYTES));
+            }
+            directory.rename(MetaserverProcess.META, former + "/" + MetaserverProcess.META);
+            directory.syncDirectory(former);
+            directory.syncDirectory("");
+            out.accept("The former metadata stay in " + config.directory() + "/" + former
+                    + ". Delete them when the cluster is well.");
+        }
+        if (directory.exists(certificate)) {
+            directory.delete(certificate);
+            directory.syncDirectory(RootCredentials.KEYS);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.coffer.deploy.recovery;
+
+import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.unit.Durations;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.node.SurvivingDataservers;
+import io.coffer.metaserver.join.RecoveryAdmission;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Waits until enough hosts have brought their disks, and until every former metaserver is stopped. Used by one thread. */
+final class HostWait {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /** The time that an operator has for the next host, once the cluster could do without it. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private final Seed seed;
+    private final SurvivingDataservers dataservers;
+    private final RecoveryAdmission admission;
+    private final Supplier<List<Node>> running;
+    private final Consumer<String> out;
+    private volatile Map<Node, List<DiskStatus>> present = Map.of();
+
+    /** @param running finds the former metaservers that still answer */
+    HostWait(
+            Seed seed,
+            SurvivingDataservers dataservers,
+            RecoveryAdmission admission,
+            Supplier<List<Node>> running,
+            Consumer<String> out) {
+        this.seed = seed;
+        this.dataservers = dataservers;
+        this.admission = admission;
+        this.running = running;
+        this.out = out;
+    }
+
+    /** The dataservers that have answered last, with their disks. Any thread may ask. */
+    Map<Node, List<DiskStatus>> present() {
+        return present;
+    }
+
+    /**
+     * @param patience replaces {@link #PATIENCE}, and also ends the wait for hosts that the cluster cannot do without
+     * @param own fails if this host's dataserver has
+     */
+    void await(Optional<Duration> patience, Future<?> own) throws StartException, InterruptedException {
+        long hosts =
+                seed.map().disks().values().stream().map(Disk::node).distinct().count();
+        long newsNanos = System.nanoTime();
+        String said = "";
+        while (true) {
+            if (own.state() == Future.State.FAILED) {
+                throw new StartException(
+                        "this host's dataserver has failed: "
+                                + own.exceptionNow().getMessage(),
+                        own.exceptionNow());
+            }
+            present = dataservers.present();
+            List<Node> former = running.get();
+            Set<NodeId> here = present.keySet().stream().map(Node::id).collect(Collectors.toSet());
+            boolean starting =
+                    !here.containsAll(admission.admitted(Node.Role.DATASERVER).values());
+            boolean complete = !starting && (missingDisks() == 0 || here.size() >= hosts);
+            String status = "%d of %d hosts and %d of %d disks are here.%s"
+                    .formatted(
+                            here.size(),
+                            hosts,
+                            seed.map().disks().size() - missingDisks(),
+                            seed.map().disks().size(),
+                            former.isEmpty()
+                                    ? ""
+                                    : " Run the line also on the hosts of "
+                                            + former.stream().map(Node::label).collect(Collectors.joining(", "))
+                                            + ", which must stop.");
+            boolean suffices = patience.isPresent() || hosts - here.size() < seed.copies();
+            if (!status.equals(said)) {
+                newsNanos = System.nanoTime();
+                said = status;
+                out.accept(status
+                        + (complete || !former.isEmpty()
+                                ? ""
+                                : suffices
+                                        ? " The recovery goes on without the others in "
+                                                + Durations.print(patience.orElse(PATIENCE)) + "."
+                                        : " If no more will come, run this command again with --wait 10s."));
+            }
+            if (former.isEmpty()
+                    && (complete
+                            || suffices
+                                    && System.nanoTime() - newsNanos
+                                            >= patience.orElse(PATIENCE).toNanos())) {
+                return;
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    /** The number of the cluster's disks that no host has brought. */
+    long missingDisks() {
+        Set<DiskId> found = present.values().stream()
+                .flatMap(List::stream)
+                .filter(disk -> disk.state() != Disk.State.FAILED)
+                .map(DiskStatus::disk)
+                .collect(Collectors.toSet());
+        return seed.map().disks().keySet().stream()
+                .filter(disk -> !found.contains(disk))
+                .count();
+    }
+}

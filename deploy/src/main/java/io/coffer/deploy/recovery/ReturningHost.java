@@ -1,0 +1,193 @@
+package io.coffer.deploy.recovery;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.DirectoryTarget;
+import io.coffer.common.backup.disk.RecoveryKeys;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.config.HostPort;
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.io.AlreadyLockedException;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.HostCheck;
+import io.coffer.common.rpc.HostClient;
+import io.coffer.common.rpc.HostPast;
+import io.coffer.common.rpc.Invitation;
+import io.coffer.common.rpc.JoinClient;
+import io.coffer.common.rpc.JoinException;
+import io.coffer.common.rpc.JoinLine;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
+import io.coffer.dataserver.disk.BackupFiles;
+import io.coffer.dataserver.disk.DiskDirectory;
+import io.coffer.dataserver.disk.DiskRefusedException;
+import io.coffer.dataserver.format.DiskIdentity;
+import io.coffer.deploy.backup.DiskCopy;
+import io.coffer.deploy.config.CombinedConfig;
+import io.coffer.deploy.config.Listen;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.node.CombinedProcess;
+import io.coffer.deploy.node.JoinedNode;
+import io.coffer.deploy.node.StoredSeeds;
+import java.io.File;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Prepares the directories and disks of a stopped host for a cluster that is being recovered, or has been. Every step can be repeated. */
+public final class ReturningHost {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final CombinedConfig config;
+    private final Consumer<String> out;
+    private final SecureRandom random = new SecureRandom();
+
+    public ReturningHost(CombinedConfig config, Consumer<String> out) {
+        this.config = config;
+        this.out = out;
+    }
+
+    private boolean runs(Node.Role role) {
+        return config.process().roles().contains(role);
+    }
+
+    /** The paths of the readable disks, with their identities. */
+    Map<String, DiskIdentity> disks() {
+        Map<String, DiskIdentity> found = new LinkedHashMap<>();
+        for (String path : runs(Node.Role.DATASERVER) ? config.dataserver().disks() : List.<String>of()) {
+            try {
+                DiskDirectory.identify(RealFileSystem.at(path), path).ifPresent(identity -> found.put(path, identity));
+            } catch (DiskRefusedException | IOException e) {
+                // The dataserver reports it.
+            }
+        }
+        return found;
+    }
+
+    public HostPast past() throws IOException {
+        List<NodeId> members = new ArrayList<>();
+        for (Node.Role role : config.process().roles()) {
+            NodeIdentity.load(config.node(role).keys()).ifPresent(identity -> members.add(identity.node()));
+        }
+        return new HostPast(disks().values().stream().map(DiskIdentity::node).toList(), members);
+    }
+
+    /** Fails if a process of this host still runs. */
+    public void requireStopped() throws IOException, StartException {
+        for (Node.Role role : config.process().roles()) {
+            FileSystem directory = config.node(role).files();
+            directory.createDirectories(RootCredentials.KEYS);
+            try {
+                directory.lock(JoinedNode.LOCK).close();
+            } catch (AlreadyLockedException e) {
+                throw new StartException(config.node(role).directory() + " is in use: stop this host's node first", e);
+            }
+        }
+    }
+
+    /** Gives the host its certificates and the address of the new metaserver. Its former metaserver is replaced. */
+    public void join(JoinLine line, HostClient client, HostCheck cluster)
+            throws IOException, StartException, JoinException, InterruptedException {
+        requireStopped();
+        HostCheck.Return back = cluster.back();
+        if (runs(Node.Role.METASERVER)) {
+            FormerMetaserver former = new FormerMetaserver(config.metaserver().node(), out);
+            if (back.recovering()) {
+                former.export(this::repositoryOnDisk);
+            }
+            former.retire();
+            admit(
+                    Node.Role.METASERVER,
+                    line,
+                    back.recovering()
+                            ? line.token()
+                            : client.exchange(Node.Role.METASERVER, false, random)
+                                    .token());
+        }
+        if (back.recovering()) {
+            admitOthers(line, back);
+            if (runs(Node.Role.DATASERVER)) {
+                config.dataserver().node().files().replace(CombinedProcess.AWAITS_RECOVERY, new byte[0]);
+            }
+        }
+        remember(cluster.metaservers());
+    }
+
+    /** The recovery finds the state on a data disk, beside the cluster's own backups. */
+    private BackupRepository repositoryOnDisk(ClusterId cluster, Optional<RecoveryKeys> keys, long millis)
+            throws IOException {
+        Optional<String> disk =
+                disks().keySet().stream().max(Comparator.comparingLong(path -> new File(path).getUsableSpace()));
+        if (keys.isEmpty() || disk.isEmpty()) {
+            throw new BackupException(
+                    "it cannot be sent from here. If it is needed, press Ctrl-C at 'coffer recover', move the former metadata back, and run 'coffer recover' on this host");
+        }
+        FileSystem files = RealFileSystem.at(disk.get())
+                .subdirectory(BackupFiles.DIRECTORY + "/" + keys.get().generation());
+        return DiskCopy.open(new DirectoryTarget(files), keys.get(), cluster, millis);
+    }
+
+    /** Admits the gateway and the dataserver unless they have certificates, and gives the dataserver the disks that it has found. */
+    void admitOthers(JoinLine line, HostCheck.Return back) throws IOException, JoinException, InterruptedException {
+        if (runs(Node.Role.GATEWAY)) {
+            admit(Node.Role.GATEWAY, line, line.token());
+        }
+        if (!runs(Node.Role.DATASERVER)) {
+            return;
+        }
+        FileSystem keys = config.dataserver().node().keys();
+        if (back.dataserver().isPresent() && NodeIdentity.load(keys).isEmpty()) {
+            JoinClient.succeed(keys, back.dataserver().get(), random);
+        }
+        NodeIdentity self = admit(Node.Role.DATASERVER, line, line.token());
+        for (Map.Entry<String, DiskIdentity> disk : disks().entrySet()) {
+            DiskIdentity found = disk.getValue();
+            // There are no metadata that could decide on an adoption. The recovery puts each disk where it finds it.
+            if (found.cluster().equals(self.cluster()) && !found.node().equals(self.node())) {
+                RealFileSystem.at(disk.getKey())
+                        .replace(
+                                DiskIdentity.FILE_NAME,
+                                new DiskIdentity(found.cluster(), self.node(), found.disk(), found.createdMillis())
+                                        .encode());
+            }
+        }
+    }
+
+    private NodeIdentity admit(Node.Role role, JoinLine line, Invitation token)
+            throws IOException, JoinException, InterruptedException {
+        List<String> hosts = switch (role) {
+            case METASERVER -> config.metaserver().hosts();
+            case DATASERVER -> List.of(config.dataserver().chunks().reachedAt().host());
+            case GATEWAY ->
+                List.of(new Listen(
+                                config.gateway().s3().address(),
+                                config.gateway().advertise())
+                        .reachedAt()
+                        .host());
+        };
+        return new JoinClient(config.node(role).keys(), WallClock.SYSTEM, Ticker.SYSTEM, random, Duration.ofSeconds(1))
+                .join(
+                        token,
+                        line.metaservers(),
+                        new JoinClient.Applicant(role, config.node(role).name(), hosts),
+                        PATIENCE);
+    }
+
+    /** The configuration may name only metaservers that are gone. */
+    void remember(List<HostPort> metaservers) throws IOException {
+        for (Node.Role role : config.process().roles()) {
+            new StoredSeeds(config.node(role).files()).store(metaservers);
+        }
+    }
+}

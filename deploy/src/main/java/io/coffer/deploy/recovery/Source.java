@@ -1,0 +1,86 @@
+package io.coffer.deploy.recovery;
+
+import io.coffer.common.backup.BackupKey;
+import io.coffer.common.backup.BackupListing;
+import io.coffer.common.backup.BackupReader;
+import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.BackupSummary;
+import io.coffer.common.backup.BackupTarget;
+import io.coffer.common.backup.DamagedException;
+import io.coffer.common.id.GroupId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * A state of the metadata that a recovery can begin with.
+ *
+ * @param label its place, for people
+ * @param isSurvivor whether it is the state of one metaserver, whose groups may have been behind by different amounts
+ */
+record Source(String label, BackupTarget target, BackupReader backup, boolean isSurvivor) {
+    /** A restore raises all positions, so this also orders the states from before and after one. */
+    private static final Comparator<Source> AGE = Comparator.comparingLong(
+                    (Source source) -> source.positions().getOrDefault(GroupId.SYSTEM, 0L))
+            .thenComparingLong(source -> source.positions().values().stream()
+                    .mapToLong(Long::longValue)
+                    .sum());
+
+    /** All readable backups in a place. */
+    static List<Source> in(BackupTarget target, BackupKey key, String label, Consumer<String> trouble)
+            throws IOException {
+        BackupRepository repository = BackupRepository.openToRead(target, key);
+        BackupListing listing = repository.list();
+        listing.unreadable().values().forEach(trouble);
+        List<Source> found = new ArrayList<>();
+        for (BackupSummary summary : listing.backups()) {
+            try {
+                BackupReader backup = repository.read(summary.id());
+                boolean isSurvivor =
+                        backup.entries().stream().anyMatch(file -> file.path().equals(FormerMetaserver.MARK));
+                found.add(new Source(
+                        isSurvivor ? "the metaserver " + nameIn(backup) : label, target, backup, isSurvivor));
+            } catch (DamagedException e) {
+                trouble.accept(String.valueOf(e.getMessage()));
+            }
+        }
+        return found;
+    }
+
+    private static String nameIn(BackupReader backup) throws IOException {
+        try (InputStream name = backup.open(FormerMetaserver.MARK)) {
+            return new String(name.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** Orders sources from the newest on. A metaserver's state counts only if no backup is ahead of it in any group. */
+    static List<Source> newestFirst(Collection<Source> all) {
+        return all.stream()
+                .sorted(Comparator.comparing((Source source) ->
+                                source.isSurvivor && all.stream().anyMatch(source::isBehind))
+                        .thenComparing(AGE.reversed()))
+                .toList();
+    }
+
+    private boolean isBehind(Source other) {
+        return !other.isSurvivor
+                && other.positions().entrySet().stream()
+                        .anyMatch(group -> positions().getOrDefault(group.getKey(), -1L) < group.getValue());
+    }
+
+    private Map<GroupId, Long> positions() {
+        return backup.summary().point().appliedIndexes();
+    }
+
+    Instant time() {
+        return backup.summary().time().truncatedTo(ChronoUnit.SECONDS);
+    }
+}

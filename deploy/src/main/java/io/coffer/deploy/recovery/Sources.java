@@ -1,0 +1,119 @@
+package io.coffer.deploy.recovery;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.BackupKey;
+import io.coffer.common.backup.BackupTarget;
+import io.coffer.common.backup.DamagedException;
+import io.coffer.common.backup.DirectoryTarget;
+import io.coffer.common.backup.disk.RecoveryKey;
+import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.chunk.remote.RemoteBackupDisk;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.io.FileSystem;
+import io.coffer.deploy.backup.BackupPlace;
+import io.coffer.deploy.node.SurvivingDataservers;
+import java.io.Closeable;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Finds the states of the metadata that a recovery can choose from. Closing it closes the outside backup. Used by one thread. */
+public final class Sources implements Closeable {
+    private final Optional<RecoveryKey> key;
+    private final Consumer<String> out;
+    private final List<Source> found = new ArrayList<>();
+    private Optional<BackupTarget> outside = Optional.empty();
+    private long highestGeneration;
+    private long highestOpened;
+
+    public Sources(Optional<RecoveryKey> key, Consumer<String> out) {
+        this.key = key;
+        this.out = out;
+    }
+
+    public void addOutside(BackupPlace place) throws IOException {
+        outside = Optional.of(place.open());
+        List<Source> backups = Source.in(outside.get(), place.backupKey(), "the backup in " + place, out);
+        if (backups.isEmpty()) {
+            throw new BackupException("there is no complete backup in " + place);
+        }
+        found.addAll(backups);
+    }
+
+    /** Adds the exported state of this host's own metaserver, if there is one. */
+    void addSurvivor(FileSystem directory) throws IOException {
+        if (directory.exists("backups")) {
+            found.addAll(Source.in(new DirectoryTarget(directory), BackupKey.NONE, "", out));
+        }
+    }
+
+    void addDisks(SurvivingDataservers dataservers, Map<Node, List<DiskStatus>> present) {
+        present.forEach((node, disks) -> disks.forEach(disk -> {
+            try {
+                for (long generation : dataservers.backups(node, disk, 1).generations()) {
+                    add(dataservers.backups(node, disk, generation), generation);
+                }
+            } catch (IOException e) {
+                out.accept("A disk cannot be searched for backups: " + e.getMessage());
+            }
+        }));
+        if (highestGeneration > highestOpened) {
+            out.accept("WARNING: The disks have a later backup that "
+                    + (key.isPresent() ? "this recovery key does not open" : "needs --key-file")
+                    + ". Its key was made at about "
+                    + Instant.ofEpochMilli(highestGeneration).truncatedTo(ChronoUnit.SECONDS) + " or earlier.");
+        }
+    }
+
+    private void add(RemoteBackupDisk files, long generation) throws IOException {
+        highestGeneration = Math.max(highestGeneration, generation);
+        if (key.isEmpty()) {
+            return;
+        }
+        try {
+            if (Seed.open(files.get(Seed.NAME), key.get()).isPresent()) {
+                highestOpened = Math.max(highestOpened, generation);
+            }
+        } catch (FileNotFoundException | DamagedException e) {
+            // The backup itself needs no seed.
+        }
+        if (!files.list("backups").isEmpty()) {
+            try {
+                found.addAll(Source.in(files, key.get().backupKey(), "the backup on " + files, out));
+                highestOpened = Math.max(highestOpened, generation);
+            } catch (DamagedException e) {
+                out.accept(String.valueOf(e.getMessage()));
+            } catch (BackupException e) {
+                // It has another key.
+            }
+        }
+    }
+
+    /** The highest generation on any disk; 0 if there is none. */
+    long highestGeneration() {
+        return highestGeneration;
+    }
+
+    /** The key if it has opened something, which proves that it is this cluster's. */
+    Optional<RecoveryKey> provenKey() {
+        return key.filter(_ -> highestOpened != 0);
+    }
+
+    List<Source> newestFirst() {
+        return Source.newestFirst(found);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (outside.isPresent()) {
+            outside.get().close();
+        }
+    }
+}
