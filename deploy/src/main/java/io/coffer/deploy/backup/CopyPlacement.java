@@ -55,7 +55,7 @@ public final class CopyPlacement {
                     disk -> used.getOrDefault(domains(map, disk).get(at), 0));
         }
         order = order.thenComparing(disk -> !present.contains(disk.id()))
-                .thenComparing(disk -> -disk.freeBytes())
+                .thenComparingLong(disk -> -disk.freeBytes())
                 .thenComparing(disk -> disk.id().value());
         List<Disk> chosen = new ArrayList<>();
         for (int left = Math.min(copies(map), candidates.size()); left > 0; left--) {

@@ -10,6 +10,7 @@ import io.coffer.common.backup.SoleWriterTarget;
 import io.coffer.common.backup.disk.RecoveryKey;
 import io.coffer.common.backup.disk.RecoveryKeys;
 import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.backup.job.BackupAgenda;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
@@ -22,6 +23,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
@@ -63,6 +65,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -105,8 +108,9 @@ public final class ClusterRecovery {
      * The outcome.
      *
      * @param summary as {@link RestoreSource#result} has it
+     * @param steps the sentences that name the remaining work of the operator
      */
-    public record Recovered(String source, Map<String, Object> summary) {}
+    public record Recovered(String source, Map<String, Object> summary, List<String> steps) {}
 
     public ClusterRecovery(CombinedConfig config, Sources sources, Operator operator) throws IOException {
         this.config = config;
@@ -259,9 +263,12 @@ public final class ClusterRecovery {
         RestoreSource backup = new RestoreSource(source.target(), source.backup(), operator::tell);
         Optional<RootCredentials> root;
         Map<GroupId, LogPosition> positions;
+        List<String> steps;
         try (RestoredMetadata states = backup.unpack(restore)) {
             root = ClusterRestore.Secrets.of(backup, states, random).root();
             ClusterMap before = states.map();
+            ByteBuffer notes = SourceSeed.value(states, ValueNames.BACKUP_NOTES);
+            steps = remainingSteps(states, backup.clusterKey());
             hosts.dataservers.survey(states.survey(), hosts.present.keySet());
             positions = backup.renew(states, Optional.of(ClusterRestore.founder(config.metaserver(), hosts.self)));
             dismissFormerDataservers(states, before, hosts.present);
@@ -274,13 +281,18 @@ public final class ClusterRecovery {
                     now + LINE_LIFE.toMillis(),
                     true));
             keepKey(states, backup.clusterKey(), now);
+            if (!sources.isOutside(source)) {
+                // This state does not count as an outside backup.
+                long last = notes.hasRemaining() ? BackupNotes.decode(notes).lastMillis() : 0;
+                replace(states, ValueNames.BACKUP_NOTES, new BackupNotes(UUID.randomUUID(), last).encode());
+            }
         }
         operator.tell("All changes after " + source.time() + " will be lost, if there were any.");
         operator.confirm();
         ClusterRestore.install(config.metaserver(), restore, hosts.self, backup.clusterKey(), root, positions);
         FileSystem ofDataserver = config.dataserver().node().files();
         ofDataserver.deleteRecursively(CombinedProcess.AWAITS_RECOVERY);
-        return new Recovered(source.label(), backup.result());
+        return new Recovered(source.label(), backup.result(), steps);
     }
 
     /** A dataserver whose name or disks another one has now will not return. It leaves the map when its missing disks are rebuilt. */
@@ -307,20 +319,33 @@ public final class ClusterRecovery {
     private void keepKey(RestoredMetadata states, ClusterKey clusterKey, long nowMillis) throws RefusedException {
         Optional<RecoveryKey> key = sources.provenKey();
         if (key.isPresent() && states.ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_5) {
-            states.tell(new ClusterCommand.SetDocument(
+            replace(
+                    states,
                     ValueNames.RECOVERY_KEYS,
-                    revisionOfKeys(states),
-                    RecoveryKeys.recovered(key.get(), sources.highestGeneration(), nowMillis)
-                            .seal(clusterKey.sealer(random))));
+                    RecoveryKeys.recovered(key.get(), sources.highestGeneration(), nowMillis).seal(clusterKey.sealer(random)));
         }
     }
 
-    private static long revisionOfKeys(RestoredMetadata states) {
-        try {
-            return states.ask(new ClusterQuery.GetDocument(ValueNames.RECOVERY_KEYS))
-                    .revision();
-        } catch (RefusedException e) {
-            return 0;
+    private static void replace(RestoredMetadata states, String name, ByteBuffer value) throws RefusedException {
+        long revision = SourceSeed.value(states, name).hasRemaining()
+                ? states.ask(new ClusterQuery.GetDocument(name)).revision()
+                : 0;
+        states.tell(new ClusterCommand.SetDocument(name, revision, value));
+    }
+
+    /** Other stores cannot tell a recovered cluster from a former one that still runs, so an operator must vouch for it. */
+    private List<String> remainingSteps(RestoredMetadata states, ClusterKey clusterKey) throws BackupException {
+        List<String> steps = new ArrayList<>();
+        ByteBuffer jobs = SourceSeed.value(states, ValueNames.BACKUP_JOBS);
+        if (jobs.hasRemaining() && BackupAgenda.open(jobs, clusterKey.sealer(random)).schedule().isPresent()) {
+            steps.add("The outside backups resume after one 'coffer admin backup create --take-over' with their place and key.");
         }
+        if (SourceSeed.value(states, ValueNames.TIER_STATES).hasRemaining()) {
+            steps.add("Remote tiers are only read until you take them over: see docs/operate/restore.md#after-a-restore.");
+        }
+        if (SourceSeed.value(states, ValueNames.PAIR).hasRemaining()) {
+            steps.add("If this cluster is paired, repeat 'coffer admin pair start'.");
+        }
+        return steps;
     }
 }

@@ -51,7 +51,8 @@ public final class SourceSeed {
         }
     }
 
-    private static ByteBuffer value(RestoredMetadata states, String name) {
+    /** The bytes of a named value; none if it was never written. */
+    static ByteBuffer value(RestoredMetadata states, String name) {
         try {
             return states.ask(new ClusterQuery.GetDocument(name)).value();
         } catch (RefusedException e) {

@@ -106,6 +106,10 @@ public final class Sources implements Closeable {
         return key.filter(_ -> highestOpened != 0);
     }
 
+    boolean isOutside(Source source) {
+        return outside.equals(Optional.of(source.target()));
+    }
+
     List<Source> newestFirst() {
         return Source.newestFirst(found);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.fault.CrashableFileSystem;
@@ -35,6 +36,19 @@ final class StoredSeedsFormatTest {
         assertThat(new StoredSeeds(files).after(configured))
                 .map(HostPort::toString)
                 .containsExactly("a:1", "b:1");
+    }
+
+    @Test
+    void removedNodesAreRememberedUntilTheNextStartHasAMap() throws Exception {
+        NodeId former = new NodeId(new UUID(0, 1));
+        new StoredSeeds(files).update(ClusterMap.of(1, List.of(), List.of(), List.of(), List.of(), List.of(new RemovedNode(former, 1))));
+
+        assertThat(files.readSmall("removed-nodes", 100)).asString().isEqualTo("coffer-removed-nodes: 1\n00000000-0000-0000-0000-000000000001\n");
+        StoredSeeds restarted = new StoredSeeds(files);
+        assertThat(restarted.wasRemoved(former)).isTrue();
+        // A restore may bring a removed dataserver back.
+        restarted.update(ClusterMap.of(2, List.of(), List.of(), List.of()));
+        assertThat(restarted.wasRemoved(former)).isFalse();
     }
 
     @Test

@@ -101,9 +101,11 @@ final class RenewedCluster {
         each(tx, ClusterRows.TOKENS, 't', (row, _) -> tx.delete(ClusterRows.TOKENS, row));
         DocumentReply marks = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.BACKUP_MARKS));
         if (marks != null) {
-            // The backup has copied itself as one that is running.
+            // An outside backup has copied itself as one that is running.
             BackupMarks copied = BackupMarks.decode(marks.value());
-            put(ValueNames.BACKUP_MARKS, copied.finish(copied.begun()).encode());
+            if (!copied.begun().isEmpty()) {
+                put(ValueNames.BACKUP_MARKS, copied.finish(copied.begun()).encode());
+            }
         }
         DocumentReply agenda = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.BACKUP_JOBS));
         if (agenda != null) {

@@ -46,7 +46,7 @@ final class FormerSettings {
     static FormerSettings of(HostConfigurations host, Machine machine) {
         FormerSettings settings = new FormerSettings();
         SortedMap<String, Optional<String>> all = new TreeMap<>();
-        host.byLocation().values().forEach(all::putAll);
+        host.groups().keySet().forEach(all::putAll);
         Map.of("s3.address", "s3", "admin.address", "console")
                 .forEach((key, port) -> Stream.ofNullable(all.remove(key))
                         .flatMap(Optional::stream)

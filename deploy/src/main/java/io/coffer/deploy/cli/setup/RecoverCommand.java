@@ -212,6 +212,7 @@ public final class RecoverCommand extends HostCommand {
             dialogue.document().put("source", recovered.source());
             recovered.summary().forEach(dialogue.document()::putPOJO);
             dialogue.change("The metadata are recovered.");
+            recovered.steps().forEach(step -> dialogue.warn("next", step));
         } finally {
             if (ownConfiguration().isEmpty()) {
                 files.handOver(config);

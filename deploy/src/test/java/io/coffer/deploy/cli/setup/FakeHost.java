@@ -130,6 +130,10 @@ final class FakeHost implements AutoCloseable {
         return run(new CommandLine(new JoinCommand(machine())), withAnswers(options));
     }
 
+    Run recover(String... options) throws IOException {
+        return run(new CommandLine(new RecoverCommand(machine())), withAnswers(options));
+    }
+
     Run restart(String... options) {
         return run(new CommandLine(new RestartCommand(machine())), options);
     }
@@ -237,6 +241,11 @@ final class FakeHost implements AutoCloseable {
         if (verb.equals("restart")) {
             close();
             start();
+        }
+        if (verb.equals("stop")) {
+            close();
+            separate = null;
+            state = "dead";
         }
         if (separate != null && !separate.isAlive()) {
             journal = log();

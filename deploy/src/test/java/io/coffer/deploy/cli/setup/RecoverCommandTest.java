@@ -1,0 +1,308 @@
+package io.coffer.deploy.cli.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.DirectoryTarget;
+import io.coffer.common.backup.disk.RecoveryKey;
+import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.suite.Suite;
+import io.coffer.deploy.client.StoreClient;
+import io.coffer.deploy.recovery.DiskSeeds;
+import io.coffer.gateway.core.outbound.Trust;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Hosts from {@code coffer setup} lose their system disks, and {@code coffer recover} and {@code coffer join} bring their cluster back. */
+@Tag(Suite.UPGRADE)
+final class RecoverCommandTest {
+    private static final String ACCESS_KEY = "RECOVERCOMMAND";
+    private static final String SECRET_KEY = "the-secret-of-the-recovery-test";
+    private static final String BOUND = "locks:\n  longest-retention: 400d\n";
+
+    /** The small objects of ec-2+1 have two copies too. */
+    private static final int COPIES = 2;
+
+    @TempDir
+    private Path directory;
+
+    private final List<FakeHost> all = new ArrayList<>();
+    private final List<FakeHost> hosts = new ArrayList<>();
+    private final Map<String, byte[]> objects = new TreeMap<>();
+    private final ExecutorService background = Executors.newCachedThreadPool();
+    private String keyFile;
+    private Path authority;
+
+    @AfterEach
+    void stopAll() throws InterruptedException {
+        background.shutdownNow();
+        assertThat(background.awaitTermination(2, TimeUnit.MINUTES)).isTrue();
+        all.forEach(FakeHost::close);
+    }
+
+    @Test
+    @Tag(Suite.CI)
+    void theDataDisksAloneBringTheClusterBackInOtherHosts() throws Exception {
+        found();
+        assertThat(hosts.get(1).recover("--yes", "--key-file", keyFile).err()).contains("needs no recovery");
+        awaitBackup();
+        List<FakeHost> former = List.copyOf(hosts);
+        former.forEach(FakeHost::close);
+        hosts.set(0, reinstalled(former.get(0), disk(former.get(2), 2), disk(former.get(1), 1)));
+        hosts.set(1, reinstalled(former.get(1), disk(former.get(0), 1), disk(former.get(2), 1)));
+        hosts.set(2, reinstalled(former.get(2), disk(former.get(1), 2)));
+
+        Path wrong = Files.writeString(directory.resolve("wrong.key"), RecoveryKey.make(new SecureRandom()).text());
+        assertThat(hosts.get(2).recover("--yes", "--key-file", wrong.toString()).err()).contains("does not open");
+        assertThat(hosts.get(2).recover("--yes").err()).contains("--key-file");
+        assertThat(hosts.get(2).configuration().keySet()).noneMatch(file -> file.endsWith("node.yaml"));
+
+        String report = recover(hosts.get(2), List.of(hosts.get(0), hosts.get(1)));
+        assertThat(report).contains("locks.longest-retention: 400", "Taking the backup on store-", "Nothing of the backup is lost");
+        hosts.forEach(host -> assertThat(host.commands).noneMatch(line -> line.startsWith("mkfs")));
+        assertThat(hosts.getFirst().root.resolve("etc/coffer/node.yaml")).content().contains("longest-retention: \"400");
+        awaitWhole(5);
+        assertThat(ask("recovery-key", "confirm", "--key-file", keyFile)).isNotNull();
+    }
+
+    @Test
+    void aSurvivingMetaserverOnAnotherHostGivesTheLastWritesAndAnInterruptionCostsNothing() throws Exception {
+        found();
+        awaitBackup();
+        store("last");
+        hosts.get(1).close();
+        hosts.get(2).close();
+        for (int i = 1; i <= 2; i++) {
+            hosts.set(i, reinstalled(hosts.get(i), disk(hosts.get(i), 1), disk(hosts.get(i), 2)));
+        }
+        Path lineFile = directory.resolve("first.line");
+        FakeHost declining = hosts.get(1);
+        declining.replies.addAll(List.of("y", "n"));
+        Future<FakeHost.Run> declined = background.submit(() -> declining.recover("--key-file", keyFile, "--line-file", lineFile.toString()));
+        eventually(() -> assertThat(Files.exists(lineFile) || declined.isDone()).isTrue());
+        succeed(hosts.get(2).join("--yes", "--line-file", lineFile.toString()));
+        assertThat(succeed(hosts.get(0).join("--yes", "--line-file", lineFile.toString())).out()).contains("as one of its sources");
+        assertThat(declined.get().err()).contains("not confirmed");
+
+        assertThat(recover(hosts.get(1), List.of())).contains("Taking the metaserver store-1-metaserver");
+        awaitWhole(6);
+    }
+
+    @Test
+    void aReinstalledHostGetsItsNameAndDisksBackAndALateSurvivorItsMetaserver() throws Exception {
+        found();
+        FakeHost lost = hosts.get(2);
+        lost.close();
+        eventually(() -> assertThat(ask("host", "show", "store-3").at("/host/state").asString()).isEqualTo("DOWN"));
+        List<String> disks = ask("disk", "list").findValuesAsString("id");
+        hosts.set(2, reinstalled(lost, disk(lost, 2), disk(lost, 1)));
+        String line = succeed(hosts.get(0).admin("token", "create", "--role", "host", "--bare")).out().strip();
+        assertThat(succeed(hosts.get(2).join("--yes", line)).out()).contains("adopt", "locks.longest-retention");
+        awaitWhole(6);
+        assertThat(ask("disk", "list").findValuesAsString("id")).containsExactlyInAnyOrderElementsOf(disks);
+
+        // Two hosts are off, and the third recovers from its own metaserver. They return with their former ones.
+        awaitBackup();
+        hosts.get(1).close();
+        hosts.get(2).close();
+        Path lineFile = directory.resolve("line");
+        Future<FakeHost.Run> recovery = background.submit(
+                () -> hosts.get(0).recover("--yes", "--key-file", keyFile, "--wait", "20s", "--line-file", lineFile.toString()));
+        eventually(() -> assertThat(Files.exists(lineFile) || recovery.isDone()).isTrue());
+        succeed(hosts.get(1).join("--yes", "--line-file", lineFile.toString()));
+        assertThat(succeed(recovery.get()).out()).contains("2 of 3 hosts", "Taking the metaserver");
+        assertThat(succeed(hosts.get(2).join("--yes", "--line-file", lineFile.toString())).out()).contains("lost track");
+        awaitWhole(6);
+    }
+
+    private void found() throws Exception {
+        String line = "";
+        for (int number = 1; number <= 3; number++) {
+            FakeHost host = machine("store-" + number);
+            hosts.add(host);
+            host.mounted("A", "disks/1");
+            host.mounted("B", "disks/2");
+            if (number == 1) {
+                host.environment.putAll(Map.of("COFFER_ROOT_ACCESS_KEY", ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", SECRET_KEY));
+                JsonNode founded = succeed(host.setup("--yes", "--json", "--protection", "ec-2+1")).json();
+                line = founded.path("joinLine").asString();
+                authority = host.root.resolve("etc/coffer/ca.pem");
+                keyFile = Files.writeString(directory.resolve("recovery.key"), "\uFEFF" + founded.path("recoveryKey").asString() + "\r\n").toString();
+            } else {
+                succeed(host.join("--yes", line));
+            }
+        }
+        for (FakeHost host : hosts) {
+            Files.writeString(host.root.resolve("etc/coffer/node.yaml"), BOUND, StandardOpenOption.APPEND);
+            host.close();
+        }
+        hosts.forEach(FakeHost::start);
+        eventually(() -> {
+            try (StoreClient s3 = s3(hosts.getFirst())) {
+                assertThat(s3.createBucket("data", Map.of()).isOk()).isTrue();
+            }
+        });
+        awaitWhole(6);
+    }
+
+    private FakeHost machine(String name) throws IOException {
+        FakeHost host = new FakeHost(Files.createDirectory(directory.resolve("machine-" + all.size())), name);
+        all.add(host);
+        return host;
+    }
+
+    private static Path disk(FakeHost host, int number) {
+        return host.root.resolve("disks/" + number);
+    }
+
+    /** A fresh system with the name and the ports of a former host, and with some data disks. */
+    private FakeHost reinstalled(FakeHost former, Path... disks) throws IOException {
+        FakeHost host = machine(former.root.getFileName().toString());
+        host.ports.putAll(former.ports);
+        for (int i = 0; i < disks.length; i++) {
+            Path target = host.mounted("DISK" + i, "disks/" + (i + 1));
+            Files.delete(target.resolve("lost+found"));
+            Files.move(disks[i], target, StandardCopyOption.REPLACE_EXISTING);
+        }
+        return host;
+    }
+
+    private String recover(FakeHost host, List<FakeHost> others) throws Exception {
+        Path lineFile = directory.resolve("line");
+        Future<FakeHost.Run> recovery = background.submit(() -> host.recover("--yes", "--key-file", keyFile, "--line-file", lineFile.toString()));
+        eventually(() -> assertThat(Files.exists(lineFile) || recovery.isDone()).isTrue());
+        for (FakeHost other : others) {
+            assertThat(recovery.isDone()).as(() -> recovery.resultNow().toString()).isFalse();
+            assertThat(succeed(other.join("--yes", "--line-file", lineFile.toString())).out()).contains("shows its disks");
+        }
+        String report = succeed(recovery.get(5, TimeUnit.MINUTES)).out();
+        System.out.println(report);
+        return report;
+    }
+
+    /** Waits for a backup with all writes so far, and for seeds with the settings of all hosts. */
+    private void awaitBackup() throws Exception {
+        store("before " + all.size());
+        Instant stored = Instant.now();
+        RecoveryKey key = RecoveryKey.parse(Files.readString(Path.of(keyFile)));
+        eventually(() -> {
+            int copies = 0;
+            for (FakeHost host : hosts) {
+                for (int number = 1; number <= 2; number++) {
+                    SortedMap<Long, ByteBuffer> seeds = DiskSeeds.read(RealFileSystem.at(disk(host, number)));
+                    Seed seed = DiskSeeds.open(List.of(seeds), key).orElseThrow(AssertionError::new);
+                    assertThat(seed.hosts().byLocation().values()).hasSize(3).allMatch(settings -> settings.containsKey("locks.longest-retention"));
+                    Path files = disk(host, number).resolve("backup/" + seeds.lastKey());
+                    if (Files.exists(files.resolve("repository"))
+                            && BackupRepository.openToRead(new DirectoryTarget(RealFileSystem.at(files)), key.backupKey())
+                                    .list().backups().stream().anyMatch(backup -> backup.time().isAfter(stored))) {
+                        copies++;
+                    }
+                }
+            }
+            assertThat(copies).isEqualTo(COPIES);
+        });
+    }
+
+    /** The cluster has three whole hosts and nothing else, serves the old objects with the old key and certificate, and takes new ones. */
+    private void awaitWhole(int disks) {
+        eventually(() -> {
+            assertThat(ask("host", "list"))
+                    .as(() -> hosts.getFirst().admin("host", "list").out())
+                    .map(host -> host.path("name").asString() + " " + host.path("state").asString() + host.path("task").asString())
+                    .containsExactly("store-1 UP", "store-2 UP", "store-3 UP");
+            assertThat(ask("node", "list")).hasSize(9);
+            assertThat(ask("disk", "list")).hasSize(disks);
+            assertThat(ask("metaserver", "list")).allSatisfy(group -> {
+                assertThat(group.path("members")).hasSize(3);
+                assertThat(group.path("behind")).isEmpty();
+            });
+            assertThat(ask("status").path("redundancy").asString()).isEqualTo("WHOLE");
+            for (FakeHost host : hosts) {
+                check(host);
+            }
+        });
+        store("whole " + all.size());
+    }
+
+    private void store(String prefix) {
+        for (int size : new int[] {10, 200_000, 3 << 20}) {
+            byte[] bytes = new byte[size];
+            new Random(objects.size()).nextBytes(bytes);
+            String key = "data/" + prefix.replace(' ', '-') + "-" + size;
+            eventually(() -> {
+                try (StoreClient s3 = s3(hosts.getFirst())) {
+                    StoreClient.Answer answer = s3.bucket("PUT", key, "", bytes);
+                    assertThat(answer.isOk()).as(answer.reason()).isTrue();
+                }
+            });
+            objects.put(key, bytes);
+        }
+    }
+
+    private void check(FakeHost gateway) throws Exception {
+        try (StoreClient s3 = s3(gateway)) {
+            for (Map.Entry<String, byte[]> object : objects.entrySet()) {
+                StoreClient.Answer answer = s3.bucket("GET", object.getKey(), "", new byte[0]);
+                assertThat(answer.isOk()).as(object.getKey() + ": " + answer.reason()).isTrue();
+                assertThat(answer.body()).isEqualTo(object.getValue());
+            }
+        }
+    }
+
+    private StoreClient s3(FakeHost host) throws IOException {
+        return new StoreClient(new StoreClient.Target(
+                URI.create("https://localhost:" + host.ports.get("s3")),
+                "us-east-1",
+                ACCESS_KEY,
+                SECRET_KEY,
+                "",
+                Trust.ofFile(authority.toString()),
+                InstantSource.system()));
+    }
+
+    private JsonNode ask(String... words) {
+        return succeed(hosts.getFirst().admin(Stream.concat(Stream.of(words), Stream.of("--json")).toArray(String[]::new))).json();
+    }
+
+    private static void eventually(ThrowingRunnable assertion) {
+        await().atMost(Duration.ofSeconds(Long.getLong("coffer.patience", 240)))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(assertion);
+    }
+
+    private static FakeHost.Run succeed(FakeHost.Run run) {
+        assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+        return run;
+    }
+}

@@ -1,0 +1,193 @@
+package io.coffer.deploy.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.DirectoryTarget;
+import io.coffer.common.backup.disk.DiskBackupState;
+import io.coffer.common.backup.disk.DiskBackups;
+import io.coffer.common.backup.disk.RecoveryKey;
+import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.chunk.remote.ChunkClientOptions;
+import io.coffer.common.chunk.remote.RemoteChunkStores;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.rpc.ClusterTls;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.suite.Suite;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
+import io.coffer.deploy.recovery.DiskSeeds;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The backup that a cluster keeps on its data disks. All nodes run in this JVM. */
+@Tag(Suite.UPGRADE)
+final class DiskBackupTest {
+    private static final ConditionFactory SOON = Awaitility.await()
+            .atMost(Duration.ofSeconds(Long.getLong("coffer.patience", 240)))
+            .pollInterval(Duration.ofMillis(500))
+            .ignoreExceptions();
+
+    @TempDir
+    private Path temp;
+
+    private SmallCluster cluster;
+    private RemoteMetadataClient metadata;
+    private DiskBackups backups;
+    private RecoveryKey key;
+    private volatile Duration ahead = Duration.ZERO;
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = new SmallCluster(temp);
+        FileSystem keys = RealFileSystem.at(temp.resolve("meta/keys"));
+        NodeIdentity identity = NodeIdentity.load(keys).orElseThrow();
+        metadata = new RemoteMetadataClient(
+                JoinedNode.connector(new ClusterTls(() -> identity)),
+                List.of(cluster.metaserver().rpc().address().toString()),
+                RemoteMetadataClient.Settings.DEFAULT,
+                Ticker.SYSTEM);
+        backups = new DiskBackups(metadata, ClusterKey.load(keys).orElseThrow().sealer(new SecureRandom()), () -> Instant.now().plus(ahead));
+        key = backups.offerKey();
+        assertThat(cluster.request("PUT", "/a-telling-name", new byte[0]).statusCode()).isEqualTo(200);
+        put("first");
+    }
+
+    @AfterEach
+    void stop() {
+        metadata.close();
+        cluster.close();
+    }
+
+    @Test
+    void itRevealsNothingAndAnIdleClusterWritesNothing() throws Exception {
+        awaitCurrentAndVerified();
+        for (Path file : files()) {
+            assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain("a-telling-name", "PRIVATE KEY", SmallCluster.ACCESS_KEY);
+        }
+        // The changes of the founding die down. Two intervals without a backup then show that none causes another.
+        AtomicReference<List<Path>> last = new AtomicReference<>(List.of());
+        SOON.during(Duration.ofSeconds(60)).until(() -> last.getAndSet(files()).equals(last.get()));
+        assertThat(backups.state().behindSinceMillis()).isZero();
+
+        put("second");
+        awaitCurrentAndVerified();
+        assertThat(files()).isNotEqualTo(last.get());
+        assertThat(repository(key).list().backups()).hasSize(1);
+    }
+
+    @Test
+    void theDailyVerificationFindsRotAndTheNextBackupRepairsIt() throws Exception {
+        long verified = awaitCurrentAndVerified().verifiedMillis();
+        cluster.stop();
+        for (Path file : files()) {
+            if (file.getParent().endsWith("pieces") || file.endsWith(Seed.NAME)) {
+                Files.writeString(file, "rot");
+            }
+        }
+        restart(Duration.ofHours(25));
+        assertThat(backups.state().verifiedMillis()).as("it outlasts a restart").isGreaterThanOrEqualTo(verified);
+
+        SOON.until(() -> backups.state().verifiedMillis() > verified + Duration.ofHours(24).toMillis());
+        BackupRepository repository = repository(key);
+        repository.read(repository.list().backups().getFirst().id()).verify(_ -> {});
+        SOON.until(() -> DiskSeeds.open(List.of(DiskSeeds.read(RealFileSystem.at(disk()))), key).isPresent());
+    }
+
+    @Test
+    void aNewKeyReplacesTheBackupAndAFormerWriterIsRefused() throws Exception {
+        long former = awaitCurrentAndVerified().generation();
+        RecoveryKey next = backups.offerKey();
+        assertThat(backups.keys().orElseThrow().key()).isEqualTo(key);
+        assertThat(backups.confirmKey(next)).isTrue();
+
+        SOON.until(() -> backups.state().generation() > former && Files.notExists(disk().resolve("backup/" + former)));
+        assertThat(repository(next).list().backups()).isNotEmpty();
+        assertThatThrownBy(() -> repository(key)).hasMessageContaining("doesn't open");
+        assertThatThrownBy(() -> putAs("meta", former)).hasMessageContaining("later generation");
+        assertThatThrownBy(() -> putAs("gate", backups.state().generation())).isInstanceOf(IOException.class);
+        assertThat(files()).noneMatch(file -> file.endsWith("intruder"));
+        putAs("meta", backups.state().generation());
+    }
+
+    @Test
+    void deletedDataGoOnceTheBackupHasLetThemGoAndAStallIsStored() throws Exception {
+        awaitCurrentAndVerified();
+        assertThat(cluster.request("DELETE", "/a-telling-name/first", new byte[0]).statusCode()).isEqualTo(204);
+        cluster.stop();
+        ahead = Duration.ofMinutes(20);
+        cluster.setClock(() -> WallClock.SYSTEM.millis() + ahead.toMillis());
+        cluster.startMetaserver();
+        SOON.until(() -> backups.state().behindSinceMillis() != 0 && !backups.state().problem().isEmpty());
+        SOON.untilAsserted(() -> assertThat(cluster.metrics("metaserver")).containsPattern("coffer_backup_kept_bytes 50000"));
+
+        cluster.startDataserver("");
+        SOON.untilAsserted(() -> assertThat(cluster.metrics("dataserver")).containsPattern("coffer_disk_live_bytes\\{.*} 0"));
+    }
+
+    private void putAs(String node, long generation) throws Exception {
+        NodeIdentity identity = NodeIdentity.load(RealFileSystem.at(temp.resolve(node + "/keys"))).orElseThrow();
+        ClusterMap map = backups.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterMap()).map();
+        Disk disk = map.disks().values().iterator().next();
+        try (RemoteChunkStores stores = new RemoteChunkStores(
+                () -> map,
+                new RemoteChunkStores.Caller(identity.cluster(), identity.node(), null, new ClusterTls(() -> identity).chunkClient()),
+                ChunkClientOptions.DEFAULT)) {
+            stores.backups(map.nodes().get(disk.node()), disk.id(), disk.path(), generation).put("intruder", new byte[600_000]);
+        }
+    }
+
+    private void restart(Duration later) throws Exception {
+        ahead = later;
+        cluster.setClock(() -> WallClock.SYSTEM.millis() + later.toMillis());
+        cluster.startMetaserver();
+        cluster.startDataserver("");
+    }
+
+    private void put(String name) throws Exception {
+        assertThat(cluster.request("PUT", "/a-telling-name/" + name, new byte[50_000]).statusCode()).isEqualTo(200);
+    }
+
+    private DiskBackupState awaitCurrentAndVerified() {
+        long now = System.currentTimeMillis() - Duration.ofSeconds(1).toMillis();
+        return SOON.until(backups::state, state -> state.takenMillis() > now && state.verifiedMillis() != 0 && state.behindSinceMillis() == 0);
+    }
+
+    private Path disk() {
+        return temp.resolve("disk");
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> all = Files.walk(disk().resolve("backup"))) {
+            return all.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    private BackupRepository repository(RecoveryKey with) throws IOException {
+        return BackupRepository.openToRead(
+                new DirectoryTarget(RealFileSystem.at(disk().resolve("backup/" + backups.state().generation()))), with.backupKey());
+    }
+}
