@@ -2,6 +2,7 @@ package io.coffer.gateway;
 
 import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.api.admin.cluster.ClusterRoutes;
+import io.coffer.gateway.api.admin.cluster.RecoveryKeyRoutes;
 import io.coffer.gateway.api.admin.cluster.SharedAddressRoutes;
 import io.coffer.gateway.api.admin.cluster.SplitRoutes;
 import io.coffer.gateway.api.admin.config.ConfigRoutes;
@@ -136,6 +137,11 @@ final class AdminRoutes {
                 features.inspection.peers(),
                 features.health,
                 store.tiers));
+        routes.addAll(new RecoveryKeyRoutes(
+                        admin,
+                        features.diskBackups,
+                        () -> parts.authority().get().isPresent())
+                .routes());
         routes.addAll(SplitRoutes.of(admin, reach));
         List<Route> rollbacks = RollbackRoutes.of(
                 admin,

@@ -104,6 +104,7 @@ public final class AdminCommand implements Callable<Integer> {
                     "Protect and repair data",
                     ProtectionCommand.class,
                     BackupCommand.class,
+                    RecoveryKeyCommand.class,
                     KmsCommand.class,
                     RepairCommand.class,
                     VerifyCommand.class,

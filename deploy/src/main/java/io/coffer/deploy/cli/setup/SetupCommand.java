@@ -7,6 +7,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.metadata.cluster.HostConfigurations;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.cli.admin.AdminFailure;
+import io.coffer.deploy.cli.admin.RecoveryKeyCommand;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
@@ -24,6 +25,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** {@code coffer setup}. */
 @Command(
@@ -231,11 +233,25 @@ public final class SetupCommand extends HostCommand {
                     .path("joinLine")
                     .asString();
             dialogue.document().put("joinLine", line);
+            // After all that can fail, because a repeated run would show another key.
+            showRecoveryKey(admin, dialogue);
             dialogue.say("\nRun this line as root on each further host within an hour. Guard it like the root key.");
             dialogue.say("'" + NEW_LINE + "' prints a new one.\n\n" + line);
         } catch (AdminFailure e) {
             throw new SetupException(
                     "the cluster is founded, but gave no join line: " + e.getMessage() + ". Run this command again");
+        }
+    }
+
+    private static void showRecoveryKey(AdminClient admin, Dialogue dialogue) {
+        try {
+            JsonNode created = admin.post(Map.of(), "recovery-key");
+            dialogue.document().put("recoveryKey", created.path("key").asString());
+            dialogue.say("\n" + RecoveryKeyCommand.presentation(created));
+        } catch (AdminFailure e) {
+            dialogue.say(
+                    "\nThe cluster gave no recovery key: " + e.getMessage()
+                            + "\nRun 'coffer admin recovery-key create'. Without the key, its backup on the data disks cannot be used.");
         }
     }
 
