@@ -179,6 +179,7 @@ final class AdminRoutes {
                         features.clusterSettings,
                         features.alarmDelivery,
                         features.backups,
+                        features.health,
                         features.pairs,
                         targets)
                 .routes());

@@ -243,6 +243,8 @@ final class FeatureLayer implements Measured {
                 store.protections.configured(),
                 parts.copied(),
                 backups,
+                diskBackups,
+                () -> parts.authority().get().isPresent(),
                 new CertificateInventory(metadata, domains, parts.authority()),
                 history,
                 quotaSurvey::atSoftLevel,

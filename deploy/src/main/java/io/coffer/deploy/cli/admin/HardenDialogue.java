@@ -52,6 +52,7 @@ final class HardenDialogue {
         }
         offerFor("alarms", "Set a destination for alarms?", this::alarms);
         offerFor("audit-log", "Send the audit log to another machine?", this::auditLog);
+        offerFor("recovery-key", "Store and confirm the recovery key, with which the data disks bring the cluster back?", this::recoveryKey);
         offerFor("backups", "Schedule hourly backups of the metadata?", this::backups);
         offerFor(
                 "recovery-windows",
@@ -107,6 +108,15 @@ final class HardenDialogue {
             words.add("--ask=token");
         }
         admin.run(Map.of(), words);
+    }
+
+    private void recoveryKey() throws AdminFailure {
+        boolean shown = !client.get("health").at("/diskBackup/recoveryKey").asString("").equals("UNSHOWN");
+        if (!shown || !agrees("Do you have the key that was shown last? Otherwise, a new one replaces it.")) {
+            command("recovery-key", "create");
+        }
+        admin.print("When it is stored, enter it from there.");
+        command("recovery-key", "confirm");
     }
 
     private void backups() throws AdminFailure {

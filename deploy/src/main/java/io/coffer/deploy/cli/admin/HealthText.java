@@ -1,6 +1,8 @@
 package io.coffer.deploy.cli.admin;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -56,6 +58,7 @@ final class HealthText {
         }
         lines.put(
                 "last backup", status.path("lastBackup").asString("").isEmpty() ? "none" : text(status, "lastBackup"));
+        diskBackup(lines, status.path("diskBackup"));
         lines.put("release", text(status, "version"));
         if (!status.path("ready").asBoolean()) {
             lines.put("not ready", text(status, "notReady"));
@@ -73,6 +76,11 @@ final class HealthText {
                 lines.put("fullest disk", text(capacity, "fullestDiskPercent") + "%, " + text(capacity, "fullestDisk"));
             }
             lines.put("expected full", forecast(capacity));
+            JsonNode backup = health.path("diskBackup");
+            diskBackup(lines, backup);
+            if (!backup.path("disks").isEmpty()) {
+                lines.put("its disks", text(backup, "disks"));
+            }
             out.append('\n').append(Table.of(lines)).append('\n').append(tolerance(health));
         }
         if (health.path("alarms").isEmpty()) {
@@ -121,6 +129,30 @@ final class HealthText {
                                             ? ""
                                             : "; full around " + forecast(one)));
         }
+    }
+
+    /** A single node and an earlier release have no such backup, and get no line. */
+    private static void diskBackup(ObjectNode lines, JsonNode backup) {
+        String state = backup.path("state").asString("UNAVAILABLE");
+        if (state.equals("UNAVAILABLE")) {
+            return;
+        }
+        List<String> facts = new ArrayList<>();
+        facts.add(switch (state) {
+            case "STARTING" -> "being written for the first time";
+            case "WRITING" -> "being written";
+            case "STALLED" -> backup.path("behindSince").asString("").isEmpty() ? "stalled" : "behind since " + text(backup, "behindSince");
+            default -> state.toLowerCase(Locale.ROOT);
+        });
+        int disks = backup.path("disks").size();
+        if (disks > 0) {
+            facts.add("on " + disks + (disks == 1 ? " disk" : " disks"));
+        }
+        if (!backup.path("completeUntil").asString("").isEmpty()) {
+            facts.add((state.equals("CURRENT") ? "last written " : "complete until ") + text(backup, "completeUntil"));
+            facts.add(backup.path("lastVerified").asString("").isEmpty() ? "not verified yet" : "verified " + text(backup, "lastVerified"));
+        }
+        lines.put("disk backup", String.join(", ", facts));
     }
 
     private static String forecast(JsonNode capacity) {

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.health;
 
 import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.disk.DiskBackups;
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.chunk.DiskStatus;
@@ -97,6 +98,8 @@ public final class ClusterHealth implements Measured {
             String policy,
             BooleanSupplier copied,
             BackupJobs backups,
+            DiskBackups diskBackups,
+            BooleanSupplier isCluster,
             CertificateInventory certificates,
             History history,
             Supplier<List<QuotaUse>> quotasAtSoftLevel,
@@ -254,6 +257,7 @@ public final class ClusterHealth implements Measured {
                 GroupSize.wanted(map, List.of(parts.policy())),
                 parts.copied().getAsBoolean(),
                 backups(),
+                diskBackup(),
                 orphans.read().value(),
                 TierLocks.stored(metadata).read().value().values(),
                 groups.overdueLock(),
@@ -317,6 +321,12 @@ public final class ClusterHealth implements Measured {
         } catch (BackupException e) {
             return new BackupHealth(0, false, String.valueOf(e.getMessage()));
         }
+    }
+
+    public DiskBackupHealth diskBackup() throws RequestException {
+        return parts.isCluster().getAsBoolean() && metadata.hasReached(KnownVersions.RELEASE_0_5)
+                ? DiskBackupHealth.read(parts.diskBackups(), parts.clock().millis())
+                : DiskBackupHealth.UNAVAILABLE;
     }
 
     public PublicMetrics publicMetrics() {

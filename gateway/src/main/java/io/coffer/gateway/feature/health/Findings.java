@@ -59,6 +59,7 @@ public record Findings(
         int groupSize,
         boolean copied,
         BackupHealth backups,
+        DiskBackupHealth diskBackup,
         HeldOrphans orphans,
         Collection<TierLocks> tierLocks,
         @Nullable WaitingLock overdueLock,
@@ -91,6 +92,7 @@ public record Findings(
                         WindowAlarms.of(incidents, millis),
                         TargetAlarms.of(unfitTargets),
                         SafeguardAlarms.of(requests, weakenings),
+                        DiskBackupAlarms.of(diskBackup, millis),
                         UpkeepAlarms.of(this))
                 .flatMap(List::stream)
                 .sorted(Alarm.MOST_URGENT_FIRST)

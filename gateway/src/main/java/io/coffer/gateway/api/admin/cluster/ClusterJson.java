@@ -8,6 +8,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.cluster.JoinToken;
 import io.coffer.gateway.api.admin.monitoring.CapacityReport;
+import io.coffer.gateway.api.admin.monitoring.DiskBackupReport;
 import io.coffer.gateway.api.admin.monitoring.ListedAlarm;
 import io.coffer.gateway.api.admin.monitoring.ListedCause;
 import io.coffer.gateway.api.admin.monitoring.ToleratedFailures;
@@ -269,7 +270,8 @@ final class ClusterJson {
             List<ToleratedFailures> tolerance,
             CapacityReport capacity,
             int hosts,
-            @Meaning("The hosts on which no node is up.") int hostsDown) {}
+            @Meaning("The hosts on which no node is up.") int hostsDown,
+            DiskBackupReport diskBackup) {}
 
     static String roleName(Node.Role role) {
         return role.name().toLowerCase(Locale.ROOT);

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.monitoring.CapacityReport;
+import io.coffer.gateway.api.admin.monitoring.DiskBackupReport;
 import io.coffer.gateway.api.admin.monitoring.ListedAlarm;
 import io.coffer.gateway.api.admin.monitoring.ListedCause;
 import io.coffer.gateway.api.admin.monitoring.ToleratedFailures;
@@ -176,7 +177,8 @@ final class ClusterOperations {
                 ToleratedFailures.of(verdict),
                 CapacityReport.of(found),
                 hosts.size(),
-                count(hosts, host -> host.nodes().stream().noneMatch(node -> node.state() == Node.State.UP)));
+                count(hosts, host -> host.nodes().stream().noneMatch(node -> node.state() == Node.State.UP)),
+ DiskBackupReport.of(found));
     }
 
     private static <T> int count(Collection<T> values, java.util.function.Predicate<T> which) {

@@ -76,9 +76,8 @@ public final class ClusterRoutes {
                         upgrades(new UpgradeOperations(
                                 parts,
                                 own.copied(),
-                                health::backups,
-                                new StoppingRules(parts.metadata(), parts.buckets(), tiers),
-                                health.publicMetrics())))
+                                health,
+                                new StoppingRules(parts.metadata(), parts.buckets(), tiers))))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -20,6 +20,7 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.PublicMetrics;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.ArrayList;
@@ -27,7 +28,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Upgrades in the admin interface: what would stand in the way of one, how far it is, and its end. Thread-safe. */
@@ -37,23 +37,20 @@ final class UpgradeOperations {
     private final AdminParts parts;
     private final MetadataService metadata;
     private final BooleanSupplier copied;
-    private final Supplier<BackupHealth> backups;
+    private final ClusterHealth health;
     private final StoppingRules rules;
-    private final PublicMetrics metrics;
 
     /** @param copied whether every directory of a store of one process has a copy of the metadata */
     UpgradeOperations(
             AdminParts parts,
             BooleanSupplier copied,
-            Supplier<BackupHealth> backups,
-            StoppingRules rules,
-            PublicMetrics metrics) {
-        this.metrics = metrics;
+            ClusterHealth health,
+            StoppingRules rules) {
         this.rules = rules;
         this.parts = parts;
         this.metadata = parts.metadata();
         this.copied = copied;
-        this.backups = backups;
+        this.health = health;
     }
 
     record UpgradeStatus(
@@ -179,14 +176,16 @@ final class UpgradeOperations {
             obstacles.add("%d of %d volumes lack copies: wait until they are repaired"
                     .formatted(volumes.volumes() - volumes.healthy(), volumes.volumes()));
         }
-        BackupHealth backup = backups.get();
+        BackupHealth backup = health.backups();
         List<String> warnings = new ArrayList<>();
         if (backup.overdue()) {
             obstacles.add("make a backup first: " + backup.problem());
         } else if (backup.lastMillis() == 0) {
-            warnings.add("there is no backup of the metadata: 'coffer admin backup create' makes one");
+            warnings.add("there is no backup of the metadata"
+ + (health.diskBackup().isOn() ? " except that on the data disks, which keeps no state from before the upgrade" : "")
+ + ": 'coffer admin backup create PLACE --key-file FILE' makes one");
         }
-        if (metrics.survey()) {
+        if (health.publicMetrics().survey()) {
             warnings.add(PublicMetrics.PROBLEM + " " + PublicMetrics.REMEDY);
         }
         return new UpgradeCheck(

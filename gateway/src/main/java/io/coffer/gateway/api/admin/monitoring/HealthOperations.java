@@ -44,7 +44,9 @@ final class HealthOperations {
             List<ListedCause> causes,
 
             @Meaning("Conditions that are worth knowing but raise no alarm.")
-            List<ListedCause> notices) {}
+            List<ListedCause> notices,
+
+ @Meaning("Null while the metadata cannot be reached.") @Nullable DiskBackupReport diskBackup) {}
 
     record ListedCertificate(
             KnownCertificate.Kind kind,
@@ -73,7 +75,8 @@ final class HealthOperations {
                 checked.findings().map(CapacityReport::of).orElse(null),
                 verdict.summary(),
                 ListedCause.of(verdict.causes(), request.language()),
-                ListedCause.of(verdict.notices(), request.language()));
+                ListedCause.of(verdict.notices(), request.language()),
+ checked.findings().map(DiskBackupReport::of).orElse(null));
     }
 
     Page<ListedCertificate> certificates(AdminRequest request) throws RefusedException, RequestException {

@@ -27,12 +27,17 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.config.ClusterSettings;
+import io.coffer.gateway.feature.health.Cause;
+import io.coffer.gateway.feature.health.ClusterHealth;
+import io.coffer.gateway.feature.health.DiskBackupAlarms;
+import io.coffer.gateway.feature.health.DiskBackupHealth;
 import io.coffer.gateway.feature.replication.pair.Pairs;
 import io.coffer.gateway.store.backup.KnownTarget;
 import io.coffer.gateway.store.object.RecoveryWindows;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -42,6 +47,7 @@ public record HardeningRoutes(
         ClusterSettings settings,
         AlarmDelivery alarms,
         BackupJobs backups,
+        ClusterHealth health,
         Pairs pairs,
         KnownTargets targets) {
 
@@ -62,6 +68,7 @@ public record HardeningRoutes(
         parts.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Safeguards");
         SafeguardRule rule = parts.identities().safeguards().rule();
         SettingsReview hosts = new SettingsReview(settings.survey());
+        HardeningCheck outside = metadataBackups();
         HardeningCheck newBuckets = newBuckets();
         List<HardeningCheck> checks = new ArrayList<>(List.of(
                 hosts.alarms(alarms.states().states().stream()
@@ -70,7 +77,7 @@ public record HardeningRoutes(
                         .distinct()
                         .toList()),
                 hosts.auditLog(),
-                metadataBackups(),
+                outside,
                 windows(),
                 newBuckets,
                 hosts.tls(),
@@ -80,6 +87,10 @@ public record HardeningRoutes(
                 factorPolicies(),
                 approvals(rule),
                 hosts.rescueKey()));
+        DiskBackupHealth onDisks = health.diskBackup();
+        if (onDisks.state() != DiskBackupHealth.State.UNAVAILABLE) {
+            checks.add(checks.indexOf(outside), recoveryKey(onDisks));
+        }
         if (targets.areOffered()) {
             checks.addAll(checks.indexOf(newBuckets) + 1, TargetReview.of(targets));
         }
@@ -89,6 +100,17 @@ public record HardeningRoutes(
                     .notChecked("Each site has its own destinations, metadata backups and host settings.", List.of()));
         }
         return Page.all(checks);
+    }
+
+    private static HardeningCheck recoveryKey(DiskBackupHealth backup) {
+        Optional<Cause> open = DiskBackupAlarms.notice(backup);
+        Item item = new Item("recovery-key", "A recovery key for the backup on the data disks", open.map(Cause::remedy).orElse("See 'coffer admin health'."));
+        if (open.isPresent()) {
+            return item.missing(open.get().problem(), List.of());
+        }
+        return backup.state() == DiskBackupHealth.State.STALLED
+                ? item.notChecked("The backup on the data disks is stalled.", List.of())
+                : item.met("The cluster keeps this backup, and its key is confirmed as stored elsewhere.");
     }
 
     private HardeningCheck metadataBackups() throws RequestException, BackupException {
