@@ -41,13 +41,17 @@ const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
   CERTIFICATE_EXPIRING: CERTIFICATES,
   CERTIFICATE_ORDER_FAILED: CERTIFICATES,
   CLASS_UNUSED: { label: t.open.protection, path: "/protection" },
+  DISK_BACKUP_STALLED: BACKUPS,
+  DISK_BACKUP_UNVERIFIED: BACKUPS,
   EVENTS_SET_ASIDE: EVENTS,
   JOB_FAILING: JOBS,
   JOB_LATE: JOBS,
   LOCKED_VERSIONS_EXPOSED: TIERS,
   METRICS_EXPOSED: { label: t.open.settings, path: "/system/settings" },
   NO_BACKUP: BACKUPS,
+  NO_DISK_BACKUP: BACKUPS,
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },
+  RECOVERY_KEY_UNCONFIRMED: BACKUPS,
   REPLICATION_LEAVES_SITES: REPLICATION,
   ROOT_KEY_UNUSABLE: JOBS,
   SHARED_ADDRESS_CONFLICT: { ...HARDWARE, path: "/hardware/nodes" },
@@ -67,7 +71,16 @@ const STOPS: Record<string, typeof HARDWARE> = {
 };
 
 /** The subjects of these kinds say nothing that their titles do not. */
-const WITHOUT_SUBJECT: Cause["kind"][] = ["REPAIR_BLOCKED", "REBUILDING", "NO_REDUNDANCY", "NO_BACKUP"];
+const WITHOUT_SUBJECT: Cause["kind"][] = [
+  "REPAIR_BLOCKED",
+  "REBUILDING",
+  "NO_REDUNDANCY",
+  "NO_BACKUP",
+  "NO_DISK_BACKUP",
+  "RECOVERY_KEY_UNCONFIRMED",
+  "DISK_BACKUP_STALLED",
+  "DISK_BACKUP_UNVERIFIED",
+];
 
 export function pageOf({ id, kind, subject, remedy, diskId, nodeId }: Cause) {
   if (kind === "UNUSUAL_LOSSES" || kind === "WINDOW_SHORTENING") {

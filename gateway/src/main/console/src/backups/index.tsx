@@ -14,6 +14,7 @@ import { Page, Section } from "../ui/Page";
 import { common } from "../ui/texts";
 import { Facts, State, Time } from "../ui/values";
 import { Warning } from "../ui/Warning";
+import { DiskBackup } from "./DiskBackup";
 import { BackUp, EditSchedule, EndSchedule } from "./dialogs";
 import { StoredBackups } from "./StoredBackups";
 import { t } from "./texts";
@@ -39,6 +40,7 @@ export default function Backups() {
   const initial = { location, node: current?.node ?? "", encrypted: current?.encrypted ?? true };
   const backUp = (start = {}) => open((close) => <BackUp initial={start} onClose={close} />);
   const edit = () => open((close) => <EditSchedule initial={initial} schedule={current} onClose={close} />);
+  const onDisks = Boolean(status?.diskBackup?.completeUntil);
   const running = last.data?.state === "RUNNING";
   const actions = may("CreateBackup") && schedule.data !== undefined && (
     <>
@@ -69,6 +71,7 @@ export default function Backups() {
   return (
     <Page title={t.backups} description={t.backupsText} actions={actions}>
       {status?.backupOverdue && <Warning title={t.overdue}>{sentence(status.backupProblem)}</Warning>}
+      {status?.diskBackup && <DiskBackup backup={status.diskBackup} />}
       <SimpleGrid cols={{ base: 1, md: 2 }}>
         <Section title={t.lastBackup}>
           <Loaded query={last} height={180}>
@@ -76,7 +79,7 @@ export default function Backups() {
               backup ? (
                 <LastBackup backup={backup} lastGood={status?.lastBackup} />
               ) : (
-                <Empty icon={Archive} title={t.noBackup} text={t.noBackupText} />
+                <Empty icon={Archive} title={t.noBackup} text={onDisks ? t.noOutsideBackupText : t.noBackupText} />
               )
             }
           </Loaded>

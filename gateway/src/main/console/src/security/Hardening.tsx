@@ -19,6 +19,7 @@ const TITLES: Record<string, string> = t.checks;
 const placesFor = (account: string): Record<string, Destination> => ({
   alarms: { title: sections.monitoring, to: "/system/monitoring" },
   "audit-log": { title: t.settings, to: "/system/settings" },
+  "recovery-key": { title: sections.backups, to: "/backups" },
   backups: { title: sections.backups, to: "/backups" },
   "recovery-windows": { title: sections.buckets, to: "/buckets?view=all" },
   "new-buckets": { title: sections.profiles, to: "/profiles" },

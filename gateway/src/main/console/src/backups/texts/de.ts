@@ -75,6 +75,41 @@ export const de: typeof en = {
     "Die Prüfung entpackt eine Sicherung auf dem Server und stellt fest, ob sie sich wiederherstellen lässt. „coffer restore“ stellt sie wieder her.",
   unreadable: "Das Ziel ist nicht lesbar.",
   verify: "Prüfen",
+  noOutsideBackupText:
+    "Die Sicherung auf den Datenplatten enthält nur den neuesten Stand und geht mit diesen Platten verloren.",
+  onDisks: "Sicherung auf den Datenplatten",
+  onDisksText:
+    "Gehen die Systemplatten verloren, stellt „coffer recover“ den Cluster aus dieser Sicherung wieder her. Dazu ist der Wiederherstellungsschlüssel nötig.",
+  behindSince: "Im Rückstand seit",
+  lastWritten: "Zuletzt geschrieben",
+  completeUntil: "Vollständig bis",
+  lastVerified: "Zuletzt geprüft",
+  disks: "Platten",
+  recoveryKey: "Wiederherstellungsschlüssel",
+  createKey: "Schlüssel erstellen",
+  createKeyText:
+    "Der Schlüssel wird nur einmal angezeigt. Ist die Sicherung auf den Datenplatten aus, wird sie damit dauerhaft eingeschaltet.",
+  replaceKey: "Schlüssel ersetzen",
+  replaceKeyText:
+    "Der neue Schlüssel gilt, sobald er bestätigt ist. Behalten Sie den bisherigen, bis die Sicherung danach wieder aktuell ist.",
+  storeKey:
+    "Dieser Schlüssel wird nie wieder angezeigt. Verwahren Sie ihn außerhalb des Clusters so sicher wie den Root-Schlüssel, und bestätigen Sie ihn dann auf dieser Seite.",
+  confirmKey: "Schlüssel bestätigen",
+  confirmKeyHint: "Geben Sie ihn von dort ein, wo Sie ihn verwahrt haben.",
+  diskStates: {
+    OFF: "Aus",
+    STARTING: "Wird angelegt",
+    CURRENT: "Aktuell",
+    WRITING: "Wird geschrieben",
+    STALLED: "Stockt",
+  },
+  keyStates: {
+    UNSHOWN: "Noch hat ihn niemand",
+    UNCONFIRMED: "Verwahrung nicht bestätigt",
+    CONFIRMED: "Verwahrung bestätigt",
+    REPLACING: "Ein neuer Schlüssel wartet auf die Bestätigung",
+    UNKNOWN: "Unbekannt",
+  },
   states: {
     STORED: "Nicht geprüft",
     VERIFYING: "Wird geprüft",

@@ -49,7 +49,7 @@ export const de: typeof en = {
     "/tiers": "Archiv Speicherklassen",
     "/replication": "spiegeln Umzug",
     "/pair": "Notfall Ausfall Paar",
-    "/backups": "Backup Zeitplan",
+    "/backups": "Wiederherstellungsschlüssel Backup Zeitplan",
     "/system/settings": "Verzeichnis E-Mail Alarme",
     "/profiles": "Schalter Funktionen Regionen",
     "/system/certificates": "erneuern",

@@ -47,7 +47,7 @@ export const en = {
     "/tiers": "tiers archive cold glacier storage classes",
     "/replication": "remotes mirror migrate migration import minio",
     "/pair": "disaster recovery failover pair",
-    "/backups": "snapshots schedule",
+    "/backups": "recovery key snapshots schedule",
     "/system/settings": "system ldap sso oidc openid smtp email syslog alarms",
     "/profiles": "switches features regions",
     "/system/certificates": "tls ssl https acme",

@@ -49,7 +49,7 @@ export const ko: typeof en = {
     "/tiers": "아카이브 스토리지 클래스",
     "/replication": "원격 미러 이전",
     "/pair": "재해 복구 장애 조치",
-    "/backups": "스냅샷 일정",
+    "/backups": "복구 키 스냅샷 일정",
     "/system/settings": "시스템 이메일 경보",
     "/profiles": "스위치 기능 리전",
     "/system/certificates": "갱신",

@@ -155,6 +155,7 @@ export const de: typeof en = {
     alarms: "Ein Ziel für Alarme",
     "audit-log": "Ein externes Audit-Protokoll",
     backups: "Sicherungen der Metadaten an einem anderen Ort",
+    "recovery-key": "Ein Wiederherstellungsschlüssel für die Sicherung auf den Datenplatten",
     "recovery-windows": "Wiederherstellungsfenster",
     "backup-targets": "Backup-Ziele in gutem Zustand",
     "target-bounds": "Grenzen für den Platz, den ein Backup-Schlüssel binden kann",

@@ -143,6 +143,7 @@ export const en = {
     alarms: "A destination for alarms",
     "audit-log": "An outside audit log",
     backups: "Metadata backups in another place",
+    "recovery-key": "A recovery key for the backup on the data disks",
     "recovery-windows": "Recovery windows",
     "backup-targets": "Backup targets that are fit",
     "target-bounds": "Bounds on the space that a backup key can bind",

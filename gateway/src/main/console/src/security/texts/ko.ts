@@ -144,6 +144,7 @@ export const ko: typeof en = {
     alarms: "경보 전송 대상",
     "audit-log": "외부 감사 로그",
     backups: "다른 장소의 메타데이터 백업",
+    "recovery-key": "데이터 디스크 백업의 복구 키",
     "recovery-windows": "복구 기간",
     "backup-targets": "정상 상태의 백업 대상",
     "target-bounds": "백업 키가 묶어 둘 수 있는 공간의 한도",
