@@ -10,6 +10,7 @@ import io.coffer.deploy.cli.admin.Execution;
 import io.coffer.deploy.cli.bench.BenchCommand;
 import io.coffer.deploy.cli.cluster.ClusterCommand;
 import io.coffer.deploy.cli.pod.PodCommand;
+import io.coffer.deploy.cli.setup.BackupDirectory;
 import io.coffer.deploy.cli.setup.DiskCommand;
 import io.coffer.deploy.cli.setup.JoinCommand;
 import io.coffer.deploy.cli.setup.RecoverCommand;
@@ -109,7 +110,9 @@ public final class Coffer implements Callable<Integer> {
             return coffer;
         }
         if (args.length > 0 && args[0].equals("admin")) {
-            return coffer.addSubcommand(new AdminCommand().commandLine(Arrays.copyOfRange(args, 1, args.length)));
+            return coffer.addSubcommand(new AdminCommand()
+                    .on((directory, writer) -> BackupDirectory.local().prepare(directory, writer))
+                    .commandLine(Arrays.copyOfRange(args, 1, args.length)));
         }
         Subcommands.add(coffer, SUBCOMMANDS, List.of(args));
         if (args.length == 0 || !coffer.getSubcommands().containsKey(args[0])) {

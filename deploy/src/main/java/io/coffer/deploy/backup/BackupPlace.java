@@ -95,7 +95,8 @@ public record BackupPlace(String location, String key, Access access) {
             return problem;
         }
         return problem
-                + ". Create the directory on the server's host, and make the server's user (coffer in the packages) its owner."
+                + ". On a host from 'coffer setup', run the backup command as root there, without --admin."
+                + " Otherwise, create the directory on the server's host, and make the server's user (coffer in the packages) its owner."
                 + " Under systemd, also run 'systemctl edit UNIT', add 'ReadWritePaths=-" + location
                 + "' below '[Service]' (or 'ProtectSystem=full' if it is on a drive of its own, whose failure would otherwise prevent a start), and restart the service";
     }

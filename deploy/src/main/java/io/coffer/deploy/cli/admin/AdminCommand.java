@@ -186,6 +186,7 @@ public final class AdminCommand implements Callable<Integer> {
     private @Nullable CodeSessions sessions;
     private @Nullable Progress progress;
     private Terminal terminal = Terminal.NONE;
+    private BackupHost backupHost = BackupHost.NONE;
 
     public AdminCommand() {
         this(System.getenv(), new File("").getAbsoluteFile(), new File(HostDefaults.DIRECTORY));
@@ -354,6 +355,7 @@ public final class AdminCommand implements Callable<Integer> {
         all.putAll(variables);
         AdminCommand other = new AdminCommand(all, working, configuration);
         other.terminal = terminal;
+        other.backupHost = backupHost;
         other.sessions = sessions;
         return other;
     }
@@ -511,6 +513,17 @@ public final class AdminCommand implements Callable<Integer> {
     public AdminCommand attended() {
         askAt(new ProcessTerminal());
         return this;
+    }
+
+    /** Lets the commands for backups prepare a directory on this host. */
+    public AdminCommand on(BackupHost host) {
+        backupHost = host;
+        return this;
+    }
+
+    /** It prepares nothing unless the command manages the cluster of this host. */
+    BackupHost backupHost() {
+        return hostDefaults().isPresent() ? backupHost : BackupHost.NONE;
     }
 
     void askAt(Terminal terminal) {

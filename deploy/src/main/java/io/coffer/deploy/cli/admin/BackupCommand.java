@@ -11,6 +11,7 @@ import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.backup.BackupOptions;
 import io.coffer.deploy.backup.BackupPlace;
 import io.coffer.deploy.backup.BackupProof;
+import io.coffer.deploy.backup.S3Location;
 import io.coffer.deploy.cli.RestoreCommand;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,8 +50,13 @@ final class BackupCommand extends Noun {
                 names = "--node",
                 paramLabel = "NAME",
                 description =
-                        "In a cluster, the metaserver that writes the backup. Default: the one that wrote the last backup, if it is up")
+                        "In a cluster, the metaserver that writes the backup. Default: that of this host if root names a directory, and otherwise the one that wrote the last backup, if it is up")
         private String node = "";
+
+        @Option(
+                names = "--any-node",
+                description = "Let any metaserver write, because all of them mount the directory.")
+        private boolean any;
     }
 
     /** Which backups stay. */
@@ -111,8 +118,12 @@ final class BackupCommand extends Noun {
             @Mixin BackupOptions options,
             @Mixin Writer writer)
             throws AdminFailure, IOException, InterruptedException {
-        boolean sets =
-                !location.isEmpty() || !every.isEmpty() || keep.last != 0 || keep.days != 0 || !writer.node.isEmpty();
+        boolean sets = !location.isEmpty()
+                || !every.isEmpty()
+                || keep.last != 0
+                || keep.days != 0
+                || !writer.node.isEmpty()
+                || writer.any;
         if (sets && (off || location.isEmpty() || every.isEmpty())) {
             throw new AdminFailure(
                     off
@@ -167,7 +178,18 @@ final class BackupCommand extends Noun {
         return 0;
     }
 
-    private static Map<String, Object> order(BackupPlace place, Writer writer) {
+    /** Prepares a directory on this host. Its metaserver then writes, because another one may lack the directory. */
+    private String prepareWriter(BackupPlace place, Writer writer) throws IOException, InterruptedException {
+        if (writer.any && !writer.node.isEmpty()) {
+            throw misuse("Give --node or --any-node, but not both");
+        }
+        Optional<String> own = S3Location.isS3(place.location())
+                ? Optional.empty()
+                : admin.backupHost().prepare(place.location(), writer.node);
+        return writer.any ? "" : own.orElse(writer.node);
+    }
+
+    private Map<String, Object> order(BackupPlace place, Writer writer) throws IOException, InterruptedException {
         Map<String, Object> order = new HashMap<>(Map.of(
                 "location", place.location(),
                 "key", place.key(),
@@ -175,7 +197,7 @@ final class BackupCommand extends Noun {
                 "region", place.access().region(),
                 "accessKey", place.access().accessKey(),
                 "secretKey", place.access().secretKey(),
-                "node", writer.node));
+                "node", prepareWriter(place, writer)));
         if (!place.access().sessionToken().isEmpty()) {
             order.put("sessionToken", place.access().sessionToken());
         }

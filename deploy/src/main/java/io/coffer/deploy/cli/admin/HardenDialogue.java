@@ -52,7 +52,10 @@ final class HardenDialogue {
         }
         offerFor("alarms", "Set a destination for alarms?", this::alarms);
         offerFor("audit-log", "Send the audit log to another machine?", this::auditLog);
-        offerFor("recovery-key", "Store and confirm the recovery key, with which the data disks bring the cluster back?", this::recoveryKey);
+        offerFor(
+                "recovery-key",
+                "Store and confirm the recovery key, with which the data disks bring the cluster back?",
+                this::recoveryKey);
         offerFor("backups", "Schedule hourly backups of the metadata?", this::backups);
         offerFor(
                 "recovery-windows",
@@ -111,7 +114,8 @@ final class HardenDialogue {
     }
 
     private void recoveryKey() throws AdminFailure {
-        boolean shown = !client.get("health").at("/diskBackup/recoveryKey").asString("").equals("UNSHOWN");
+        boolean shown =
+                !client.get("health").at("/diskBackup/recoveryKey").asString("").equals("UNSHOWN");
         if (!shown || !agrees("Do you have the key that was shown last? Otherwise, a new one replaces it.")) {
             command("recovery-key", "create");
         }

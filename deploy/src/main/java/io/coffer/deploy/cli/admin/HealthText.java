@@ -138,19 +138,26 @@ final class HealthText {
             return;
         }
         List<String> facts = new ArrayList<>();
-        facts.add(switch (state) {
-            case "STARTING" -> "being written for the first time";
-            case "WRITING" -> "being written";
-            case "STALLED" -> backup.path("behindSince").asString("").isEmpty() ? "stalled" : "behind since " + text(backup, "behindSince");
-            default -> state.toLowerCase(Locale.ROOT);
-        });
+        facts.add(
+                switch (state) {
+                    case "STARTING" -> "being written for the first time";
+                    case "WRITING" -> "being written";
+                    case "STALLED" ->
+                        backup.path("behindSince").asString("").isEmpty()
+                                ? "stalled"
+                                : "behind since " + text(backup, "behindSince");
+                    default -> state.toLowerCase(Locale.ROOT);
+                });
         int disks = backup.path("disks").size();
         if (disks > 0) {
             facts.add("on " + disks + (disks == 1 ? " disk" : " disks"));
         }
         if (!backup.path("completeUntil").asString("").isEmpty()) {
             facts.add((state.equals("CURRENT") ? "last written " : "complete until ") + text(backup, "completeUntil"));
-            facts.add(backup.path("lastVerified").asString("").isEmpty() ? "not verified yet" : "verified " + text(backup, "lastVerified"));
+            facts.add(
+                    backup.path("lastVerified").asString("").isEmpty()
+                            ? "not verified yet"
+                            : "verified " + text(backup, "lastVerified"));
         }
         lines.put("disk backup", String.join(", ", facts));
     }

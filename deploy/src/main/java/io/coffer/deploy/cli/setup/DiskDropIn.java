@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  */
 record DiskDropIn(Machine machine, String unit) {
     private static final String FSTAB = "/etc/fstab";
+    private static final String ALL_BUT_SYSTEM = "ProtectSystem=full\n";
 
     private Path file() {
         return machine.path("/etc/systemd/system/" + unit + ".d/disks.conf");
@@ -20,7 +21,7 @@ record DiskDropIn(Machine machine, String unit) {
 
     /** Makes the next start wait for the disks, and lets the service write to them. */
     void add(List<Path> disks) throws IOException {
-        String text = Files.exists(file()) ? Files.readString(file()) : "# The disks of this host.\n";
+        String text = present();
         for (Path disk : disks) {
             Path top = disk;
             // The disk may be a directory below its mount point.
@@ -34,6 +35,15 @@ record DiskDropIn(Machine machine, String unit) {
             letBootGoOnWithout(disk);
         }
         HostFiles.write(file(), text, "rw-r--r--");
+    }
+
+    /** Applies from the next start. It names no path, because a drive may be mounted there later, and then fail. */
+    void allowWritesOutsideSystem() throws IOException {
+        HostFiles.write(file(), withLine(present(), "[Service]\n", ALL_BUT_SYSTEM), "rw-r--r--");
+    }
+
+    private String present() throws IOException {
+        return Files.exists(file()) ? Files.readString(file()) : "# The disks of this host.\n";
     }
 
     /** The lines for the directories above the disk stay, because other disks may need them. */
@@ -62,7 +72,7 @@ record DiskDropIn(Machine machine, String unit) {
                 && !top.equals(machine.path("/var"))
                 && lineOf(top, machine.read(FSTAB) + "\n" + machine.read("/proc/self/mounts"))
                         .find();
-        return mayFail ? "ProtectSystem=full\n" : readWrite(top);
+        return mayFail ? ALL_BUT_SYSTEM : readWrite(top);
     }
 
     /** Without {@code nofail}, a missing drive ends the boot in the emergency shell. */

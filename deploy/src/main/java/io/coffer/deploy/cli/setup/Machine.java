@@ -92,9 +92,10 @@ record Machine(
         // A key for S3 in root's shell would displace the key of the host.
 
         AdminCommand admin = new AdminCommand(
-                without("AWS_").environment,
-                root.toFile(),
-                path(HostDefaults.DIRECTORY).toFile());
+                        without("AWS_").environment,
+                        root.toFile(),
+                        path(HostDefaults.DIRECTORY).toFile())
+                .on(new BackupDirectory(this));
         return terminal.isPresent() ? admin.attended() : admin;
     }
 

@@ -41,6 +41,11 @@ final class NodeService {
         return List.of("running", "start").contains(property("SubState"));
     }
 
+    /** It is 0 while the service has no process. */
+    String processId() throws SetupException, InterruptedException {
+        return property("MainPID");
+    }
+
     private String property(String name) throws SetupException, InterruptedException {
         return programs.run("systemctl", "show", "--property=" + name, "--value", UNIT);
     }

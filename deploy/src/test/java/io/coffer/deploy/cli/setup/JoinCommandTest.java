@@ -34,6 +34,16 @@ final class JoinCommandTest {
             String line = founded.path("joinLine").asString();
             assertThat(line).startsWith("coffer join localhost:" + first.ports.get("rpc") + " ");
             second.environment.put("COFFER_JOIN_LINE", line);
+            Path key = Files.writeString(
+                    directory.resolve("recovery.key"),
+                    founded.path("recoveryKey").asString());
+            assertThat(first.admin("status").out()).contains("RECOVERY_KEY_UNCONFIRMED");
+            assertThat(first.admin("recovery-key", "confirm", "--key-file", key.toString())
+                            .out())
+                    .contains("is confirmed");
+            assertThat(first.admin("status").out()).contains("disk backup").doesNotContain("RECOVERY_KEY_UNCONFIRMED");
+            assertThat(succeed(first.setup("--yes", "--json")).has("recoveryKey"))
+                    .isFalse();
 
             faultsAreNamed(second, line);
 

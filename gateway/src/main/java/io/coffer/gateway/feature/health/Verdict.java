@@ -147,8 +147,11 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
 
     private static Cause noBackup(boolean onDisks) {
         Fault fault = new Fault(AlarmKind.NO_BACKUP, "metadata backup");
-        fault.problem = onDisks ? "The metadata have no backup outside the cluster. The one on the data disks has only their newest state, and is lost with those disks." : "The metadata have no backup. If all their copies are lost, no object can be read again.";
-        fault.remedy = "Schedule backups with 'coffer admin backup schedule PLACE --every 1h --last 24 --key-file FILE', where the file has a passphrase that you also keep elsewhere.";
+        fault.problem = onDisks
+                ? "The metadata have no backup outside the cluster. The one on the data disks has only their newest state, and is lost with those disks."
+                : "The metadata have no backup. If all their copies are lost, no object can be read again.";
+        fault.remedy =
+                "Schedule backups with 'coffer admin backup schedule PLACE --every 1h --last 24 --key-file FILE', where the file has a passphrase that you also keep elsewhere.";
         return fault.toCause("", 0, 0);
     }
 }

@@ -39,7 +39,8 @@ final class DiskBackupHealthTest extends OperatorsFixture {
         return Stream.of("causes", "notices")
                 .flatMap(list -> status.path(list).valueStream())
                 .filter(one -> one.path("kind").asString().matches(".*(DISK_BACKUP|RECOVERY_KEY).*"))
-                .map(one -> one.path("kind").asString() + " " + one.path("problem").asString())
+                .map(one ->
+                        one.path("kind").asString() + " " + one.path("problem").asString())
                 .toList();
     }
 
@@ -122,7 +123,11 @@ final class DiskBackupHealthTest extends OperatorsFixture {
 
         now++;
         assertThat(shown("state")).isEqualTo("STALLED");
-        assertThat(raised()).singleElement().asString().startsWith("DISK_BACKUP_STALLED").endsWith("the disk is full.");
+        assertThat(raised())
+                .singleElement()
+                .asString()
+                .startsWith("DISK_BACKUP_STALLED")
+                .endsWith("the disk is full.");
         assertThat(hardening().path("state").asString()).isEqualTo("NOT_CHECKED");
     }
 

@@ -178,7 +178,7 @@ final class ClusterOperations {
                 CapacityReport.of(found),
                 hosts.size(),
                 count(hosts, host -> host.nodes().stream().noneMatch(node -> node.state() == Node.State.UP)),
- DiskBackupReport.of(found));
+                DiskBackupReport.of(found));
     }
 
     private static <T> int count(Collection<T> values, java.util.function.Predicate<T> which) {

@@ -41,11 +41,7 @@ final class UpgradeOperations {
     private final StoppingRules rules;
 
     /** @param copied whether every directory of a store of one process has a copy of the metadata */
-    UpgradeOperations(
-            AdminParts parts,
-            BooleanSupplier copied,
-            ClusterHealth health,
-            StoppingRules rules) {
+    UpgradeOperations(AdminParts parts, BooleanSupplier copied, ClusterHealth health, StoppingRules rules) {
         this.rules = rules;
         this.parts = parts;
         this.metadata = parts.metadata();
@@ -182,8 +178,10 @@ final class UpgradeOperations {
             obstacles.add("make a backup first: " + backup.problem());
         } else if (backup.lastMillis() == 0) {
             warnings.add("there is no backup of the metadata"
- + (health.diskBackup().isOn() ? " except that on the data disks, which keeps no state from before the upgrade" : "")
- + ": 'coffer admin backup create PLACE --key-file FILE' makes one");
+                    + (health.diskBackup().isOn()
+                            ? " except that on the data disks, which keeps no state from before the upgrade"
+                            : "")
+                    + ": 'coffer admin backup create PLACE --key-file FILE' makes one");
         }
         if (health.publicMetrics().survey()) {
             warnings.add(PublicMetrics.PROBLEM + " " + PublicMetrics.REMEDY);

@@ -21,7 +21,8 @@ public record DiskBackupReport(
 
         @Meaning("The disks that are to have a copy.") List<String> disks,
 
-        @Meaning("It has every change from before this time, which stays old while nothing changes. Empty before the first backup.")
+        @Meaning(
+                "It has every change from before this time, which stays old while nothing changes. Empty before the first backup.")
         String completeUntil,
 
         @Meaning("The start of the backup that is being written or is failing; empty if there is none.")

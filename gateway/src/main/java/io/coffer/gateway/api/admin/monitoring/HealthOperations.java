@@ -46,7 +46,8 @@ final class HealthOperations {
             @Meaning("Conditions that are worth knowing but raise no alarm.")
             List<ListedCause> notices,
 
- @Meaning("Null while the metadata cannot be reached.") @Nullable DiskBackupReport diskBackup) {}
+            @Meaning("Null while the metadata cannot be reached.") @Nullable
+            DiskBackupReport diskBackup) {}
 
     record ListedCertificate(
             KnownCertificate.Kind kind,
@@ -76,7 +77,7 @@ final class HealthOperations {
                 verdict.summary(),
                 ListedCause.of(verdict.causes(), request.language()),
                 ListedCause.of(verdict.notices(), request.language()),
- checked.findings().map(DiskBackupReport::of).orElse(null));
+                checked.findings().map(DiskBackupReport::of).orElse(null));
     }
 
     Page<ListedCertificate> certificates(AdminRequest request) throws RefusedException, RequestException {

@@ -104,7 +104,10 @@ public record HardeningRoutes(
 
     private static HardeningCheck recoveryKey(DiskBackupHealth backup) {
         Optional<Cause> open = DiskBackupAlarms.notice(backup);
-        Item item = new Item("recovery-key", "A recovery key for the backup on the data disks", open.map(Cause::remedy).orElse("See 'coffer admin health'."));
+        Item item = new Item(
+                "recovery-key",
+                "A recovery key for the backup on the data disks",
+                open.map(Cause::remedy).orElse("See 'coffer admin health'."));
         if (open.isPresent()) {
             return item.missing(open.get().problem(), List.of());
         }
