@@ -123,54 +123,51 @@ public final class DiskCopy {
         started.start();
     }
 
+    /** A damaged copy is of no use to a recovery, so it begins again. */
     private long write(DiskRound round) throws IOException {
-        boolean repairs = damaged;
-        BackupRepository repository = openOrClear(round.moment.millis());
-        BackupSummary made;
-        try (BackupWriter writer = repository.write()) {
-            COPY.add(round.images, writer, _ -> {});
-            made = source.finish(writer, round.images);
+        if (damaged) {
+            disk.clear();
+            damaged = false;
         }
-        // This reads the new pieces back, and keeps the older backup if one is damaged.
-        expire(repository);
-        if (!repository.markedAsDamaged(repository.list()).contains(made.id())) {
+        try {
+            BackupRepository repository = open(disk, keys, source.identity().cluster(), round.moment.millis());
+            BackupSummary made;
+            try (BackupWriter writer = repository.write()) {
+                COPY.add(round.images, writer, _ -> {});
+                made = source.finish(writer, round.images);
+            }
+            expire(repository, made.id());
             written = round.moment;
             behindSinceMillis = 0;
             problem = "";
-            damaged = damaged && !repairs;
             return made.newBytes();
-        }
-        throw new DamagedException(disk + " has not returned the bytes that were written");
-    }
-
-    /** Nothing can be read without the header, so a copy that has lost it begins again. */
-    private BackupRepository openOrClear(long millis) throws IOException {
-        try {
-            return open(disk, keys, source.identity().cluster(), millis);
         } catch (DamagedException e) {
-            LOG.warn("the backup on {} is written again: {}", disk, e.getMessage());
-            disk.clear();
-            return open(disk, keys, source.identity().cluster(), millis);
+            damaged = true;
+            throw e;
         }
     }
 
-    private void expire(BackupRepository repository) throws IOException {
+    /** An expiry reads the new pieces back before it deletes the older backup. */
+    private void expire(BackupRepository repository, String made) throws IOException {
         if (keeping.tryLock()) {
             try {
-                BackupListing listing = repository.list();
-                for (String unreadable : listing.unreadable().keySet()) {
-                    repository.delete(unreadable);
-                }
-                for (String marked : repository.markedAsDamaged(listing)) {
-                    if (!marked.equals(listing.backups().getFirst().id())) {
-                        repository.delete(marked);
-                    }
-                }
+                BackupListing listing = readableBackups(repository);
                 var _ = repository.expire(NEWEST);
+                if (repository.markedAsDamaged(listing).contains(made)) {
+                    throw new DamagedException(disk + " has not returned the bytes that were written");
+                }
             } finally {
                 keeping.unlock();
             }
         }
+    }
+
+    private BackupListing readableBackups(BackupRepository repository) throws IOException {
+        BackupListing listing = repository.list();
+        if (listing.backups().isEmpty() || !listing.unreadable().isEmpty()) {
+            throw new DamagedException("the backup on " + disk + " is missing or damaged");
+        }
+        return listing;
     }
 
     private void fail(Exception failure) {
@@ -187,11 +184,7 @@ public final class DiskCopy {
         try {
             BackupRepository repository =
                     open(disk.uncached(), keys, source.identity().cluster(), nowMillis);
-            BackupListing listing = repository.list();
-            if (listing.backups().isEmpty() || !listing.unreadable().isEmpty()) {
-                throw new DamagedException("the backup on " + disk + " is missing or damaged");
-            }
-            repository.read(listing.backups().getFirst().id()).verify(_ -> {});
+            repository.read(readableBackups(repository).backups().getFirst().id()).verify(_ -> {});
         } catch (BackupException e) {
             damaged = true;
             throw e;
