@@ -56,62 +56,35 @@ import org.slf4j.LoggerFactory;
 
 /** The chunks of one node: its disks, opened and kept in order. */
 public final class DataServer implements AutoCloseable, Measured {
-    private static final Logger LOG = LoggerFactory.getLogger(DataServer.class);
-
     private final MetricSet metrics = new MetricSet();
-
-    /** Changes when a disk is mounted later, or is released. A failed disk stays, closed, to report its failure until it has a successor. */
-    private final List<ChunkDisk> disks;
-
-    private final UnopenedPaths unopened;
-    private final DiskReturns returns;
-
-    /** The configured paths that never came this far, with their causes. */
-    private volatile Map<String, String> refused = Map.of();
-
-    private final DirectoryOpener opener;
-    private final ChunkDisk.Shared shared;
 
     private final LocalChunkStore store;
     private final InProcessChunkStore inProcess;
-    private final Maintenance maintenance;
+    private final DiskSet disks;
     private final WallClock clock;
     private final Ticker ticker;
     private final RandomGenerator random;
     private final Threads threads;
-    private volatile @Nullable MissingDisks search;
 
-    private DataServer(
-            List<ChunkDisk> disks,
-            UnopenedPaths unopened,
-            ChunkDisk.Shared shared,
-            DataServerOptions options,
-            DirectoryOpener opener) {
-        Surroundings surroundings = opener.surroundings();
-        this.disks = new CopyOnWriteArrayList<>(disks);
-        this.unopened = unopened;
-        this.returns = new DiskReturns(surroundings.ticker());
-        this.opener = opener;
-        this.shared = shared;
+    private DataServer(InitialDisks initial, DataServerOptions options) {
+        Surroundings surroundings = initial.opener().surroundings();
+        ChunkDisk.Shared shared = initial.shared();
         this.ticker = surroundings.ticker();
-        this.store = new LocalChunkStore(disks, surroundings.corruptions());
+        this.store = new LocalChunkStore(initial.disks(), surroundings.corruptions());
         this.inProcess =
                 new InProcessChunkStore(store, ChunkServerOptions.DEFAULT.threadsPerDisk(), surroundings.threads());
         this.clock = surroundings.clock();
         this.random = surroundings.random();
         this.threads = surroundings.threads();
-        this.maintenance = new Maintenance(options.maintenance(), ticker, clock, threads, this::letGo);
+        this.disks = new DiskSet(initial, store, options.maintenance());
         store.reportRepair(() -> report(0, surroundings.corruptions(), List.of(), 0));
-        store.reportUnusable(this::unusable);
         metrics.gauge("coffer.index.memory.bytes", "Memory of the disks' indexes", shared.indexMemory()::usedBytes);
         metrics.gauge(
                 "coffer.chunk.buffer.bytes", "Memory allocated for chunks in transit", shared.memory()::allocatedBytes);
         metrics.gauge(
                 "coffer.disks.unopened",
                 "Configured disks that are not mounted, belong to another node or cannot be opened",
-                () -> unopened.all().stream()
-                        .filter(one -> !isOfFailedDisk(one))
-                        .count());
+                disks::countUnopened);
         metrics.onScrape(this::measureDisks);
     }
 
@@ -161,7 +134,7 @@ public final class DataServer implements AutoCloseable, Measured {
             DataServerOptions options,
             Surroundings surroundings)
             throws DiskRefusedException {
-        return open(configs, cluster, node, options, surroundings, false).startUpkeep(false);
+        return new DataServer(InitialDisks.open(configs, cluster, node, options, surroundings, false), options).startUpkeep(false);
     }
 
     /** The same, but the disks take no change until {@link OwnChunks#refuseChanges} says that they are registered. */
@@ -172,7 +145,7 @@ public final class DataServer implements AutoCloseable, Measured {
             DataServerOptions options,
             Surroundings surroundings)
             throws DiskRefusedException {
-        return open(configs, cluster, node, options, surroundings, false).startUpkeep(true);
+        return new DataServer(InitialDisks.open(configs, cluster, node, options, surroundings, false), options).startUpkeep(true);
     }
 
     /** Like {@link #openUnregistered}, but a directory that isn't this node's to use is left out too, and so are two copies of one disk. */
@@ -183,97 +156,16 @@ public final class DataServer implements AutoCloseable, Measured {
             DataServerOptions options,
             Surroundings surroundings) {
         try {
-            return open(configs, cluster, node, options, surroundings, true).startUpkeep(true);
+            return new DataServer(InitialDisks.open(configs, cluster, node, options, surroundings, true), options).startUpkeep(true);
         } catch (DiskRefusedException e) {
             throw new IllegalStateException("a refused directory is left out", e);
         }
     }
 
-    private static DataServer open(
-            List<DiskConfig> configs,
-            ClusterId cluster,
-            NodeId node,
-            DataServerOptions options,
-            Surroundings surroundings,
-            boolean leavesOut)
-            throws DiskRefusedException {
-        UnopenedPaths unopened = new UnopenedPaths();
-        List<DiskDirectory> directories = new ArrayList<>();
-        DiskOpenings openings = new DiskOpenings(surroundings.threads());
-        DirectoryOpener opener = new DirectoryOpener(cluster, node, surroundings, openings);
-        boolean refused = true;
-        try {
-            for (DiskConfig config : configs) {
-                try {
-                    directories.add(opener.open(config));
-                } catch (IOException e) {
-                    unopened.add(config.path(), e);
-                } catch (DiskRefusedException e) {
-                    if (!leavesOut) {
-                        throw e;
-                    }
-                    unopened.add(config.path(), e);
-                }
-            }
-            for (Map.Entry<DiskDirectory, DiskRefusedException> copy :
-                    copies(directories).entrySet()) {
-                if (!leavesOut) {
-                    throw copy.getValue();
-                }
-                directories.remove(copy.getKey());
-                DirectoryOpener.closeQuietly(copy.getKey());
-                unopened.add(copy.getKey().path(), copy.getValue());
-                unopened.giveUp(copy.getKey().path());
-            }
-            refused = false;
-        } finally {
-            if (refused) {
-                directories.forEach(DirectoryOpener::closeQuietly);
-            }
-        }
-        IndexMemory indexMemory = new IndexMemory(options.indexMemoryBytes());
-        ChunkMemory memory = ChunkMemory.of(options.bufferBytes());
-        ChunkDisk.Shared shared = new ChunkDisk.Shared(
-                options.disk(),
-                indexMemory,
-                new IndexPlaces(options.indexDirectory(), surroundings.files()),
-                memory,
-                surroundings.random(),
-                surroundings.corruptions(),
-                surroundings.threads());
-        List<ChunkDisk> disks = new ArrayList<>();
-        for (DiskOpenings.Opening<ChunkDisk> opening : openings.disks(directories, shared)) {
-            try {
-                disks.add(opening.get());
-            } catch (IOException e) {
-                unopened.add(opening.path(), e);
-            }
-        }
-        return new DataServer(disks, unopened, shared, options, opener);
-    }
-
     private DataServer startUpkeep(boolean unregistered) {
         store.refuseChanges(unregistered);
-        disks.forEach(maintenance::start);
+        disks.startUpkeep();
         return this;
-    }
-
-    /** The directories that have the identity of another one, each with its refusal. */
-    private static Map<DiskDirectory, DiskRefusedException> copies(List<DiskDirectory> directories) {
-        Map<DiskId, DiskDirectory> seen = new HashMap<>();
-        Map<DiskDirectory, DiskRefusedException> copies = new LinkedHashMap<>();
-        for (DiskDirectory directory : directories) {
-            DiskDirectory other = seen.put(directory.identity().disk(), directory);
-            if (other != null) {
-                copies.put(directory, sameDisk(directory, other));
-                copies.put(other, sameDisk(other, directory));
-            }
-        }
-        return copies;
-    }
-
-    private static DiskRefusedException sameDisk(DiskDirectory one, DiskDirectory other) {
-        return new DiskRefusedException(one.path(), "is the same disk as " + other.path() + ": one of them is a copy");
     }
 
     /** The chunks, by calls that block on the disks: for the chunk server, which makes them on each disk's own threads. */
@@ -298,33 +190,17 @@ public final class DataServer implements AutoCloseable, Measured {
 
     /** The configured disks that are not open. */
     public List<Unavailable> unavailable() {
-        return unopened.all();
+        return disks.unavailable();
     }
 
     /** Looks for a disk at a path that was left out at the start, as for one that was missing. */
     public void lookFor(String path) {
-        unopened.await(path);
-        MissingDisks begun = search;
-        if (begun != null) {
-            begun.start();
-        }
+        disks.lookFor(path);
     }
 
     /** Notes the configured paths that the process keeps from this server, each with the cause, so that they raise an alarm. */
     public void noteRefused(Map<String, String> paths) {
-        refused = Map.copyOf(paths);
-    }
-
-    private Map<String, String> unusable() {
-        Map<String, String> causes = new HashMap<>(refused);
-        causes.putAll(unopened.causes());
-        unopened.all().stream().filter(this::isOfFailedDisk).forEach(one -> causes.remove(one.path()));
-        return causes;
-    }
-
-    /** A failed disk has its own alarm, which ends when it is declared lost. Its path raises another only for a successor that cannot be used. */
-    private boolean isOfFailedDisk(Unavailable one) {
-        return hasLost(one.path()) && unopened.hasNoWorkingDrive(one.path());
+        disks.noteRefused(paths);
     }
 
     /**
@@ -333,154 +209,31 @@ public final class DataServer implements AutoCloseable, Measured {
      * @param unneeded tells whether the cluster can do without a disk that still works
      * @return false if the disk is kept
      */
-    public synchronized boolean release(String path, Predicate<DiskId> unneeded) {
-        for (ChunkDisk disk : List.copyOf(disks)) {
-            if (disk.path().equals(path)) {
-                if (disk.status().state() != Disk.State.FAILED && !unneeded.test(disk.id())) {
-                    return false;
-                }
-                store.remove(disk.id());
-                disks.remove(disk);
-                maintenance.release(disk);
-            }
-        }
-        unopened.forget(path);
-        return true;
-    }
-
-    /** Closes a failed disk when {@link DriveWatch} finds that due, and looks for it from then on. */
-    private synchronized void letGo(ChunkDisk disk) {
-        boolean readable = disk.health().isReadable();
-        if (search == null || readable && !disk.drive().writesAgain() || !disks.contains(disk)) {
-            return;
-        }
-        if (!returns.countFailure(disk.id(), disk.path())) {
-            disk.health().keepOut();
-            if (readable) {
-                return;
-            }
-        }
-        LOG.warn("disk {} is closed, so that its drive can be mounted and checked again", disk.path());
-        disk.health().retire();
-        maintenance.release(disk);
-        lookFor(disk.path());
+    public boolean release(String path, Predicate<DiskId> unneeded) {
+        return disks.release(path, unneeded);
     }
 
     /** Whether the disk at a path has failed, and can no longer be read. */
     public boolean hasLost(String path) {
-        return disks.stream()
-                .anyMatch(disk -> disk.path().equals(path) && !disk.health().isReadable());
+        return disks.hasLost(path);
     }
 
     /** Whether the disk at a path has failed too often to be taken back. */
     public boolean keepsOut(String path) {
-        return disks.stream().anyMatch(disk -> disk.path().equals(path) && returns.keepsOut(disk.id()));
+        return disks.keepsOut(path);
     }
 
     public DiskReturns returns() {
-        return returns;
+        return disks.returns();
     }
 
     /** Keeps out the disks that an earlier server of this process has kept out, and goes on counting the failures of the others. */
     public void continueFrom(DiskReturns earlier) {
-        returns.addAll(earlier);
-        disks.stream().filter(disk -> returns.keepsOut(disk.id())).forEach(disk -> {
-            disk.health().unwritable("see its failures in the log");
-            disk.health().keepOut();
-        });
+        disks.continueFrom(earlier);
     }
 
-    /** Whether a path may still get its disk. */
-    boolean awaitsDisks() {
-        return !unopened.awaited().isEmpty();
-    }
-
-    /** The paths that can be tried now. */
-    List<String> missing() {
-        return unopened.awaited().stream()
-                .filter(path -> !opener.openings().hangs(path))
-                .toList();
-    }
-
-    /** Opens the directory of a disk that was missing or had failed; empty if it cannot be used yet. */
-    Optional<DiskDirectory> openDirectory(DiskConfig config) {
-        try {
-            if (maintenance.isReleasing(config.path())) {
-                if (hasLost(config.path())) {
-                    return Optional.empty();
-                }
-                throw new IOException("the former disk at this path hangs; use another path, or restart the server");
-            }
-            return Optional.of(opener.openProbed(config, returns));
-        } catch (DiskRefusedException | IOException e) {
-            unopened.note(config.path(), e);
-            return Optional.empty();
-        }
-    }
-
-    /** Opens the disks in some directories side by side, as after the reset of an enclosure. None is served before {@link #join}. */
-    List<ChunkDisk> openDisks(List<DiskDirectory> directories) {
-        Map<String, DiskId> ids = new HashMap<>();
-        List<DiskDirectory> distinct = new ArrayList<>();
-        for (DiskDirectory directory : directories) {
-            DiskId id = directory.identity().disk();
-            if (ids.containsValue(id) || isOpen(id)) {
-                DirectoryOpener.closeQuietly(directory);
-                unopened.note(directory.path(), new IOException("it is a copy of disk " + id));
-                // After a failure the mounts may have shifted. Any other copy grows old, and must never take the place
-                // of its original.
-                if (!hasLost(directory.path())) {
-                    unopened.giveUp(directory.path());
-                }
-            } else {
-                ids.put(directory.path(), id);
-                distinct.add(directory);
-            }
-        }
-        List<ChunkDisk> opened = new ArrayList<>();
-        for (DiskOpenings.Opening<ChunkDisk> opening : opener.openings().disks(distinct, shared)) {
-            try {
-                ChunkDisk disk = opening.get();
-                returns.noteOpened(disk.id(), disk.health());
-                opened.add(disk);
-                unopened.forget(opening.path());
-            } catch (IOException e) {
-                unopened.note(opening.path(), e);
-                DiskId id = Objects.requireNonNull(ids.get(opening.path()));
-                returns.countFailedOpening(id, opening.path(), e);
-                if (returns.keepsOut(id)) {
-                    disks.stream()
-                            .filter(disk -> disk.id().equals(id))
-                            .forEach(disk -> disk.health().keepOut());
-                }
-            }
-        }
-        return opened;
-    }
-
-    private boolean isOpen(DiskId id) {
-        return disks.stream().anyMatch(disk -> disk.id().equals(id) && maintenance.isOpen(disk));
-    }
-
-    /** Serves a disk that was missing, in the place of the closed one with its id or its path. */
-    synchronized void join(ChunkDisk disk, Map<VolumeId, Long> epochs) {
-        store.add(disk, epochs);
-        for (ChunkDisk closed : List.copyOf(disks)) {
-            if (closed.id().equals(disk.id())) {
-                disks.remove(closed);
-            } else if (closed.path().equals(disk.path())) {
-                disks.remove(closed);
-                store.remove(closed.id());
-            }
-        }
-        disks.add(disk);
-        maintenance.start(disk);
-    }
-
-    /** Closes a disk that was opened but not registered. Serving it would hide the writes that it has lost. */
-    void discard(ChunkDisk disk) {
-        maintenance.start(disk);
-        maintenance.release(disk);
+    DiskSet diskSet() {
+        return disks;
     }
 
     @Override
@@ -490,11 +243,11 @@ public final class DataServer implements AutoCloseable, Measured {
 
     /** In the order of {@link #disks}. */
     public List<ChunkCounters> counters() {
-        return disks.stream().map(ChunkDisk::counters).toList();
+        return disks.all().stream().map(ChunkDisk::counters).toList();
     }
 
     private void measureDisks(MetricSet now) {
-        for (ChunkDisk open : disks) {
+        for (ChunkDisk open : disks.all()) {
             DiskStatus status = open.status();
             MetricSet disk = now.labelled("disk", status.disk().toString(), "path", status.path());
             disk.include(open.counters());
@@ -533,7 +286,7 @@ public final class DataServer implements AutoCloseable, Measured {
                 pace,
                 queue);
         RepairRate rate = new RepairRate(ticker);
-        DiskChecks checks = new DiskChecks(disks, maintenance.scrubPeriod(), pace.crossCheckPeriod(), clock);
+        DiskChecks checks = new DiskChecks(disks.all(), disks.scrubPeriod(), pace.crossCheckPeriod(), clock);
         engine.metrics().onScrape(checks::measure);
         store.reportRepair(() -> report(
                         rate.perSecond(engine.done().copiedBytes.sum()),
@@ -547,7 +300,7 @@ public final class DataServer implements AutoCloseable, Measured {
     /** Chunks move from the disks to the queue, so they are counted in that order. A disk that has failed is rebuilt as a whole. */
     private RepairReport report(
             long bytesPerSecond, CorruptionListener queue, List<MemberProgress> members, long bandwidth) {
-        List<ChunkDisk> inUse = disks.stream()
+        List<ChunkDisk> inUse = disks.all().stream()
                 .filter(disk -> disk.status().state() != Disk.State.FAILED)
                 .toList();
         boolean counting = inUse.stream().anyMatch(ChunkDisk::hasUncountedDamage);
@@ -558,31 +311,26 @@ public final class DataServer implements AutoCloseable, Measured {
     /** Starts to look for the disks that are missing or fail later, and takes them in once they work. Close it before the repair. */
     public AutoCloseable awaitMissingDisks(NodeId node, SystemGroup group) {
         MissingDisks missing = new MissingDisks(this, node, group, threads);
-        search = missing;
-        missing.start();
+        disks.startSearch(missing);
         return missing;
     }
 
     /** The same maps, of which the disks remember the highest revision. */
     ObeyedMaps obeying(Supplier<ClusterMap> maps) {
-        return new ObeyedMaps(maps, disks);
+        return new ObeyedMaps(maps, disks.all());
     }
 
     /** Commits what waits, makes the indexes durable and gives the disks back, except those that hang. */
     @Override
     public void close() {
         inProcess.close();
-        maintenance.close();
-        if (!opener.openings().anyHangs()) { // it would open its index with memory that was freed
-            shared.indexMemory().close();
-        }
+        disks.close();
         // A disk that hangs keeps this server in memory, and must not keep the buffers of the repair's callers too.
         store.reportRepair(() -> RepairReport.IDLE);
     }
 
     /** After {@link #close}: waits until the disk at a path is given back, however long it hangs. */
     public void awaitClosed(String path) throws InterruptedException {
-        maintenance.awaitClosed(path);
-        opener.openings().awaitEnd(path);
+        disks.awaitClosed(path);
     }
 }

@@ -35,7 +35,7 @@ final class MissingDisks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MissingDisks.class);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(3);
 
-    private final DataServer server;
+    private final DiskSet disks;
     private final NodeId node;
     private final SystemGroup group;
     private final NodeRegistration registration;
@@ -52,7 +52,7 @@ final class MissingDisks implements AutoCloseable {
     private final List<ChunkDisk> joining = new ArrayList<>();
 
     MissingDisks(DataServer server, NodeId node, SystemGroup group, Threads threads) {
-        this.server = server;
+        this.disks = server.diskSet();
         this.node = node;
         this.group = group;
         this.registration = new NodeRegistration(group, server.chunks());
@@ -61,14 +61,14 @@ final class MissingDisks implements AutoCloseable {
 
     /** Begins the search, unless it is under way or no disk is missing. */
     synchronized void start() {
-        if (thread == null && closing.getCount() > 0 && server.awaitsDisks()) {
+        if (thread == null && closing.getCount() > 0 && disks.awaitsDisks()) {
             thread = threads.unstarted("missing-disks", this::run);
             thread.start();
         }
     }
 
     private synchronized boolean endIfDone() {
-        boolean done = joining.isEmpty() && !server.awaitsDisks();
+        boolean done = joining.isEmpty() && !disks.awaitsDisks();
         if (done) {
             thread = null;
         }
@@ -87,7 +87,7 @@ final class MissingDisks implements AutoCloseable {
 
     /** The thread's; a test calls it instead. */
     void look() throws InterruptedException {
-        List<String> missing = server.missing();
+        List<String> missing = disks.missing();
         if (missing.isEmpty() && joining.isEmpty()) {
             return;
         }
@@ -102,12 +102,12 @@ final class MissingDisks implements AutoCloseable {
                         .map(map.disks()::get)
                         .filter(disk -> !disk.isPlaceholder())
                         .ifPresent(disk -> predecessors.put(path, disk.diskClass()));
-                server.openDirectory(config).ifPresent(directory -> {
+                disks.openDirectory(config).ifPresent(directory -> {
                     Optional.ofNullable(predecessors.remove(path)).ifPresent(directory.label()::inherit);
                     found.add(directory);
                 });
             }
-            joining.addAll(server.openDisks(found));
+            joining.addAll(disks.openDisks(found));
             if (!joining.isEmpty()) {
                 // A disk may have lost a commit on which a writer still relies (decision 0011), and epochs rise during
                 // a long opening.
@@ -128,7 +128,7 @@ final class MissingDisks implements AutoCloseable {
             // The cluster first: from then on it knows that the disk has missed something.
             registration.add(node, disk.status());
             DoubtfulMembers.report(group, disk.doubts().pending());
-            server.join(disk, epochs);
+            disks.join(disk, epochs);
             joining.removeFirst();
             LOG.info("disk {} is at {} now", disk.id(), disk.path());
         }
@@ -144,7 +144,7 @@ final class MissingDisks implements AutoCloseable {
         if (searching != null) {
             searching.join();
         }
-        joining.forEach(server::discard);
+        joining.forEach(disks::discard);
         joining.clear();
     }
 }

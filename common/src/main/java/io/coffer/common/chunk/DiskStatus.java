@@ -73,93 +73,27 @@ public record DiskStatus(
     }
 
     public DiskStatus withRepair(RepairReport report) {
-        return new DiskStatus(
-                disk,
-                path,
-                state,
-                totalBytes,
-                freeBytes,
-                liveBytes,
-                sequence,
-                reason,
-                obeyedRevision,
-                report,
-                members,
-                accessMicros,
-                diskClass,
-                drive);
+        return with(report, members, accessMicros, diskClass, drive);
     }
 
     public DiskStatus withMembers(Map<VolumeId, MemberBytes> bytes) {
-        return new DiskStatus(
-                disk,
-                path,
-                state,
-                totalBytes,
-                freeBytes,
-                liveBytes,
-                sequence,
-                reason,
-                obeyedRevision,
-                repair,
-                bytes,
-                accessMicros,
-                diskClass,
-                drive);
+        return with(repair, bytes, accessMicros, diskClass, drive);
     }
 
     public DiskStatus withAccessMicros(long micros) {
-        return new DiskStatus(
-                disk,
-                path,
-                state,
-                totalBytes,
-                freeBytes,
-                liveBytes,
-                sequence,
-                reason,
-                obeyedRevision,
-                repair,
-                members,
-                micros,
-                diskClass,
-                drive);
+        return with(repair, members, micros, diskClass, drive);
     }
 
     public DiskStatus withClass(DiskClass other) {
-        return new DiskStatus(
-                disk,
-                path,
-                state,
-                totalBytes,
-                freeBytes,
-                liveBytes,
-                sequence,
-                reason,
-                obeyedRevision,
-                repair,
-                members,
-                accessMicros,
-                other,
-                drive);
+        return with(repair, members, accessMicros, other, drive);
     }
 
     public DiskStatus withDrive(String other) {
-        return new DiskStatus(
-                disk,
-                path,
-                state,
-                totalBytes,
-                freeBytes,
-                liveBytes,
-                sequence,
-                reason,
-                obeyedRevision,
-                repair,
-                members,
-                accessMicros,
-                diskClass,
-                other);
+        return with(repair, members, accessMicros, diskClass, other);
+    }
+
+    private DiskStatus with(RepairReport report, Map<VolumeId, MemberBytes> bytes, long micros, DiskClass newClass, String newDrive) {
+        return new DiskStatus(disk, path, state, totalBytes, freeBytes, liveBytes, sequence, reason, obeyedRevision, report, bytes, micros, newClass, newDrive);
     }
 
     /** The disk as its node registers it, without the fields that a cluster of this version would refuse. */
