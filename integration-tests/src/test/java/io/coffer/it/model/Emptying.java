@@ -13,6 +13,11 @@ import tools.jackson.databind.JsonNode;
 
 /** Deletes every object, and checks that the disks and the tiers give all their space back. */
 final class Emptying {
+    /** A member that catches up after the first restart may copy an orphan from a disk that has yet to delete it. The next scan finds that copy. */
+    private static final int ORPHAN_SCANS = 2;
+
+    private static final Duration BETWEEN_SCANS = Duration.ofSeconds(45);
+
     private Emptying() {}
 
     static void emptyEverything(Scene scene, Checks checks) throws IOException {
@@ -49,7 +54,8 @@ final class Emptying {
         // This is longer than a backup keeps deleted data, and than orphans stay.
         scene.advanceClock(Duration.ofDays(8));
         hastenRelease(scene);
-        boolean[] isScanned = {false};
+        int[] scans = {0};
+        long[] nextScanNanos = {System.nanoTime()};
         Waits.untilNone(Promise.EMPTY.words, () -> {
             scene.clock.advance(Duration.ofMinutes(5));
             String inTiers = leftInTiers(scene);
@@ -61,13 +67,15 @@ final class Emptying {
                     .flatMap(page -> page.path("disks").valueStream())
                     .toList();
             if (chunks > 0
-                    && !isScanned[0]
+                    && scans[0] < ORPHAN_SCANS
+                    && System.nanoTime() - nextScanNanos[0] >= 0
                     && findings.stream()
                                     .mapToLong(disk -> disk.path("chunks").asLong())
                                     .sum()
                             == chunks) {
-                isScanned[0] = true;
+                scans[0]++;
                 scanForOrphans(scene);
+                nextScanNanos[0] = System.nanoTime() + BETWEEN_SCANS.toNanos();
             }
             for (JsonNode held : store.list("orphans")) {
                 store.insistAdmin("DELETE", "orphans/" + held.path("diskId").asString(), Map.of());
