@@ -199,6 +199,28 @@ class HostDrivesIT {
         awaitWritable("/disks/3");
     }
 
+    @Test
+    void anExt4IsCheckedWithoutBeingAskedAndADiskThatIsRetiredDuringItsCheckStaysUnmounted() throws Exception {
+        format("A", "ext4", "/disks/1", "nofail");
+        format("B", "xfs", "/disks/2", "nofail 0 2");
+        replaceServerWithIdleProcess();
+        // The state 3 marks a file system with errors. The check of XFS notes the process that would mount the disk.
+        host.sh("""
+                umount /disks/1 /disks/2
+                debugfs -w -R 'ssv state 3' %1$s
+                dumpe2fs -h %1$s | grep 'state:.*with errors'
+                printf '%%s\\n' '#!/bin/sh' 'ps -o ppid= -p $PPID > /run/mounter' 'until [ -e /run/checked ]; do sleep 1; done' > /usr/sbin/fsck.xfs
+                systemctl start coffer-server
+                """.formatted(rack.device("A")));
+        awaitLog("/disks/1 is mounted");
+        assertThat(host.sh("dumpe2fs -h " + rack.device("A"))).containsPattern("state: +clean\n");
+
+        await("kill -0 $(cat /run/mounter)");
+        host.sh("sed -i '\\, /disks/2 ,d' /etc/fstab; touch /run/checked");
+        await("! kill -0 $(cat /run/mounter)");
+        assertThat(host.sh("cat /proc/mounts")).doesNotContain("/disks/2");
+    }
+
     private void format(String drive, String type, String point, String options) throws Exception {
         host.sh("""
                 mkfs.%2$s -q %1$s
