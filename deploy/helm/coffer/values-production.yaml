@@ -14,8 +14,6 @@ config:
     small-class: flash
   s3:
     domains: [s3.example.org]
-    # Until you name the proxy's addresses, aws:SourceIp and the audit log see it in place of the client.
-    # forwarded: {from: [192.0.2.0/24]}
   admin:
     console:
       s3-url: https://s3.example.org
@@ -42,17 +40,12 @@ resources:
 hosts:
   s3: [s3.example.org, "*.s3.example.org"]
 
-# The gateway needs an HTTPS listener that accepts routes from this namespace. docs/deploy/kubernetes.md has the options for Traefik.
-httpRoute:
+# The gateway needs a TLS listener with the mode Passthrough that accepts routes from this namespace.
+# aws:SourceIp and the audit log see the gateway in place of the client. docs/deploy/kubernetes.md has the remedy.
+tlsRoute:
   enabled: true
   parentRefs:
     - {name: public, namespace: gateways}
-  # Traefik needs this.
-  keepCompressed: true
-  backendValidation:
-    hostname: s3.example.org
-    # For a private authority, replace this by: caCertificateRefs: [{group: "", kind: ConfigMap, name: my-authority}]
-    wellKnownCACertificates: System
 
 monitoring:
   serviceMonitor:

@@ -81,9 +81,7 @@ swift:
   enabled: false
   port: 8080
 
-# The host names that "ingress" or "httpRoute" publishes. Name the proxy's addresses in config.s3.forwarded.from, or else policies
-# and the audit log see the proxy in place of the client. If that range has other pods too, keep them out with networkPolicy.
-# The proxy must pass bodies of any size, and leave paths and headers unchanged, also headers with an underscore or a dot in their name.
+# The host names that "tlsRoute", "ingress" or "httpRoute" publishes.
 hosts:
   # For virtual-hosted buckets, add a wildcard such as "*.s3.example.org", and set config.s3.domains.
   s3: []
@@ -93,6 +91,17 @@ hosts:
   # The console shows config.admin.console.s3-url as the address of S3.
   console: []
 
+# Routes of the Gateway API, version 1.5 or later, that pass TLS through to the pods. The gateway then cannot change requests or answers.
+# They need tlsSecret. Policies and the audit log see the gateway in place of the client; see docs/deploy/kubernetes.md.
+tlsRoute:
+  enabled: false
+  # The gateways, such as [{name: public, namespace: gateways}]. Each needs a TLS listener with the mode Passthrough.
+  parentRefs: []
+  annotations: {}
+
+# The proxy of "ingress" or "httpRoute" must pass bodies of any size, and leave paths and headers unchanged, including the case, underscores and
+# dots of their names. Traefik does not. Name the proxy's addresses in config.s3.forwarded.from, or else policies and the audit log see it in
+# place of the client. If that range has other pods too, keep them out with networkPolicy.
 ingress:
   enabled: false
   className: ""
@@ -102,7 +111,7 @@ ingress:
   # The secret with the certificate that the controller presents.
   tlsSecret: ""
 
-# Routes of the Gateway API.
+# Routes of the Gateway API for a gateway that ends TLS.
 httpRoute:
   enabled: false
   # The gateways, such as [{name: public, namespace: gateways}].
@@ -110,9 +119,6 @@ httpRoute:
   annotations: {}
   # "0s" lets a transfer take any time. Empty leaves the limit to the gateway.
   requestTimeout: 0s
-  # Traefik unpacks an object with "Content-Encoding: gzip" for a client that sends no Accept-Encoding. This prevents it.
-  # The gateway must be able to match headers by regular expressions.
-  keepCompressed: false
   # With tlsSecret, the field "validation" of a BackendTLSPolicy, with which the gateway checks the pods' certificate.
   backendValidation: {}
   #  hostname: s3.example.org
@@ -143,7 +149,7 @@ monitoring:
 # Listeners that only "config" opens, such as s3.listen, are blocked. Allow them by a second policy in extraObjects.
 networkPolicy:
   enabled: false
-  # S3, SFTP and Swift. Empty means everybody. A list must include the proxy of "ingress" or "httpRoute".
+  # S3, SFTP and Swift. Empty means everybody. A list must include the proxy that publishes "hosts".
   clients: []
   # The console and the admin API. Empty leaves only "kubectl exec" and "kubectl port-forward".
   # Keystone's clients need this port too, and so does another cluster's "pair start".

@@ -61,10 +61,10 @@
 {{- define "coffer.checkHosts" -}}
 {{- $hosts := .Values.hosts | default dict -}}
 {{- $route := .Values.httpRoute | default dict -}}
-{{- $publishes := or (.Values.ingress).enabled $route.enabled -}}
+{{- $publishes := or (.Values.tlsRoute).enabled (.Values.ingress).enabled $route.enabled -}}
 {{- $named := or $hosts.s3 $hosts.swift $hosts.console -}}
-{{- if and $publishes (not $named) }}{{ fail "ingress and httpRoute need a name in hosts.s3, hosts.swift or hosts.console" }}{{ end -}}
-{{- if and $named (not $publishes) }}{{ fail "nothing publishes the names in hosts: set ingress.enabled or httpRoute.enabled" }}{{ end -}}
+{{- if and $publishes (not $named) }}{{ fail "tlsRoute, ingress and httpRoute need a name in hosts.s3, hosts.swift or hosts.console" }}{{ end -}}
+{{- if and $named (not $publishes) }}{{ fail "nothing publishes the names in hosts: set tlsRoute.enabled, ingress.enabled or httpRoute.enabled" }}{{ end -}}
 {{- if and $hosts.swift (not (.Values.swift).enabled) }}{{ fail "hosts.swift needs swift.enabled" }}{{ end -}}
 {{- $seen := dict -}}
 {{- range $kind, $names := $hosts -}}
@@ -72,6 +72,11 @@
     {{- if hasKey $seen . }}{{ fail (printf "%s is in hosts.%s and hosts.%s, but a name leads to only one service" . (get $seen .) $kind) }}{{ end -}}
     {{- $_ := set $seen . $kind -}}
   {{- end -}}
+{{- end -}}
+{{- if (.Values.tlsRoute).enabled -}}
+  {{- if $route.enabled }}{{ fail "enable tlsRoute or httpRoute, not both: a gateway either passes TLS through or ends it" }}{{ end -}}
+  {{- if not .Values.tlsRoute.parentRefs }}{{ fail "tlsRoute.parentRefs must name a gateway" }}{{ end -}}
+  {{- if not .Values.tlsSecret }}{{ fail "tlsRoute needs tlsSecret, because the pods themselves must serve HTTPS" }}{{ end -}}
 {{- end -}}
 {{- if $route.enabled -}}
   {{- if not $route.parentRefs }}{{ fail "httpRoute.parentRefs must name a gateway" }}{{ end -}}

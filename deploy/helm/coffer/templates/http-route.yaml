@@ -15,23 +15,11 @@ spec:
   parentRefs: {{- toYaml $route.parentRefs | nindent 4 }}
   hostnames: {{- toYaml .hosts | nindent 4 }}
   rules:
-    {{- /* A client may have signed its own Accept-Encoding, so only the other requests get one. */}}
-    {{- range $requests := ternary (list "all") (list "withEncoding" "others") (not $route.keepCompressed) }}
-    - matches:
-        - path: {type: PathPrefix, value: /}
-          {{- if eq $requests "withEncoding" }}
-          headers: [{type: RegularExpression, name: Accept-Encoding, value: ".*"}]
-          {{- end }}
-      {{- if eq $requests "others" }}
-      filters:
-        - {type: RequestHeaderModifier, requestHeaderModifier: {set: [{name: Accept-Encoding, value: identity}]}}
-      {{- end }}
-      backendRefs:
-        - {name: {{ $target.service }}, port: {{ $target.port }}}
+    - backendRefs:
+        - {name: {{ .service }}, port: {{ .port }}}
       {{- with dig "requestTimeout" "0s" $route }}
       timeouts: {request: {{ . | quote }}}
       {{- end }}
-    {{- end }}
 {{- with $route.backendValidation }}
 ---
 apiVersion: gateway.networking.k8s.io/v1

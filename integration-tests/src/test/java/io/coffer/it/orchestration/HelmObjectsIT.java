@@ -100,6 +100,8 @@ final class HelmObjectsIT {
                     sftp: {enabled: true}
                     swift: {enabled: true, port: 8443}
                     hosts: {swift: [swift.example.org], console: [console.example.org]}
+                    tlsRoute: {enabled: false}
+                    httpRoute: {enabled: true, parentRefs: [{name: public}], backendValidation: {hostname: s3.example.org, wellKnownCACertificates: System}}
                     ingress: {enabled: true, className: public, tlsSecret: coffer-tls, annotations: {team: storage}}
                     monitoring: {serviceMonitor: {interval: 15s, labels: {release: prometheus}}}
                     networkPolicy: {admins: [{ipBlock: {cidr: 192.0.2.0/24}}]}

@@ -49,13 +49,16 @@ final class HelmTemplateIT {
             sftp.enabled=true,swift.enabled=true,swift.port=8022 | swift.port is 8022
             sftp.enabled=true,config.sftp.address=:22 | remove config.sftp.address
             hosts.s3=null | need a name in hosts
-            httpRoute.enabled=false | nothing publishes
+            tlsRoute.enabled=false | nothing publishes
             hosts.swift={swift.example.org} | hosts.swift needs swift.enabled
             hosts.console={s3.example.org} | is in hosts.console and hosts.s3
             hosts.console={console.example.org} | networkPolicy.admins
-            httpRoute.parentRefs=null | httpRoute.parentRefs
-            httpRoute.backendValidation=null | needs httpRoute.backendValidation
-            tlsSecret= | backendValidation needs tlsSecret
+            tlsRoute.parentRefs=null | tlsRoute.parentRefs
+            tlsSecret= | tlsRoute needs tlsSecret
+            httpRoute.enabled=true | tlsRoute or httpRoute, not both
+            tlsRoute=null,httpRoute.enabled=true | httpRoute.parentRefs
+            tlsRoute=null,httpRoute.enabled=true,httpRoute.parentRefs[0].name=g | needs httpRoute.backendValidation
+            tlsRoute=null,httpRoute.enabled=true,httpRoute.parentRefs[0].name=g,httpRoute.backendValidation.hostname=h,tlsSecret= | backendValidation needs tlsSecret
             monitoring.serviceMonitor.enabled=false | monitoring.rules needs
             monitoring.serviceMonitor.tlsConfig=null | tlsConfig.serverName
             networkPolicy.monitoring=null | would block the ServiceMonitor

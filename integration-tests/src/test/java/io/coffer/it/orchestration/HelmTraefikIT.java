@@ -5,6 +5,9 @@ import static io.coffer.it.orchestration.Kubernetes.PRODUCTION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.JsonNode;
+import org.assertj.core.api.ThrowingConsumer;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnCluster;
 import io.coffer.it.StoreProcess;
@@ -45,42 +48,70 @@ final class HelmTraefikIT {
         Daemon.assumeOnPath("traefik");
         int port = Daemon.freePort();
         try (Kubernetes kubernetes = new Kubernetes(temp);
-                StoreProcess store = store(kubernetes.api().url().getHost())) {
-            KubernetesApi api = kubernetes.api();
-            kubernetes.defineKinds();
-            kubernetes.createTlsSecret("coffer-tls");
-            kubernetes.helm("install", "coffer", CHART, PRODUCTION, "--set=httpRoute.parentRefs[0].namespace=store");
-            api.send("POST", "/apis/discovery.k8s.io/v1/namespaces/store/endpointslices", """
-                    {"metadata": {"name": "coffer", "labels": {"kubernetes.io/service-name": "coffer"}}, "addressType": "IPv4",
-                     "endpoints": [{"addresses": ["%s"], "conditions": {"ready": true}}], "ports": [{"name": "s3", "port": %d}]}""".formatted(
-                            api.url().getHost(), store.s3().getPort()));
-            createGateway(api, port);
+                StoreProcess store = install(kubernetes, "--set=tlsRoute.parentRefs[0].namespace=store")) {
+            createGateway(kubernetes.api(), port);
+            assertPasses(kubernetes.api(), port, "--providers.kubernetesGateway=true", client -> {
+                client.assertEverythingPasses("routed", store.s3().getHost());
+                try (S3Client s3 = client.s3(false)) {
+                    s3.putObject(
+                            put -> put.bucket("routed").key("slow"),
+                            RequestBody.fromContentProvider(HelmTraefikIT::slowBody, SLOW_BYTES, "text/plain"));
+                    assertThat(s3.headObject(head -> head.bucket("routed").key("slow"))
+                                    .contentLength())
+                            .isEqualTo(SLOW_BYTES);
+                }
+            });
+        }
+    }
 
-            try (var _ = traefik(api, port);
-                    ProxiedClient client = new ProxiedClient("https", port);
-                    S3Client s3 = client.s3(false)) {
-                await().pollInterval(Duration.ofSeconds(1)).ignoreExceptions().untilAsserted(() -> s3.listBuckets());
-                client.assertEverythingPasses("routed");
-
-                s3.putObject(
-                        put -> put.bucket("routed").key("slow"),
-                        RequestBody.fromContentProvider(HelmTraefikIT::slowBody, SLOW_BYTES, "text/plain"));
-                assertThat(s3.headObject(head -> head.bucket("routed").key("slow"))
-                                .contentLength())
-                        .isEqualTo(SLOW_BYTES);
-            } finally {
-                System.out.println(Files.readString(temp.resolve("traefik.log")));
+    @Test
+    void theValuesOfTheManualAlsoPassTheAddressOfTheClient() throws Exception {
+        Daemon.assumeOnPath("traefik");
+        try (Kubernetes kubernetes = new Kubernetes(temp)) {
+            String block = manual().replaceFirst("(?s).*\n(    tlsRoute:.*?\n)\n.*", "$1");
+            Path values = Files.writeString(
+                    temp.resolve("values.yaml"), block.replace("192.0.2.0/24", kubernetes.api().url().getHost()));
+            try (var _ = install(kubernetes, "--values=" + values)) {
+                assertPasses(
+                        kubernetes.api(),
+                        Daemon.freePort(),
+                        "--providers.kubernetesCRD=true",
+                        client -> client.assertEverythingPasses("routed"));
             }
         }
     }
 
-    private StoreProcess store(String address) throws IOException, InterruptedException {
-        Path config =
-                Files.writeString(temp.resolve("coffer.yaml"), """
-                s3: {domains: [%s], forwarded: {from: [%s]}}
-                tls: {enabled: true, certificate: %3$s/tls.crt, key: %3$s/tls.key}
-                """.formatted(ProxiedClient.DOMAIN, address, temp));
-        return StoreProcess.start(List.of(temp.resolve("data")), "--config", config.toString(), "--s3", address + ":0");
+    private static String manual() throws IOException {
+        return Files.readString(Checkout.directory().resolve("docs/deploy/kubernetes.md"));
+    }
+
+    /** Installs the example, and starts a store with its settings for S3 as the only endpoint of its service. */
+    private StoreProcess install(Kubernetes kubernetes, String values) throws Exception {
+        kubernetes.defineKinds();
+        kubernetes.helm("install", "coffer", CHART, PRODUCTION, values);
+        JsonNode settings = JsonMapper.shared().readTree(kubernetes.helm("get", "values", "coffer", "--output=json"));
+        Path config = Files.writeString(temp.resolve("coffer.yaml"), """
+                s3: %s
+                tls: {enabled: true, certificate: %2$s/tls.crt, key: %2$s/tls.key}
+                """.formatted(settings.at("/config/s3"), temp));
+        String address = kubernetes.api().url().getHost();
+        int port = Daemon.freePort();
+        kubernetes.api().send("POST", "/apis/discovery.k8s.io/v1/namespaces/store/endpointslices", """
+                {"metadata": {"name": "coffer", "labels": {"kubernetes.io/service-name": "coffer"}}, "addressType": "IPv4",
+                 "endpoints": [{"addresses": ["%s"], "conditions": {"ready": true}}], "ports": [{"name": "s3", "port": %d}]}""".formatted(address, port));
+        return StoreProcess.start(List.of(temp.resolve("data")), "--config", config.toString(), "--s3", address + ":" + port);
+    }
+
+    private void assertPasses(KubernetesApi api, int port, String option, ThrowingConsumer<ProxiedClient> check) throws Exception {
+        assertThat(manual()).contains(option);
+        try (var _ = traefik(api, port, option);
+                ProxiedClient client = new ProxiedClient("https", port);
+                S3Client s3 = client.s3(false)) {
+            await().pollInterval(Duration.ofSeconds(1)).ignoreExceptions().untilAsserted(() -> s3.listBuckets());
+            check.accept(client);
+        } finally {
+            System.out.println(Files.readString(temp.resolve("traefik.log")));
+        }
     }
 
     private static void createGateway(KubernetesApi api, int port) throws IOException, InterruptedException {
@@ -89,27 +120,23 @@ final class HelmTraefikIT {
                  "spec": {"controllerName": "traefik.io/gateway-controller"}}""");
         api.send("POST", GATEWAY_API + "namespaces/store/gateways", """
                 {"apiVersion": "gateway.networking.k8s.io/v1", "kind": "Gateway", "metadata": {"name": "public"},
-                 "spec": {"gatewayClassName": "traefik", "listeners": [{"name": "https", "protocol": "HTTPS", "port": %d,
-                  "allowedRoutes": {"namespaces": {"from": "All"}},
-                  "tls": {"mode": "Terminate", "certificateRefs": [{"group": "", "kind": "Secret", "name": "coffer-tls"}]}}]}}""".formatted(port));
+                 "spec": {"gatewayClassName": "traefik", "listeners": [{"name": "tls", "protocol": "TLS", "port": %d,
+                  "allowedRoutes": {"namespaces": {"from": "All"}}, "tls": {"mode": "Passthrough"}}]}}""".formatted(port));
     }
 
     /** Its environment is emptied, so that it finds no other Kubernetes. */
-    private Daemon traefik(KubernetesApi api, int port) throws IOException {
-        Stream<String> own = Stream.of(
+    private Daemon traefik(KubernetesApi api, int port, String option) throws IOException {
+        return new Daemon(
+                temp.resolve("traefik.log"),
+                port,
                 "env",
                 "-i",
                 "PATH=" + System.getenv("PATH"),
                 "KUBECONFIG=" + api.kubeconfig(),
-                "SSL_CERT_FILE=" + temp.resolve("tls.crt"),
                 "traefik",
                 "--global.checkNewVersion=false",
-                "--entryPoints.websecure.address=127.0.0.1:" + port);
-        Stream<String> advised = Files.readAllLines(Checkout.directory().resolve("docs/deploy/kubernetes.md")).stream()
-                .map(String::strip)
-                .filter(line -> line.matches("--(providers|entryPoints)\\..*"));
-        return new Daemon(
-                temp.resolve("traefik.log"), port, Stream.concat(own, advised).toArray(String[]::new));
+                "--entryPoints.websecure.address=127.0.0.1:" + port,
+                option);
     }
 
     private static InputStream slowBody() {

@@ -127,7 +127,7 @@ final class Kubernetes implements AutoCloseable {
     }
 
     /**
-     * Defines the kinds of the Prometheus Operator and the Gateway API. The property {@code coffer.crds} names a directory with their real
+     * Defines the kinds of the Prometheus Operator, the Gateway API and Traefik. The property {@code coffer.crds} names a directory with their real
      * definitions. Without it, the server accepts any content.
      */
     void defineKinds() throws Exception {
@@ -144,6 +144,9 @@ final class Kubernetes implements AutoCloseable {
             define(definitions, "gateway.networking.k8s.io", "GatewayClass", "gatewayclasses");
             for (String kind : List.of("Gateway", "GRPCRoute", "TLSRoute", "ReferenceGrant")) {
                 define(definitions, "gateway.networking.k8s.io", kind, kind.toLowerCase(Locale.ROOT) + "s");
+            }
+            for (String kind : List.of("IngressRoute", "IngressRouteTCP", "IngressRouteUDP", "Middleware", "MiddlewareTCP", "ServersTransport", "ServersTransportTCP", "TLSOption", "TLSStore", "TraefikService")) {
+                define(definitions, "traefik.io", kind, kind.toLowerCase(Locale.ROOT) + "s");
             }
         } else {
             Files.createSymbolicLink(definitions, Path.of(real).toAbsolutePath());
@@ -162,9 +165,9 @@ final class Kubernetes implements AutoCloseable {
                   names: {kind: %2$s, plural: %3$s}
                   versions:
                     - {name: v1, served: true, storage: true, subresources: {status: {}}, schema: &any {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
-                    - {name: v1beta1, served: true, storage: false, schema: *any}
+                    - {name: %5$s, served: true, storage: false, schema: *any}
                 """.formatted(
-                        group, kind, plural, kind.equals("GatewayClass") ? "Cluster" : "Namespaced"));
+                        group, kind, plural, kind.equals("GatewayClass") ? "Cluster" : "Namespaced", group.equals("traefik.io") ? "v1alpha1" : "v1beta1"));
     }
 
     /** Registers a node without a kubelet, and removes the taint that would wait for one. */

@@ -86,6 +86,11 @@ public final class ProxiedClient implements AutoCloseable {
 
     /** Creates the bucket, which takes objects only if the store learns this client's address and scheme. */
     public void assertEverythingPasses(String bucket) throws IOException {
+        assertEverythingPasses(bucket, OWN_ADDRESS);
+    }
+
+    /** The same behind a proxy that hides the client, so that the store sees another address. */
+    public void assertEverythingPasses(String bucket, String seenAddress) throws IOException {
         try (S3Client signing = s3(true);
                 S3Client usual = s3(false)) {
             usual.createBucket(create -> create.bucket(bucket));
@@ -94,7 +99,7 @@ public final class ProxiedClient implements AutoCloseable {
                      {"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject", "Resource": "arn:aws:s3:::%1$s/*", "Condition": {"NotIpAddress": {"aws:SourceIp": "%2$s"}}},
                      {"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject", "Resource": "arn:aws:s3:::%1$s/*", "Condition": {"Bool": {"aws:SecureTransport": "%3$s"}}}]}
                     """.formatted(
-                            bucket, OWN_ADDRESS, endpoint.getScheme().equals("http"))));
+                            bucket, seenAddress, endpoint.getScheme().equals("http"))));
 
             byte[] large = largeBody();
             assertKept(signing, bucket, "signed", large);
