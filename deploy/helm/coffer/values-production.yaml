@@ -21,9 +21,10 @@ config:
 persistence:
   size: 200Gi
   storageClass: local-ssd
+  # These volumes are directories above the drives' mount points, so that no drive can keep its pod from starting. See docs/deploy/kubernetes.md.
   disks:
-    - {name: hdd, count: 2, size: 8Ti, storageClass: local-hdd}
-    - {name: flash, size: 1Ti, storageClass: local-ssd, class: flash}
+    - {name: hdd, count: 2, size: 8Ti, storageClass: node-hdd, mountedByNode: true}
+    - {name: flash, size: 1Ti, storageClass: node-ssd, class: flash, mountedByNode: true}
 
 location:
   fromNode: true

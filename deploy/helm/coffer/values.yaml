@@ -41,6 +41,8 @@ persistence:
   #    size: 8Ti
   #    storageClass: hdd    # Empty means the default storage class of Kubernetes, not the one of the volume "data".
   #    class: default       # The disk class of a new volume, such as "flash". See docs/concepts/disk-classes.md.
+  #    mountedByNode: true  # Each volume is a hostPath, and the node mounts the drive on its subdirectory "disk". The pod then starts
+  #                         # without a dead drive, and takes it back when it returns. See docs/deploy/kubernetes.md.
 
 # The failure domains of a cluster's pods, which Coffer names SITE/RACK/HOST. A pod reads them at each start.
 location:

@@ -55,7 +55,7 @@ dataserver: 9202
 {{- define "coffer.disks" -}}
 {{- range $group := .Values.persistence.disks }}
 {{- range until (int ($group.count | default 1)) }}
-- {{ dict "name" (printf "%s-%d" $group.name .) "size" $group.size "storageClass" $group.storageClass "class" ($group.class | default "default") | toJson }}
+- {{ dict "name" (printf "%s-%d" $group.name .) "size" $group.size "storageClass" $group.storageClass "class" ($group.class | default "default") "mountedByNode" $group.mountedByNode | toJson }}
 {{- end }}
 {{- else }}
 []

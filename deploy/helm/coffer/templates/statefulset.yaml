@@ -101,9 +101,6 @@ spec:
             {{- with .Values.existingSecret }}{{ include "coffer.rootKey" . | nindent 12 }}{{ end }}
           volumeMounts:
             - {name: data, mountPath: /data}
-            {{- range $disks }}
-            - {name: {{ .name }}, mountPath: /disks/{{ .name }}}
-            {{- end }}
             - {name: run, mountPath: /run/coffer}
             - {name: tmp, mountPath: /tmp}
             # Only this container reaches the Kubernetes API.
@@ -183,7 +180,7 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             {{- range $disks }}
-            - {name: {{ .name }}, mountPath: /disks/{{ .name }}}
+            - {name: {{ .name }}, mountPath: /disks/{{ .name }}{{ if .mountedByNode }}, mountPropagation: HostToContainer{{ end }}}
             {{- end }}
             - {name: run, mountPath: /run/coffer, readOnly: true}
             - {name: tmp, mountPath: /tmp}

@@ -1,5 +1,8 @@
 package io.coffer.dataserver;
 
+import io.coffer.common.id.DiskClass;
+import java.util.Optional;
+import java.util.function.Function;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
@@ -11,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Opens the directories of one node's disks, without waiting for one that hangs. */
-record DirectoryOpener(ClusterId cluster, NodeId node, DataServer.Surroundings surroundings, DiskOpenings openings) {
+record DirectoryOpener(ClusterId cluster, NodeId node, Function<String, Optional<DiskClass>> newClasses, DataServer.Surroundings surroundings, DiskOpenings openings) {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryOpener.class);
 
     DiskDirectory open(DiskConfig config) throws DiskRefusedException, IOException {
@@ -46,7 +49,7 @@ record DirectoryOpener(ClusterId cluster, NodeId node, DataServer.Surroundings s
         return DiskDirectory.open(
                 files,
                 config.path(),
-                new DiskDirectory.Owner(cluster, node, config.expected().orElse(null), config.map()),
+                new DiskDirectory.Owner(cluster, node, config.expected().orElse(null), config.map(), newClasses.apply(config.path()).orElse(null)),
                 surroundings.clock().millis(),
                 surroundings.random());
     }

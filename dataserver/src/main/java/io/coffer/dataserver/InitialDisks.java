@@ -68,7 +68,7 @@ record InitialDisks(List<ChunkDisk> disks, UnopenedPaths unopened, ChunkDisk.Sha
         UnopenedPaths unopened = new UnopenedPaths();
         List<DiskDirectory> directories = new ArrayList<>();
         DiskOpenings openings = new DiskOpenings(surroundings.threads());
-        DirectoryOpener opener = new DirectoryOpener(cluster, node, surroundings, openings);
+        DirectoryOpener opener = new DirectoryOpener(cluster, node, options.newClasses(), surroundings, openings);
         boolean refused = true;
         try {
             for (DiskConfig config : configs) {

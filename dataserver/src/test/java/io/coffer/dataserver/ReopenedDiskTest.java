@@ -66,7 +66,7 @@ final class ReopenedDiskTest {
                         usual.indexMemoryBytes(),
                         usual.bufferBytes(),
                         usual.maintenance(),
-                        Optional.of(indexDirectory)),
+                        Optional.of(indexDirectory), usual.newClasses()),
                 new DataServer.Surroundings(mounted::get, time, Ticker.SYSTEM, random, (_, _) -> {}));
         SystemGroup group = new SystemGroup(known, time, random);
         new NodeRegistration(group, server.chunkStore()).run(new Node(NODE, "site/rack/node", ""));

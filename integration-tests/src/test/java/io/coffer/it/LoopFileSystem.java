@@ -80,8 +80,12 @@ public final class LoopFileSystem implements AutoCloseable {
     /** Makes one and mounts it. */
     public static LoopFileSystem make(Kind kind, Path directory, int mebibytes) throws IOException {
         String name = kind.name().toLowerCase(Locale.ROOT);
-        LoopFileSystem made =
-                new LoopFileSystem(kind, directory.resolve(name + ".image"), directory.resolve(name + ".mounted"));
+        return make(kind, directory.resolve(name + ".image"), directory.resolve(name + ".mounted"), mebibytes);
+    }
+
+    /** The same with a chosen file and a new mount point. */
+    public static LoopFileSystem make(Kind kind, Path image, Path mountPoint, int mebibytes) throws IOException {
+        LoopFileSystem made = new LoopFileSystem(kind, image, mountPoint);
         try (RandomAccessFile file = new RandomAccessFile(made.image.toFile(), "rw")) {
             file.setLength((long) mebibytes << 20);
         }

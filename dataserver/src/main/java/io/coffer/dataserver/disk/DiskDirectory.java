@@ -34,7 +34,7 @@ public final class DiskDirectory implements AutoCloseable {
     private static final String LOCK = "lock";
     private static final int MAX_IDENTITY_BYTES = 4096;
     private static final Set<String> HARMLESS =
-            Set.of(LOCK, DiskLabel.FILE_NAME, "lost+found", DiskIdentity.FILE_NAME + FileSystem.TEMPORARY_SUFFIX);
+            Set.of(LOCK, DiskLabel.FILE_NAME, DiskLabel.FILE_NAME + FileSystem.TEMPORARY_SUFFIX, "lost+found", DiskIdentity.FILE_NAME + FileSystem.TEMPORARY_SUFFIX);
 
     private final FileSystem files;
     private final String path;
@@ -70,9 +70,10 @@ public final class DiskDirectory implements AutoCloseable {
      *
      * @param expected the disk that was there last; null if an empty directory may become a new one
      * @param map decides the node of each disk that it knows
+     * @param newClass the class of a new disk whose directory names none; null if it is to be inherited
      */
     public record Owner(
-            ClusterId cluster, NodeId node, @Nullable DiskId expected, ClusterMap map) {}
+            ClusterId cluster, NodeId node, @Nullable DiskId expected, ClusterMap map, @Nullable DiskClass newClass) {}
 
     /**
      * Opens the directory, and makes it a disk if it is empty.
@@ -272,6 +273,9 @@ public final class DiskDirectory implements AutoCloseable {
 
     private static void create(FileSystem files, Owner owner, long nowMillis, RandomGenerator random)
             throws IOException {
+        if (owner.newClass() != null && !files.exists(DiskLabel.FILE_NAME)) {
+            DiskLabel.write(files, owner.newClass());
+        }
         DiskId disk = new DiskId(randomUuid(random));
         files.replace(
                 DiskIdentity.FILE_NAME, new DiskIdentity(owner.cluster(), owner.node(), disk, nowMillis).encode());

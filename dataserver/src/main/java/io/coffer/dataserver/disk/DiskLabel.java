@@ -59,6 +59,10 @@ public final class DiskLabel {
         }
     }
 
+    static void write(FileSystem files, DiskClass diskClass) throws IOException {
+        files.replace(FILE_NAME, (diskClass + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
     public DiskClass diskClass() {
         return current;
     }
@@ -89,7 +93,7 @@ public final class DiskLabel {
             return false;
         }
         try {
-            files.replace(FILE_NAME, (now + "\n").getBytes(StandardCharsets.US_ASCII));
+            write(files, now);
             stored = now;
         } catch (IOException e) {
             LOG.debug("disk {}: can't write '{}': {}", path, FILE_NAME, e.getMessage());

@@ -80,7 +80,7 @@ public final class OpenStore implements AutoCloseable {
             DiskDirectory directory = DiskDirectory.open(
                     files,
                     path,
-                    new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY),
+                    new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY, null),
                     1_700_000_000_000L,
                     random);
             opened = ChunkDisk.open(

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class DiskDirectoryTest {
     private static final ClusterId CLUSTER = new ClusterId(new UUID(1, 2));
     private static final NodeId NODE = new NodeId(new UUID(3, 4));
-    private static final DiskDirectory.Owner OWNER = new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY);
+    private static final DiskDirectory.Owner OWNER = new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY, null);
+
+    private static final DiskDirectory.Owner FOR_FLASH = new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY, new DiskClass("flash"));
 
     private final CrashableFileSystem files = new CrashableFileSystem();
 
@@ -56,7 +58,7 @@ final class DiskDirectoryTest {
             assertThat(directory.identity()).isEqualTo(identity);
         }
         try (DiskDirectory directory =
-                open(files, new DiskDirectory.Owner(CLUSTER, NODE, identity.disk(), ClusterMap.EMPTY))) {
+                open(files, new DiskDirectory.Owner(CLUSTER, NODE, identity.disk(), ClusterMap.EMPTY, null))) {
             assertThat(directory.readOnly()).isFalse();
         }
     }
@@ -89,10 +91,10 @@ final class DiskDirectoryTest {
         open(files, OWNER).close();
         ClusterId otherCluster = new ClusterId(new UUID(9, 9));
         NodeId otherNode = new NodeId(new UUID(9, 9));
-        assertThatThrownBy(() -> open(files, new DiskDirectory.Owner(otherCluster, NODE, null, ClusterMap.EMPTY)))
+        assertThatThrownBy(() -> open(files, new DiskDirectory.Owner(otherCluster, NODE, null, ClusterMap.EMPTY, null)))
                 .isInstanceOf(DiskRefusedException.class)
                 .hasMessageContaining("belongs to cluster " + CLUSTER);
-        assertThatThrownBy(() -> open(files, new DiskDirectory.Owner(CLUSTER, otherNode, null, ClusterMap.EMPTY)))
+        assertThatThrownBy(() -> open(files, new DiskDirectory.Owner(CLUSTER, otherNode, null, ClusterMap.EMPTY, null)))
                 .isInstanceOf(DiskRefusedException.class)
                 .hasMessageContaining("belongs to node " + NODE);
     }
@@ -100,14 +102,14 @@ final class DiskDirectoryTest {
     @Test
     void anotherDiskOfTheNodeIsWelcomeInThePlaceOfTheExpectedOne() throws Exception {
         open(files, OWNER).close();
-        open(files, new DiskDirectory.Owner(CLUSTER, NODE, new DiskId(new UUID(7, 7)), ClusterMap.EMPTY))
+        open(files, new DiskDirectory.Owner(CLUSTER, NODE, new DiskId(new UUID(7, 7)), ClusterMap.EMPTY, null))
                 .close();
     }
 
     @Test
     void aDiskThatShouldBeThereIsNotMadeAnew() throws Exception {
         DiskDirectory.Owner owner =
-                new DiskDirectory.Owner(CLUSTER, NODE, new DiskId(new UUID(7, 7)), ClusterMap.EMPTY);
+                new DiskDirectory.Owner(CLUSTER, NODE, new DiskId(new UUID(7, 7)), ClusterMap.EMPTY, null);
         assertThatThrownBy(() -> open(files, owner))
                 .isInstanceOf(DiskMissingException.class)
                 .hasMessageContaining("mount it there");
@@ -186,6 +188,36 @@ final class DiskDirectoryTest {
     @Test
     void aPowerCutWhileADiskIsMadeDoesNoHarm() {
         assertThat(CrashPoints.atEveryOperation(5, 8, Creation::new)).isGreaterThan(3);
+    }
+
+    @Test
+    void theConfiguredClassGoesOnlyToANewDiskThatNamesNone() throws Exception {
+        open(files, OWNER).close();
+        try (DiskDirectory used = open(files, FOR_FLASH)) {
+            assertThat(used.label().diskClass()).isEqualTo(DiskClass.DEFAULT);
+        }
+        CrashableFileSystem labelled = new CrashableFileSystem();
+        DiskLabel.write(labelled, new DiskClass("archive"));
+        try (DiskDirectory fresh = open(labelled, FOR_FLASH)) {
+            assertThat(fresh.label().diskClass()).hasToString("archive");
+        }
+    }
+
+    @Test
+    void aPowerCutDoesNotCostANewDiskItsConfiguredClass() {
+        CrashPoints.atEveryOperation(5, 8, () -> new CrashPoints.Trial() {
+            @Override
+            public void run(CrashableFileSystem drive) throws Exception {
+                open(drive, FOR_FLASH).close();
+            }
+
+            @Override
+            public void check(CrashableFileSystem drive) throws Exception {
+                try (DiskDirectory directory = open(drive, FOR_FLASH)) {
+                    assertThat(directory.label().diskClass()).hasToString("flash");
+                }
+            }
+        });
     }
 
     private static ClusterMap mapWith(DiskDirectory directory, long revision, String diskClass) {

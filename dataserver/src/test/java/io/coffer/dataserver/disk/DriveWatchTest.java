@@ -24,7 +24,7 @@ final class DriveWatchTest {
     @BeforeEach
     void open() throws Exception {
         DiskDirectory.Owner owner = new DiskDirectory.Owner(
-                new ClusterId(new UUID(1, 1)), new NodeId(new UUID(2, 2)), null, ClusterMap.EMPTY);
+                new ClusterId(new UUID(1, 1)), new NodeId(new UUID(2, 2)), null, ClusterMap.EMPTY, null);
         DiskDirectory directory = DiskDirectory.open(files, "/d", owner, 1, new Random(1));
         health = new DiskHealth("/d", directory.hangWatch());
         watch = new DriveWatch(directory, health);

@@ -1,5 +1,6 @@
 package io.coffer.deploy.config;
 
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.config.GivenKeys;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.unit.DataSize;
@@ -12,6 +13,7 @@ import java.util.List;
  * sections.
  *
  * @param disks one directory for each disk
+ * @param diskClasses the classes that directories of {@code disks} get when they become disks, each as {@code DIRECTORY=CLASS}. See docs/concepts/disk-classes.md#give-a-new-disk-its-class
  * @param chunks the listener for chunk requests from all other nodes
  * @param scrubPeriod the period in which every stored byte is read and checked once
  * @param crossCheckPeriod the period in which the chunk lists of each volume's members are compared once
@@ -20,6 +22,7 @@ import java.util.List;
 public record DataserverConfig(
         NodeConfig node,
         List<String> disks,
+        List<ClassOfDisk> diskClasses,
         Listen chunks,
         ServerConfig.Admin admin,
         Duration scrubPeriod,
@@ -32,6 +35,7 @@ public record DataserverConfig(
         this(
                 new NodeConfig(),
                 List.of("disk"),
+                List.of(),
                 new Listen(new HostPort("127.0.0.1", 9200), ""),
                 new ServerConfig.Admin(new HostPort("127.0.0.1", 9202)),
                 ServerConfig.Storage.DEFAULT.scrubPeriod(),
@@ -44,8 +48,25 @@ public record DataserverConfig(
 
     public DataserverConfig {
         disks = List.copyOf(disks);
+        diskClasses = List.copyOf(diskClasses);
         if (disks.isEmpty()) {
             throw new IllegalArgumentException("disks must name at least one directory");
+        }
+    }
+
+    /** The class of a new disk in a directory, which is written as in {@code disks}. */
+    public record ClassOfDisk(String directory, DiskClass diskClass) {
+        public static ClassOfDisk parse(String text) {
+            int sign = text.lastIndexOf('=');
+            if (sign < 1) {
+                throw new IllegalArgumentException("'" + text + "' must be a directory and a class, such as /srv/nvme0=flash");
+            }
+            return new ClassOfDisk(text.substring(0, sign), DiskClass.parse(text.substring(sign + 1)));
+        }
+
+        @Override
+        public String toString() {
+            return directory + "=" + diskClass;
         }
     }
 

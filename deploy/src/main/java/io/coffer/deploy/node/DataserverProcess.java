@@ -1,5 +1,6 @@
 package io.coffer.deploy.node;
 
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.chunk.remote.RemoteChunkStores;
@@ -179,10 +180,17 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
         }
         ClusterMap known = adopt(role.adoption(paths, self));
         DataServer data =
-                role.open(new DataserverRole.Disks(paths, known, false), config.scrubPeriod(), config.indexDirectory());
+                role.open(new DataserverRole.Disks(paths, known, false, path -> newClass(config, path)), config.scrubPeriod(), config.indexDirectory());
         hanging.forEach(probe -> canonical.put(probe.path(), probe.path()));
         hanging.forEach(probe -> probe.whenAnswered(() -> lookFor(data, probe.path())));
         return data;
+    }
+
+    private Optional<DiskClass> newClass(DataserverConfig config, String path) {
+        return config.diskClasses().stream()
+                .filter(given -> path.equals(canonical.get(given.directory())))
+                .map(DataserverConfig.ClassOfDisk::diskClass)
+                .findFirst();
     }
 
     private void lookFor(DataServer data, String disk) {

@@ -1,5 +1,6 @@
 package io.coffer.deploy.role;
 
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
@@ -39,8 +40,13 @@ public final class DataserverRole {
      * @param map tells which disk was last at each path
      * @param holdMetadata whether the disks also hold the metadata. Such disks keep a reserve for them, and a foreign disk among them stops the start
      *     instead of being left out
+     * @param newClasses gives the configured class of a new disk by its path
      */
-    public record Disks(List<String> paths, ClusterMap map, boolean holdMetadata) {}
+    public record Disks(List<String> paths, ClusterMap map, boolean holdMetadata, Function<String, Optional<DiskClass>> newClasses) {
+        public Disks(List<String> paths, ClusterMap map, boolean holdMetadata) {
+            this(paths, map, holdMetadata, _ -> Optional.empty());
+        }
+    }
 
     public DataserverRole(RoleContext context) {
         this.context = context;
@@ -62,7 +68,7 @@ public final class DataserverRole {
                 .map(path -> DiskConfig.of(path, context.node(), disks.map()))
                 .toList();
         DataServer data =
-                context.resources().add(open(configs, disks.holdMetadata(), options(scrubPeriod, indexDirectory)));
+                context.resources().add(open(configs, disks.holdMetadata(), options(disks, scrubPeriod, indexDirectory)));
         // With the metadata alone, inline objects are served, and an operator can declare a missing disk lost.
         // A member of a cluster waits for its drives, so that the other roles of its host run meanwhile.
         boolean servesWithoutDisk = disks.holdMetadata()
@@ -93,7 +99,7 @@ public final class DataserverRole {
         }
     }
 
-    private static DataServerOptions options(Duration scrubPeriod, String indexDirectory) throws StartException {
+    private static DataServerOptions options(Disks disks, Duration scrubPeriod, String indexDirectory) throws StartException {
         String indexes;
         try {
             indexes = indexDirectory.isEmpty() ? "" : DirectoryNames.canonical(indexDirectory);
@@ -107,7 +113,7 @@ public final class DataserverRole {
                 defaults.indexMemoryBytes(),
                 defaults.bufferBytes(),
                 new MaintenanceRates(rates.compactBytesPerSecond(), scrubPeriod, rates.maxScrubBytesPerSecond()),
-                Optional.of(indexes));
+                Optional.of(indexes), disks.newClasses());
     }
 
     private DataServer.Surroundings dependencies(Function<String, FileSystem> files) {

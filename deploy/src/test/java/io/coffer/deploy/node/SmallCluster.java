@@ -328,6 +328,7 @@ final class SmallCluster implements AutoCloseable {
         return new DataserverConfig(
                 node,
                 List.of(directory.resolve(disk).toString()),
+                defaults.diskClasses(),
                 new Listen(chunksAt, ""),
                 new ServerConfig.Admin(adminAt),
                 defaults.scrubPeriod(),

@@ -1,5 +1,7 @@
 package io.coffer.it.orchestration;
 
+import static io.coffer.it.LoopFileSystem.Kind.EXT4;
+import static io.coffer.it.LoopFileSystem.Kind.XFS;
 import static io.coffer.it.orchestration.Kubernetes.CHART;
 import static io.coffer.it.orchestration.Kubernetes.PATIENCE;
 import static io.coffer.it.orchestration.Kubernetes.awaitLog;
@@ -8,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.it.LoopFileSystem;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.it.CofferCommand;
@@ -231,6 +234,78 @@ final class HelmChartIT {
                     .containsExactlyInAnyOrderElementsOf(ids);
             assertThat(disks(pod)).isEqualTo(disks);
         }
+    }
+
+    @Test
+    void aPodStartsBesideDeadHangingAndMissingDrivesAndTakesThemBack() throws Exception {
+        LoopFileSystem.assumePossible(XFS);
+        LoopFileSystem.assumePossible(EXT4);
+        try (NodeDrive dead = NodeDrive.make(XFS, temp.resolve("hdd-0-coffer-2"));
+                NodeDrive hanging = NodeDrive.make(XFS, temp.resolve("hdd-1-coffer-2"));
+                NodeDrive missing = NodeDrive.make(EXT4, temp.resolve("hdd-2-coffer-2"));
+                NodeDrive late = NodeDrive.make(EXT4, temp.resolve("flash-0-coffer-2"));
+                Kubernetes kubernetes = new Kubernetes(temp)) {
+            Path values = Files.writeString(temp.resolve("values.yaml"), """
+                    replicas: 3
+                    config: {founding: {bucket-groups: 1}}
+                    persistence:
+                      disks:
+                        - {name: hdd, count: 3, size: 4Gi, mountedByNode: true}
+                        - {name: flash, size: 4Gi, class: flash, mountedByNode: true}
+                    """);
+            kubernetes.helm("install", "coffer", CHART, "--values=" + values);
+            late.files().unmount();
+            found(kubernetes);
+            Pod first = kubernetes.pods().getFirst();
+            awaitHealthyDisks(first, 11);
+            assertThat(late.files().root()).isEmptyDirectory();
+            late.files().mount();
+            List<String> ids = awaitHealthyDisks(first, 12);
+            assertThat(disks(first)).containsEntry("/disks/flash-0/disk flash HEALTHY", 3L);
+
+            try (WriteOnceLoad load =
+                    new WriteOnceLoad(URI.create("http://coffer:9000"), "load", new Random(1), this::resolve, key)) {
+                eventually(() -> load.acknowledged() > 20);
+                kubernetes.pods().get(2).stop();
+                dead.files().cut();
+                missing.files().unmount();
+                Pod pod;
+                try (var _ = hanging.files().freeze()) {
+                    pod = kubernetes.start(2);
+                    serve(pod);
+                    awaitHealthyDisks(first, 9);
+                    assertThat(admin(pod, "status").path("nodesDown").asInt()).isZero();
+                }
+                assertThat(missing.files().root()).isEmptyDirectory();
+                dead.mountAgain();
+                missing.files().mount();
+                assertThat(awaitHealthyDisks(first, 12)).isEqualTo(ids);
+
+                dead.files().cut();
+                awaitHealthyDisks(first, 11);
+                dead.mountAgain();
+                assertThat(awaitHealthyDisks(first, 12)).isEqualTo(ids);
+                load.stop();
+                eventually(() -> admin(first, "status").path("redundancy").asString().equals("WHOLE"));
+                load.readBack();
+                assertThat(load.failures()).isEmpty();
+                assertThat(pod.serverStarts()).isOne();
+            }
+        }
+    }
+
+    /** Returns their ids. */
+    private List<String> awaitHealthyDisks(Pod pod, int count) {
+        return await().atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(2))
+                .until(
+                        () -> admin(pod, "disk", "list")
+                                .valueStream()
+                                .filter(disk -> disk.path("state").asString().equals("HEALTHY"))
+                                .map(disk -> disk.path("diskId").asString())
+                                .sorted()
+                                .toList(),
+                        ids -> ids.size() == count);
     }
 
     private void found(Kubernetes kubernetes) throws Exception {

@@ -10,6 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import tools.jackson.databind.json.JsonMapper;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.Load;
+import io.coffer.rules.Checkout;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnCluster;
 import io.coffer.it.identity.KubernetesApi;
@@ -58,15 +62,16 @@ final class HelmObjectsIT {
         try (Kubernetes kubernetes = new Kubernetes(temp)) {
             KubernetesApi api = kubernetes.api();
             kubernetes.defineKinds();
-            for (String storage : List.of("local-ssd", "local-hdd")) {
+            for (String storage : List.of("local-ssd", "node-ssd", "node-hdd")) {
                 api.create("/apis/storage.k8s.io/v1/storageclasses", """
                         {"metadata": {"name": "%s"}, "provisioner": "kubernetes.io/no-provisioner", "volumeBindingMode": "WaitForFirstConsumer"}""".formatted(storage));
             }
             for (String node : List.of("a1", "a2", "a3", "a4", "a5", "a6", "b1", "b2", "c1", "c2")) {
                 kubernetes.addNode(node, Map.of(ZONE, node.substring(0, 1)));
-                for (int volume = 0; volume < 4; volume++) {
-                    addLocalVolume(api, node, volume, volume < 2 ? "local-ssd" : "local-hdd");
-                }
+                addVolume(api, node, "data", "local-ssd");
+                addVolume(api, node, "flash-0", "node-ssd");
+                addVolume(api, node, "hdd-0", "node-hdd");
+                addVolume(api, node, "hdd-1", "node-hdd");
             }
             kubernetes.helm("install", "coffer", CHART, PRODUCTION);
             kubernetes.startControllers();
@@ -83,12 +88,16 @@ final class HelmObjectsIT {
         }
     }
 
-    private static void addLocalVolume(KubernetesApi api, String node, int number, String storage)
+    /** Creates the volume of docs/deploy/kubernetes.md under other names. */
+    private static void addVolume(KubernetesApi api, String node, String name, String storage)
             throws IOException, InterruptedException {
-        api.send("POST", "/api/v1/persistentvolumes", """
-                {"metadata": {"name": "%1$s-%2$d"}, "spec": {"storageClassName": "%3$s", "capacity": {"storage": "8Ti"},
-                 "accessModes": ["ReadWriteOnce"], "local": {"path": "/disks/%2$d"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [
-                  {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["%1$s"]}]}]}}}}""".formatted(node, number, storage));
+        String yaml = Files.readString(Checkout.directory().resolve("docs/deploy/kubernetes.md"))
+                .replaceFirst("(?s).*\n(    apiVersion: v1\n    kind: PersistentVolume\n.*?\n)\n.*", "$1")
+                .replace("node-hdd", storage)
+                .replace("hdd-0", name)
+                .replace("node-1", node);
+        Object volume = new Load(LoadSettings.builder().build()).loadFromString(yaml);
+        api.send("POST", "/api/v1/persistentvolumes", JsonMapper.shared().writeValueAsString(volume));
     }
 
     @Test

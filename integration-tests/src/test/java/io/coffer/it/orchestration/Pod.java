@@ -2,6 +2,7 @@ package io.coffer.it.orchestration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.identity.KubernetesApi;
 import java.io.IOException;
@@ -28,14 +29,15 @@ import tools.jackson.databind.JsonNode;
  * name, and the variables that Kubernetes sets for services. The image is this checkout.
  */
 final class Pod implements AutoCloseable {
-    private static final int USER = 1_000_620_000;
+    static final int USER = 1_000_620_000;
+
     private static final Pattern REFERENCE = Pattern.compile("\\$\\((\\w+)\\)");
 
-    /** Arguments: the root, pairs of a source and its place, "--", and the command. The mounts end with the process. */
+    /** Arguments: the root, triples of a source, its place and its propagation, "--", and the command. The mounts end with the process. */
     private static final String ENTER = """
             root=$1; shift
             mount --bind "$root" "$root"
-            while [ "$1" != -- ]; do mount --rbind "$1" "$root$2"; shift 2; done; shift
+            while [ "$1" != -- ]; do mount --rbind --make-$3 "$1" "$root$2"; shift 3; done; shift
             mount -o remount,bind,ro "$root"
             exec chroot --userspec=%d:0 "$root" "$@"
             """.formatted(USER);
@@ -60,6 +62,7 @@ final class Pod implements AutoCloseable {
     private final Map<String, Path> volumes = new LinkedHashMap<>();
     private final List<Process> processes = new CopyOnWriteArrayList<>();
     private final Thread kubelet;
+    private final AtomicInteger serverStarts = new AtomicInteger();
     private volatile boolean terminating;
 
     /** @param pod the object as the API server has admitted it */
@@ -83,6 +86,10 @@ final class Pod implements AutoCloseable {
                 ? place.claims()
                         .resolve(volume.at("/persistentVolumeClaim/claimName").asString())
                 : place.directory().resolve(volume.path("name").asString());
+        if (volume.has("persistentVolumeClaim") && Files.exists(directory)) {
+            // A kubelet leaves a used volume as it is, and a hostPath too.
+            return directory;
+        }
         Files.createDirectories(directory);
         // As fsGroup does, this leaves root as the owner.
         Files.setAttribute(directory, "unix:mode", 02770);
@@ -130,6 +137,7 @@ final class Pod implements AutoCloseable {
             JsonNode init = spec.at("/initContainers/0");
             boolean prepared = start(init, init.path("command")).waitFor() == 0;
             while (prepared && !terminating) {
+                serverStarts.incrementAndGet();
                 int code = start(server(), server().path("command")).waitFor();
                 System.out.println(name + " has exited with " + code);
                 prepared = code != 2;
@@ -163,13 +171,13 @@ final class Pod implements AutoCloseable {
             throws IOException, InterruptedException {
         Path root = makeRoot();
         List<String> words = new ArrayList<>(place.enter());
-        words.addAll(List.of("setsid", "unshare", "--mount", "sh", "-ec", ENTER, "sh", root.toString()));
+        words.addAll(List.of("setsid", "unshare", "--mount", "--propagation=slave", "sh", "-ec", ENTER, "sh", root.toString()));
         String checkout = CofferCommand.program().getParent().toString();
         for (String shared : List.of("/usr", "/proc", "/dev", checkout, System.getProperty("java.home"))) {
             Files.createDirectories(Path.of(root + shared));
-            words.addAll(List.of(shared, shared));
+            words.addAll(List.of(shared, shared, "rprivate"));
         }
-        words.addAll(List.of(place.hosts().toString(), "/etc/hosts"));
+        words.addAll(List.of(place.hosts().toString(), "/etc/hosts", "rprivate"));
         for (JsonNode mount : container.path("volumeMounts")) {
             String path = mount.path("mountPath").asString();
             Path source = Path.of(
@@ -182,7 +190,8 @@ final class Pod implements AutoCloseable {
             } else {
                 Files.createDirectories(target);
             }
-            words.addAll(List.of(source.toString(), path));
+            boolean follows = mount.path("mountPropagation").asString("").equals("HostToContainer");
+            words.addAll(List.of(source.toString(), path, follows ? "rslave" : "rprivate"));
         }
         words.add("--");
         Map<String, String> variables = variables(container);
@@ -272,6 +281,10 @@ final class Pod implements AutoCloseable {
 
     boolean isTerminating() {
         return terminating;
+    }
+
+    int serverStarts() {
+        return serverStarts.get();
     }
 
     boolean hasEnded() {

@@ -58,7 +58,6 @@ public final class PodCommand implements Callable<Integer> {
     private static final int MAX_TOKEN_BYTES = 4096;
     private static final int ID_BYTES = 4;
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final Duration DISK_PATIENCE = Duration.ofSeconds(30);
     private static final int CONNECT_TIMEOUT_MILLIS = 3000;
 
     /** The wait for a person may take days, and each refusal is audited. */
@@ -124,9 +123,7 @@ public final class PodCommand implements Callable<Integer> {
                 api.send("nodes/" + node, HttpRequest.newBuilder().GET()),
                 "this pod takes its location from the labels of that node. Allow its service account to get nodes,"
                         + " or leave the values location.siteLabel and location.rackLabel empty"));
-        List<String> directories = disks.prepare(RealFileSystem.at("/"), DATA, DISK_PATIENCE, System.err::println);
-        return found.map(text -> "COFFER_NODE_LOCATION=" + text + "\n").orElse("")
-                + (directories.isEmpty() ? "" : "COFFER_DISKS=" + String.join(",", directories) + "\n");
+        return found.map(text -> "COFFER_NODE_LOCATION=" + text + "\n").orElse("") + disks.variables(RealFileSystem.at("/"), DATA);
     }
 
     private void prepareNode(FileSystem data, SharedSecret secret, RootCredentials root, String hardware)

@@ -25,41 +25,25 @@ final class PodDisks {
     private Map<String, String> volumes = new LinkedHashMap<>();
 
     /**
-     * Gives each new volume its class. One that fails or hangs remains a disk, so that the server reports it and can take it back.
+     * Returns the server's variables for the disks, or nothing if there is no further volume. Those volumes are not touched, because a process that
+     * waits for a hanging drive cannot end, and the pod would never leave its init container.
      *
      * @param root the root of the file system
      * @param data the path of the volume with the metadata. If it has ever had objects, it remains a disk, so that added volumes hide none
-     * @param patience the longest wait for one volume
-     * @return the directories of the disks; empty if there is no further volume
      */
-    List<String> prepare(FileSystem root, String data, Duration patience, Consumer<String> log) throws IOException {
-        List<String> directories = new ArrayList<>();
+    String variables(FileSystem root, String data) throws IOException {
         if (volumes.isEmpty()) {
-            return directories;
+            return "";
         }
+        List<String> directories = new ArrayList<>();
+        List<String> classes = new ArrayList<>();
         if (root.exists(data.substring(1) + DISK) || !volumes.containsValue(DiskClass.DEFAULT.name())) {
             directories.add(data + DISK);
         }
-        for (Map.Entry<String, String> volume : volumes.entrySet()) {
-            String directory = volume.getKey() + DISK;
-            DiskClass diskClass = DiskClass.parse(volume.getValue());
-            try {
-                new IsolatedCalls("pod-disk", patience).run(() -> label(root, directory.substring(1), diskClass));
-            } catch (IOException e) {
-                log.accept(
-                        "The volume %s cannot be prepared, and the pod starts anyway: %s. If the volume is new, check that it gets the disk class %s."
-                                .formatted(volume.getKey(), e.getMessage(), diskClass));
-            }
-            directories.add(directory);
-        }
-        return directories;
-    }
-
-    private static void label(FileSystem root, String directory, DiskClass diskClass) throws IOException {
-        root.createDirectories(directory);
-        FileSystem disk = root.subdirectory(directory);
-        if (disk.list("").stream().allMatch(name -> name.startsWith(DiskLabel.FILE_NAME))) {
-            disk.replace(DiskLabel.FILE_NAME, (diskClass + "\n").getBytes(StandardCharsets.US_ASCII));
-        }
+        volumes.forEach((volume, diskClass) -> {
+            directories.add(volume + DISK);
+            classes.add(volume + DISK + "=" + DiskClass.parse(diskClass));
+        });
+        return "COFFER_DISKS=%s\nCOFFER_DISK_CLASSES=%s\n".formatted(String.join(",", directories), String.join(",", classes));
     }
 }

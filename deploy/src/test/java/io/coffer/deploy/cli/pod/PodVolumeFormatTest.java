@@ -34,62 +34,26 @@ final class PodVolumeFormatTest {
     }
 
     @Test
-    void onlyANewVolumeGetsTheClassOfTheValues() throws IOException {
-        Path used = Files.createDirectories(volume.resolve("disks/used/disk"));
-        Files.createFile(used.resolve("lock"));
-
-        assertThat(disks("--disk=/disks/used=flash", "--disk=/disks/new=flash", "--disk=/disks/hdd=default"))
-                .containsExactly("/disks/used/disk", "/disks/new/disk", "/disks/hdd/disk");
-        assertThat(used.resolve("class")).doesNotExist();
-        assertThat(Files.readString(volume.resolve("disks/new/disk/class"))).isEqualTo("flash\n");
-        assertThat(Files.readString(volume.resolve("disks/hdd/disk/class"))).isEqualTo("default\n");
+    void theServerGetsTheFurtherVolumesWithTheirClassesAndNoneIsTouched() throws IOException {
+        assertThat(variables("--disk=/disks/ssd=flash", "--disk=/disks/hdd=default")).isEqualTo("""
+                COFFER_DISKS=/disks/ssd/disk,/disks/hdd/disk
+                COFFER_DISK_CLASSES=/disks/ssd/disk=flash,/disks/hdd/disk=default
+                """);
+        assertThat(volume).isEmptyDirectory();
     }
 
     @Test
     void theVolumeOfTheMetadataIsADiskIfNoOtherHasTheDefaultClassOrIfItWasOne() throws IOException {
-        assertThat(disks()).isEmpty();
-        assertThat(disks("--disk=/disks/ssd=flash")).containsExactly("/data/disk", "/disks/ssd/disk");
-        assertThat(disks("--disk=/disks/hdd=default")).containsExactly("/disks/hdd/disk");
+        assertThat(variables()).isEmpty();
+        assertThat(variables("--disk=/disks/ssd=flash")).startsWith("COFFER_DISKS=/data/disk,/disks/ssd/disk\n");
+        assertThat(variables("--disk=/disks/hdd=default")).startsWith("COFFER_DISKS=/disks/hdd/disk\n");
 
         Files.createDirectories(volume.resolve("data/disk"));
-        assertThat(disks("--disk=/disks/hdd=default")).containsExactly("/data/disk", "/disks/hdd/disk");
+        assertThat(variables("--disk=/disks/hdd=default")).startsWith("COFFER_DISKS=/data/disk,/disks/hdd/disk\n");
     }
 
-    @Test
-    void aVolumeWithErrorsRemainsADiskAndTheNextOneIsPrepared() throws IOException {
-        assertThat(logBeside(new Fault.InputOutputError(), Duration.ofMinutes(1)))
-                .singleElement()
-                .asString()
-                .contains("/disks/bad cannot be prepared");
-        assertThat(volume.resolve("disks/good/disk/class")).hasContent("flash");
-    }
-
-    @Test
-    void aHangingVolumeIsNotWaitedFor() throws IOException {
-        CompletableFuture<Boolean> end = new CompletableFuture<>();
-        try {
-            assertThat(logBeside(new Fault.Before(end::join), Duration.ofMillis(100))
-                            .getFirst())
-                    .contains("/disks/bad", "doesn't answer");
-            Awaitility.await().until(() -> Files.exists(volume.resolve("disks/good/disk/class")));
-        } finally {
-            end.cancel(false);
-        }
-    }
-
-    private List<String> logBeside(Fault fault, Duration patience) throws IOException {
-        FaultyFileSystem root = new FaultyFileSystem(RealFileSystem.at(volume.toString()));
-        root.inject(attempt -> attempt.path().startsWith("disks/bad"), fault);
-        List<String> log = new ArrayList<>();
-        assertThat(CommandLine.populateCommand(new PodDisks(), "--disk=/disks/bad=default", "--disk=/disks/good=flash")
-                        .prepare(root, "/data", patience, log::add))
-                .containsExactly("/disks/bad/disk", "/disks/good/disk");
-        return log;
-    }
-
-    private List<String> disks(String... options) throws IOException {
-        return CommandLine.populateCommand(new PodDisks(), options)
-                .prepare(RealFileSystem.at(volume.toString()), "/data", Duration.ofMinutes(1), Assertions::fail);
+    private String variables(String... options) throws IOException {
+        return CommandLine.populateCommand(new PodDisks(), options).variables(RealFileSystem.at(volume.toString()), "/data");
     }
 
     private String id() throws IOException {
