@@ -10,49 +10,32 @@ import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
-import io.coffer.dataserver.background.Maintenance;
 import io.coffer.dataserver.background.ObeyedMaps;
 import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.dataserver.chunk.ChunkCounters;
 import io.coffer.dataserver.chunk.ChunkDisk;
-import io.coffer.dataserver.chunk.ChunkMemory;
 import io.coffer.dataserver.chunk.CorruptionListener;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.coffer.dataserver.chunk.OwnChunks;
-import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskRefusedException;
-import io.coffer.dataserver.disk.DriveWatch;
-import io.coffer.dataserver.index.IndexMemory;
-import io.coffer.dataserver.index.IndexPlaces;
 import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.repair.RepairQueue;
 import io.coffer.dataserver.repair.RunningRepair;
 import io.coffer.dataserver.repair.StrayChunks;
 import io.coffer.dataserver.rpc.ChunkServerOptions;
 import io.coffer.dataserver.rpc.InProcessChunkStore;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The chunks of one node: its disks, opened and kept in order. */
 public final class DataServer implements AutoCloseable, Measured {
@@ -134,7 +117,8 @@ public final class DataServer implements AutoCloseable, Measured {
             DataServerOptions options,
             Surroundings surroundings)
             throws DiskRefusedException {
-        return new DataServer(InitialDisks.open(configs, cluster, node, options, surroundings, false), options).startUpkeep(false);
+        return new DataServer(InitialDisks.open(configs, cluster, node, options, surroundings, false), options)
+                .startUpkeep(false);
     }
 
     /** The same, but the disks take no change until {@link OwnChunks#refuseChanges} says that they are registered. */
@@ -145,7 +129,8 @@ public final class DataServer implements AutoCloseable, Measured {
             DataServerOptions options,
             Surroundings surroundings)
             throws DiskRefusedException {
-        return new DataServer(InitialDisks.open(configs, cluster, node, options, surroundings, false), options).startUpkeep(true);
+        return new DataServer(InitialDisks.open(configs, cluster, node, options, surroundings, false), options)
+                .startUpkeep(true);
     }
 
     /** Like {@link #openUnregistered}, but a directory that isn't this node's to use is left out too, and so are two copies of one disk. */
@@ -156,7 +141,8 @@ public final class DataServer implements AutoCloseable, Measured {
             DataServerOptions options,
             Surroundings surroundings) {
         try {
-            return new DataServer(InitialDisks.open(configs, cluster, node, options, surroundings, true), options).startUpkeep(true);
+            return new DataServer(InitialDisks.open(configs, cluster, node, options, surroundings, true), options)
+                    .startUpkeep(true);
         } catch (DiskRefusedException e) {
             throw new IllegalStateException("a refused directory is left out", e);
         }

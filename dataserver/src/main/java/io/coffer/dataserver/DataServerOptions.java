@@ -1,12 +1,12 @@
 package io.coffer.dataserver;
 
 import io.coffer.common.id.DiskClass;
-import java.util.function.Function;
 import io.coffer.common.unit.MemoryBudget;
 import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.disk.DiskOptions;
 import io.coffer.dataserver.format.DataserverLimits;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * How a data server uses its disks and memory.

@@ -1,20 +1,25 @@
 package io.coffer.dataserver;
 
-import io.coffer.common.id.DiskClass;
-import java.util.Optional;
-import java.util.function.Function;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskRefusedException;
 import io.coffer.dataserver.disk.DriveProbe;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Opens the directories of one node's disks, without waiting for one that hangs. */
-record DirectoryOpener(ClusterId cluster, NodeId node, Function<String, Optional<DiskClass>> newClasses, DataServer.Surroundings surroundings, DiskOpenings openings) {
+record DirectoryOpener(
+        ClusterId cluster,
+        NodeId node,
+        Function<String, Optional<DiskClass>> newClasses,
+        DataServer.Surroundings surroundings,
+        DiskOpenings openings) {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryOpener.class);
 
     DiskDirectory open(DiskConfig config) throws DiskRefusedException, IOException {
@@ -49,7 +54,12 @@ record DirectoryOpener(ClusterId cluster, NodeId node, Function<String, Optional
         return DiskDirectory.open(
                 files,
                 config.path(),
-                new DiskDirectory.Owner(cluster, node, config.expected().orElse(null), config.map(), newClasses.apply(config.path()).orElse(null)),
+                new DiskDirectory.Owner(
+                        cluster,
+                        node,
+                        config.expected().orElse(null),
+                        config.map(),
+                        newClasses.apply(config.path()).orElse(null)),
                 surroundings.clock().millis(),
                 surroundings.random());
     }

@@ -66,7 +66,8 @@ final class ReopenedDiskTest {
                         usual.indexMemoryBytes(),
                         usual.bufferBytes(),
                         usual.maintenance(),
-                        Optional.of(indexDirectory), usual.newClasses()),
+                        Optional.of(indexDirectory),
+                        usual.newClasses()),
                 new DataServer.Surroundings(mounted::get, time, Ticker.SYSTEM, random, (_, _) -> {}));
         SystemGroup group = new SystemGroup(known, time, random);
         new NodeRegistration(group, server.chunkStore()).run(new Node(NODE, "site/rack/node", ""));
@@ -144,7 +145,7 @@ final class ReopenedDiskTest {
 
     private void pull() {
         drive.inject(_ -> true, new Fault.InputOutputError());
-        await().atMost(Duration.ofMinutes(1)).until(server::awaitsDisks);
+        await().atMost(Duration.ofMinutes(1)).until(server.diskSet()::awaitsDisks);
     }
 
     private void lookUntil(Callable<Boolean> done) {

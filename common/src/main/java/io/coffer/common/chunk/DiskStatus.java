@@ -92,8 +92,23 @@ public record DiskStatus(
         return with(repair, members, accessMicros, diskClass, other);
     }
 
-    private DiskStatus with(RepairReport report, Map<VolumeId, MemberBytes> bytes, long micros, DiskClass newClass, String newDrive) {
-        return new DiskStatus(disk, path, state, totalBytes, freeBytes, liveBytes, sequence, reason, obeyedRevision, report, bytes, micros, newClass, newDrive);
+    private DiskStatus with(
+            RepairReport report, Map<VolumeId, MemberBytes> bytes, long micros, DiskClass newClass, String newDrive) {
+        return new DiskStatus(
+                disk,
+                path,
+                state,
+                totalBytes,
+                freeBytes,
+                liveBytes,
+                sequence,
+                reason,
+                obeyedRevision,
+                report,
+                bytes,
+                micros,
+                newClass,
+                newDrive);
     }
 
     /** The disk as its node registers it, without the fields that a cluster of this version would refuse. */

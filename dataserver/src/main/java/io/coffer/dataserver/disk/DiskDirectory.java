@@ -33,8 +33,12 @@ public final class DiskDirectory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskDirectory.class);
     private static final String LOCK = "lock";
     private static final int MAX_IDENTITY_BYTES = 4096;
-    private static final Set<String> HARMLESS =
-            Set.of(LOCK, DiskLabel.FILE_NAME, DiskLabel.FILE_NAME + FileSystem.TEMPORARY_SUFFIX, "lost+found", DiskIdentity.FILE_NAME + FileSystem.TEMPORARY_SUFFIX);
+    private static final Set<String> HARMLESS = Set.of(
+            LOCK,
+            DiskLabel.FILE_NAME,
+            DiskLabel.FILE_NAME + FileSystem.TEMPORARY_SUFFIX,
+            "lost+found",
+            DiskIdentity.FILE_NAME + FileSystem.TEMPORARY_SUFFIX);
 
     private final FileSystem files;
     private final String path;
@@ -73,7 +77,11 @@ public final class DiskDirectory implements AutoCloseable {
      * @param newClass the class of a new disk whose directory names none; null if it is to be inherited
      */
     public record Owner(
-            ClusterId cluster, NodeId node, @Nullable DiskId expected, ClusterMap map, @Nullable DiskClass newClass) {}
+            ClusterId cluster,
+            NodeId node,
+            @Nullable DiskId expected,
+            ClusterMap map,
+            @Nullable DiskClass newClass) {}
 
     /**
      * Opens the directory, and makes it a disk if it is empty.

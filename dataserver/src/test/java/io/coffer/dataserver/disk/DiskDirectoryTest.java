@@ -29,9 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class DiskDirectoryTest {
     private static final ClusterId CLUSTER = new ClusterId(new UUID(1, 2));
     private static final NodeId NODE = new NodeId(new UUID(3, 4));
-    private static final DiskDirectory.Owner OWNER = new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY, null);
+    private static final DiskDirectory.Owner OWNER =
+            new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY, null);
 
-    private static final DiskDirectory.Owner FOR_FLASH = new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY, new DiskClass("flash"));
+    private static final DiskDirectory.Owner FOR_FLASH =
+            new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY, new DiskClass("flash"));
 
     private final CrashableFileSystem files = new CrashableFileSystem();
 

@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class LocalDiskTest {
-    private static final DiskDirectory.Owner OWNER =
-            new DiskDirectory.Owner(new ClusterId(new UUID(1, 2)), new NodeId(new UUID(3, 4)), null, ClusterMap.EMPTY, null);
+    private static final DiskDirectory.Owner OWNER = new DiskDirectory.Owner(
+            new ClusterId(new UUID(1, 2)), new NodeId(new UUID(3, 4)), null, ClusterMap.EMPTY, null);
     private static final DiskOptions OPTIONS = new DiskOptions(1L << 20, 64L << 10, 0, 64L << 10, 64L << 10);
 
     /** A reader that knows a segment from before it was freed looks at it for a moment. */

@@ -40,7 +40,8 @@ final class StrayChunksTest {
     @BeforeEach
     void open() throws Exception {
         first = OpenStore.on(new CrashableFileSystem());
-        DiskDirectory.Owner owner = new DiskDirectory.Owner(OpenStore.CLUSTER, OpenStore.NODE, null, ClusterMap.EMPTY, null);
+        DiskDirectory.Owner owner =
+                new DiskDirectory.Owner(OpenStore.CLUSTER, OpenStore.NODE, null, ClusterMap.EMPTY, null);
         DiskDirectory.open(other, "disk", owner, 1, new Random(2)).close(); // for an id of its own
         second = OpenStore.on(other);
         follow(new ProtectionScheme.Replicated(1));

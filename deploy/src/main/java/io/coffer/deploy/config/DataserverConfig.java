@@ -1,8 +1,8 @@
 package io.coffer.deploy.config;
 
-import io.coffer.common.id.DiskClass;
 import io.coffer.common.config.GivenKeys;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.unit.DataSize;
 import io.coffer.dataserver.repair.RepairEngine;
 import java.time.Duration;
@@ -59,7 +59,8 @@ public record DataserverConfig(
         public static ClassOfDisk parse(String text) {
             int sign = text.lastIndexOf('=');
             if (sign < 1) {
-                throw new IllegalArgumentException("'" + text + "' must be a directory and a class, such as /srv/nvme0=flash");
+                throw new IllegalArgumentException(
+                        "'" + text + "' must be a directory and a class, such as /srv/nvme0=flash");
             }
             return new ClassOfDisk(text.substring(0, sign), DiskClass.parse(text.substring(sign + 1)));
         }

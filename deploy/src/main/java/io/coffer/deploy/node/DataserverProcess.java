@@ -1,6 +1,5 @@
 package io.coffer.deploy.node;
 
-import io.coffer.common.id.DiskClass;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.chunk.remote.RemoteChunkStores;
@@ -8,6 +7,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.concurrent.Threads;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.job.Scheduler;
@@ -179,8 +179,10 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
             }
         }
         ClusterMap known = adopt(role.adoption(paths, self));
-        DataServer data =
-                role.open(new DataserverRole.Disks(paths, known, false, path -> newClass(config, path)), config.scrubPeriod(), config.indexDirectory());
+        DataServer data = role.open(
+                new DataserverRole.Disks(paths, known, false, path -> newClass(config, path)),
+                config.scrubPeriod(),
+                config.indexDirectory());
         hanging.forEach(probe -> canonical.put(probe.path(), probe.path()));
         hanging.forEach(probe -> probe.whenAnswered(() -> lookFor(data, probe.path())));
         return data;

@@ -1,9 +1,9 @@
 package io.coffer.deploy.role;
 
-import io.coffer.common.id.DiskClass;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
@@ -42,7 +42,11 @@ public final class DataserverRole {
      *     instead of being left out
      * @param newClasses gives the configured class of a new disk by its path
      */
-    public record Disks(List<String> paths, ClusterMap map, boolean holdMetadata, Function<String, Optional<DiskClass>> newClasses) {
+    public record Disks(
+            List<String> paths,
+            ClusterMap map,
+            boolean holdMetadata,
+            Function<String, Optional<DiskClass>> newClasses) {
         public Disks(List<String> paths, ClusterMap map, boolean holdMetadata) {
             this(paths, map, holdMetadata, _ -> Optional.empty());
         }
@@ -67,8 +71,8 @@ public final class DataserverRole {
         List<DiskConfig> configs = disks.paths().stream()
                 .map(path -> DiskConfig.of(path, context.node(), disks.map()))
                 .toList();
-        DataServer data =
-                context.resources().add(open(configs, disks.holdMetadata(), options(disks, scrubPeriod, indexDirectory)));
+        DataServer data = context.resources()
+                .add(open(configs, disks.holdMetadata(), options(disks, scrubPeriod, indexDirectory)));
         // With the metadata alone, inline objects are served, and an operator can declare a missing disk lost.
         // A member of a cluster waits for its drives, so that the other roles of its host run meanwhile.
         boolean servesWithoutDisk = disks.holdMetadata()
@@ -99,7 +103,8 @@ public final class DataserverRole {
         }
     }
 
-    private static DataServerOptions options(Disks disks, Duration scrubPeriod, String indexDirectory) throws StartException {
+    private static DataServerOptions options(Disks disks, Duration scrubPeriod, String indexDirectory)
+            throws StartException {
         String indexes;
         try {
             indexes = indexDirectory.isEmpty() ? "" : DirectoryNames.canonical(indexDirectory);
@@ -113,7 +118,8 @@ public final class DataserverRole {
                 defaults.indexMemoryBytes(),
                 defaults.bufferBytes(),
                 new MaintenanceRates(rates.compactBytesPerSecond(), scrubPeriod, rates.maxScrubBytesPerSecond()),
-                Optional.of(indexes), disks.newClasses());
+                Optional.of(indexes),
+                disks.newClasses());
     }
 
     private DataServer.Surroundings dependencies(Function<String, FileSystem> files) {

@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.coffer.it.LoopFileSystem;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.it.CofferCommand;
+import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnCluster;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.WriteOnceLoad;
@@ -286,7 +286,8 @@ final class HelmChartIT {
                 dead.mountAgain();
                 assertThat(awaitHealthyDisks(first, 12)).isEqualTo(ids);
                 load.stop();
-                eventually(() -> admin(first, "status").path("redundancy").asString().equals("WHOLE"));
+                eventually(() ->
+                        admin(first, "status").path("redundancy").asString().equals("WHOLE"));
                 load.readBack();
                 assertThat(load.failures()).isEmpty();
                 assertThat(pod.serverStarts()).isOne();

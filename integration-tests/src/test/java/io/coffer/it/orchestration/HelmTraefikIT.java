@@ -5,9 +5,6 @@ import static io.coffer.it.orchestration.Kubernetes.PRODUCTION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
-import org.assertj.core.api.ThrowingConsumer;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnCluster;
 import io.coffer.it.StoreProcess;
@@ -23,12 +20,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The real Traefik, with the manual's options, reads the routes of the example for production from a real API server. One store stands for the pods. */
 @OwnCluster
@@ -70,7 +69,8 @@ final class HelmTraefikIT {
         try (Kubernetes kubernetes = new Kubernetes(temp)) {
             String block = manual().replaceFirst("(?s).*\n(    tlsRoute:.*?\n)\n.*", "$1");
             Path values = Files.writeString(
-                    temp.resolve("values.yaml"), block.replace("192.0.2.0/24", kubernetes.api().url().getHost()));
+                    temp.resolve("values.yaml"),
+                    block.replace("192.0.2.0/24", kubernetes.api().url().getHost()));
             try (var _ = install(kubernetes, "--values=" + values)) {
                 assertPasses(
                         kubernetes.api(),
@@ -98,11 +98,14 @@ final class HelmTraefikIT {
         int port = Daemon.freePort();
         kubernetes.api().send("POST", "/apis/discovery.k8s.io/v1/namespaces/store/endpointslices", """
                 {"metadata": {"name": "coffer", "labels": {"kubernetes.io/service-name": "coffer"}}, "addressType": "IPv4",
-                 "endpoints": [{"addresses": ["%s"], "conditions": {"ready": true}}], "ports": [{"name": "s3", "port": %d}]}""".formatted(address, port));
-        return StoreProcess.start(List.of(temp.resolve("data")), "--config", config.toString(), "--s3", address + ":" + port);
+                 "endpoints": [{"addresses": ["%s"], "conditions": {"ready": true}}], "ports": [{"name": "s3", "port": %d}]}""".formatted(
+                        address, port));
+        return StoreProcess.start(
+                List.of(temp.resolve("data")), "--config", config.toString(), "--s3", address + ":" + port);
     }
 
-    private void assertPasses(KubernetesApi api, int port, String option, ThrowingConsumer<ProxiedClient> check) throws Exception {
+    private void assertPasses(KubernetesApi api, int port, String option, ThrowingConsumer<ProxiedClient> check)
+            throws Exception {
         assertThat(manual()).contains(option);
         try (var _ = traefik(api, port, option);
                 ProxiedClient client = new ProxiedClient("https", port);

@@ -145,7 +145,17 @@ final class Kubernetes implements AutoCloseable {
             for (String kind : List.of("Gateway", "GRPCRoute", "TLSRoute", "ReferenceGrant")) {
                 define(definitions, "gateway.networking.k8s.io", kind, kind.toLowerCase(Locale.ROOT) + "s");
             }
-            for (String kind : List.of("IngressRoute", "IngressRouteTCP", "IngressRouteUDP", "Middleware", "MiddlewareTCP", "ServersTransport", "ServersTransportTCP", "TLSOption", "TLSStore", "TraefikService")) {
+            for (String kind : List.of(
+                    "IngressRoute",
+                    "IngressRouteTCP",
+                    "IngressRouteUDP",
+                    "Middleware",
+                    "MiddlewareTCP",
+                    "ServersTransport",
+                    "ServersTransportTCP",
+                    "TLSOption",
+                    "TLSStore",
+                    "TraefikService")) {
                 define(definitions, "traefik.io", kind, kind.toLowerCase(Locale.ROOT) + "s");
             }
         } else {
@@ -164,10 +174,14 @@ final class Kubernetes implements AutoCloseable {
                   scope: %4$s
                   names: {kind: %2$s, plural: %3$s}
                   versions:
-                    - {name: v1, served: true, storage: true, subresources: {status: {}}, schema: &any {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
-                    - {name: %5$s, served: true, storage: false, schema: *any}
+                    - {name: %5$s, served: true, storage: true, subresources: {status: {}}, schema: &any {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+                    - {name: v1beta1, served: true, storage: false, schema: *any}
                 """.formatted(
-                        group, kind, plural, kind.equals("GatewayClass") ? "Cluster" : "Namespaced", group.equals("traefik.io") ? "v1alpha1" : "v1beta1"));
+                        group,
+                        kind,
+                        plural,
+                        kind.equals("GatewayClass") ? "Cluster" : "Namespaced",
+                        group.equals("traefik.io") ? "v1alpha1" : "v1"));
     }
 
     /** Registers a node without a kubelet, and removes the taint that would wait for one. */

@@ -2,7 +2,6 @@ package io.coffer.it.orchestration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.identity.KubernetesApi;
 import java.io.IOException;
@@ -20,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -171,7 +171,8 @@ final class Pod implements AutoCloseable {
             throws IOException, InterruptedException {
         Path root = makeRoot();
         List<String> words = new ArrayList<>(place.enter());
-        words.addAll(List.of("setsid", "unshare", "--mount", "--propagation=slave", "sh", "-ec", ENTER, "sh", root.toString()));
+        words.addAll(List.of(
+                "setsid", "unshare", "--mount", "--propagation=slave", "sh", "-ec", ENTER, "sh", root.toString()));
         String checkout = CofferCommand.program().getParent().toString();
         for (String shared : List.of("/usr", "/proc", "/dev", checkout, System.getProperty("java.home"))) {
             Files.createDirectories(Path.of(root + shared));

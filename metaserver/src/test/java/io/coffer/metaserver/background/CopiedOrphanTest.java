@@ -7,10 +7,12 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.time.ManualTime;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** A member that catches up copies every chunk that another one lists, and the disks do not delete an orphan at the same moment. */
 final class CopiedOrphanTest {
+    private static final int USED = 10;
     private static final NodeId NODE = new NodeId(new UUID(1, 1));
     private static final DiskId BEHIND = new DiskId(new UUID(2, 1));
     private static final DiskId SOURCE = new DiskId(new UUID(2, 2));
@@ -51,7 +54,14 @@ final class CopiedOrphanTest {
         cluster.addDisk(NODE, BEHIND);
         cluster.addDisk(NODE, SOURCE);
         cluster.metadata.given().volume(VOLUME);
-        ExtentId orphan = ExtentId.create(time.millis(), new Random(1));
+        Random random = new Random(1);
+        // A disk that has little else keeps its orphans for an operator.
+        for (int i = 0; i < USED; i++) {
+            ExtentId used = ExtentId.create(time.millis(), random);
+            cluster.write(VOLUME, used);
+            cluster.metadata.given().usedExtent(new ExtentSlice(used, VOLUME.id(), new GroupId(1), 1, 0, 1));
+        }
+        ExtentId orphan = ExtentId.create(time.millis(), random);
         cluster.write(VOLUME, orphan);
         time.advance(Duration.ofHours(26));
         cluster.hang = _ -> {
@@ -62,11 +72,12 @@ final class CopiedOrphanTest {
 
         scan();
         assertThat(cluster.deletions).containsExactly(BEHIND, SOURCE);
-        assertThat(cluster.chunks.get(BEHIND)).containsOnlyKeys(orphan);
+        assertThat(cluster.chunks.get(BEHIND)).containsKey(orphan);
+        assertThat(cluster.chunks.get(SOURCE)).doesNotContainKey(orphan);
 
         scan();
-        assertThat(cluster.chunks.get(BEHIND)).isEmpty();
-        assertThat(cluster.chunks.get(SOURCE)).isEmpty();
+        assertThat(cluster.chunks.get(BEHIND)).hasSize(USED).doesNotContainKey(orphan);
+        assertThat(cluster.chunks.get(SOURCE)).hasSize(USED).doesNotContainKey(orphan);
         assertThat(cluster.heldOrphans()).isEqualTo(HeldOrphans.NONE);
     }
 

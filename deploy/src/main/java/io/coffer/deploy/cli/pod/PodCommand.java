@@ -123,7 +123,8 @@ public final class PodCommand implements Callable<Integer> {
                 api.send("nodes/" + node, HttpRequest.newBuilder().GET()),
                 "this pod takes its location from the labels of that node. Allow its service account to get nodes,"
                         + " or leave the values location.siteLabel and location.rackLabel empty"));
-        return found.map(text -> "COFFER_NODE_LOCATION=" + text + "\n").orElse("") + disks.variables(RealFileSystem.at("/"), DATA);
+        return found.map(text -> "COFFER_NODE_LOCATION=" + text + "\n").orElse("")
+                + disks.variables(RealFileSystem.at("/"), DATA);
     }
 
     private void prepareNode(FileSystem data, SharedSecret secret, RootCredentials root, String hardware)

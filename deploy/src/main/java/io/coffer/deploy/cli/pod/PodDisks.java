@@ -2,16 +2,11 @@ package io.coffer.deploy.cli.pod;
 
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.io.IsolatedCalls;
-import io.coffer.dataserver.disk.DiskLabel;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** The volumes in which a pod of a cluster stores objects. See docs/internals/formats/pod-volume.md. */
@@ -44,6 +39,7 @@ final class PodDisks {
             directories.add(volume + DISK);
             classes.add(volume + DISK + "=" + DiskClass.parse(diskClass));
         });
-        return "COFFER_DISKS=%s\nCOFFER_DISK_CLASSES=%s\n".formatted(String.join(",", directories), String.join(",", classes));
+        return "COFFER_DISKS=%s\nCOFFER_DISK_CLASSES=%s\n"
+                .formatted(String.join(",", directories), String.join(",", classes));
     }
 }

@@ -3,18 +3,10 @@ package io.coffer.deploy.cli.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.io.fault.Fault;
-import io.coffer.common.io.fault.FaultyFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -35,7 +27,8 @@ final class PodVolumeFormatTest {
 
     @Test
     void theServerGetsTheFurtherVolumesWithTheirClassesAndNoneIsTouched() throws IOException {
-        assertThat(variables("--disk=/disks/ssd=flash", "--disk=/disks/hdd=default")).isEqualTo("""
+        assertThat(variables("--disk=/disks/ssd=flash", "--disk=/disks/hdd=default"))
+                .isEqualTo("""
                 COFFER_DISKS=/disks/ssd/disk,/disks/hdd/disk
                 COFFER_DISK_CLASSES=/disks/ssd/disk=flash,/disks/hdd/disk=default
                 """);
@@ -53,7 +46,8 @@ final class PodVolumeFormatTest {
     }
 
     private String variables(String... options) throws IOException {
-        return CommandLine.populateCommand(new PodDisks(), options).variables(RealFileSystem.at(volume.toString()), "/data");
+        return CommandLine.populateCommand(new PodDisks(), options)
+                .variables(RealFileSystem.at(volume.toString()), "/data");
     }
 
     private String id() throws IOException {

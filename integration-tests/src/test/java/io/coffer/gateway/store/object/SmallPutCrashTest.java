@@ -157,7 +157,11 @@ final class SmallPutCrashTest {
             Random ids = new Random(SEED);
             disk = ChunkDisk.open(
                     DiskDirectory.open(
-                            files, "disk", new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY, null), 1, ids),
+                            files,
+                            "disk",
+                            new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY, null),
+                            1,
+                            ids),
                     new ChunkDisk.Shared(
                             SMALL,
                             indexMemory,
