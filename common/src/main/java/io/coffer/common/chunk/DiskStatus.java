@@ -73,6 +73,27 @@ public record DiskStatus(
     }
 
     public DiskStatus withRepair(RepairReport report) {
+        return with(report, members, accessMicros, diskClass, drive);
+    }
+
+    public DiskStatus withMembers(Map<VolumeId, MemberBytes> bytes) {
+        return with(repair, bytes, accessMicros, diskClass, drive);
+    }
+
+    public DiskStatus withAccessMicros(long micros) {
+        return with(repair, members, micros, diskClass, drive);
+    }
+
+    public DiskStatus withClass(DiskClass other) {
+        return with(repair, members, accessMicros, other, drive);
+    }
+
+    public DiskStatus withDrive(String other) {
+        return with(repair, members, accessMicros, diskClass, other);
+    }
+
+    private DiskStatus with(
+            RepairReport report, Map<VolumeId, MemberBytes> bytes, long micros, DiskClass newClass, String newDrive) {
         return new DiskStatus(
                 disk,
                 path,
@@ -84,82 +105,10 @@ public record DiskStatus(
                 reason,
                 obeyedRevision,
                 report,
-                members,
-                accessMicros,
-                diskClass,
-                drive);
-    }
-
-    public DiskStatus withMembers(Map<VolumeId, MemberBytes> bytes) {
-        return new DiskStatus(
-                disk,
-                path,
-                state,
-                totalBytes,
-                freeBytes,
-                liveBytes,
-                sequence,
-                reason,
-                obeyedRevision,
-                repair,
                 bytes,
-                accessMicros,
-                diskClass,
-                drive);
-    }
-
-    public DiskStatus withAccessMicros(long micros) {
-        return new DiskStatus(
-                disk,
-                path,
-                state,
-                totalBytes,
-                freeBytes,
-                liveBytes,
-                sequence,
-                reason,
-                obeyedRevision,
-                repair,
-                members,
                 micros,
-                diskClass,
-                drive);
-    }
-
-    public DiskStatus withClass(DiskClass other) {
-        return new DiskStatus(
-                disk,
-                path,
-                state,
-                totalBytes,
-                freeBytes,
-                liveBytes,
-                sequence,
-                reason,
-                obeyedRevision,
-                repair,
-                members,
-                accessMicros,
-                other,
-                drive);
-    }
-
-    public DiskStatus withDrive(String other) {
-        return new DiskStatus(
-                disk,
-                path,
-                state,
-                totalBytes,
-                freeBytes,
-                liveBytes,
-                sequence,
-                reason,
-                obeyedRevision,
-                repair,
-                members,
-                accessMicros,
-                diskClass,
-                other);
+                newClass,
+                newDrive);
     }
 
     /** The disk as its node registers it, without the fields that a cluster of this version would refuse. */

@@ -7,6 +7,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.concurrent.Threads;
+import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.job.Scheduler;
@@ -178,11 +179,20 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
             }
         }
         ClusterMap known = adopt(role.adoption(paths, self));
-        DataServer data =
-                role.open(new DataserverRole.Disks(paths, known, false), config.scrubPeriod(), config.indexDirectory());
+        DataServer data = role.open(
+                new DataserverRole.Disks(paths, known, false, path -> newClass(config, path)),
+                config.scrubPeriod(),
+                config.indexDirectory());
         hanging.forEach(probe -> canonical.put(probe.path(), probe.path()));
         hanging.forEach(probe -> probe.whenAnswered(() -> lookFor(data, probe.path())));
         return data;
+    }
+
+    private Optional<DiskClass> newClass(DataserverConfig config, String path) {
+        return config.diskClasses().stream()
+                .filter(given -> path.equals(canonical.get(given.directory())))
+                .map(DataserverConfig.ClassOfDisk::diskClass)
+                .findFirst();
     }
 
     private void lookFor(DataServer data, String disk) {
