@@ -162,6 +162,9 @@ networkPolicy:
 # How long a terminating pod waits until the cluster can spare it. Kubernetes then stops it regardless.
 restartWaitSeconds: 1800
 
+# While it is true, a new pod waits for the commands that recover a cluster from its disks: see docs/deploy/kubernetes.md.
+recovery: false
+
 # It is part of the metaservers' addresses, which cannot change after the installation.
 clusterDomain: cluster.local
 

@@ -1,4 +1,4 @@
-# Starts and stops a pod of a cluster: pod.sh start | pod.sh await-turn SECONDS
+# Starts, stops and recovers a pod of a cluster: pod.sh start | pod.sh await-turn SECONDS | pod.sh recover OPTIONS | pod.sh join LINE
 # During an upgrade, the pods of the former release run this file too, with their own image and variables.
 set -u
 
@@ -24,7 +24,14 @@ await() {
 
 case $1 in
   start)
+    if [ -e /config/recovery ]; then
+      echo "The value 'recovery' is set, so this pod waits for 'sh /config/pod.sh recover' or 'join'."
+    fi
+    while [ -e /config/recovery ] && [ ! -e /tmp/recovered ]; do sleep 2; done
     exec coffer node --config /config/coffer.yaml
+    ;;
+  recover | join)
+    coffer "$@" --config /config/coffer.yaml && touch /tmp/recovered && rm -f /tmp/recovery.key
     ;;
   await-turn)
     deadline=$(($(date +%s) + $2))

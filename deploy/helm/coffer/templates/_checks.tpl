@@ -13,6 +13,7 @@
 {{- $location := .Values.location | default dict -}}
 {{- if eq (int .Values.replicas) 1 -}}
   {{- if .Values.persistence.disks }}{{ fail "persistence.disks needs replicas of 3 or more: a single node keeps its metadata and objects together" }}{{ end -}}
+  {{- if .Values.recovery }}{{ fail "recovery needs replicas of 3 or more: a single node keeps its metadata and objects together" }}{{ end -}}
   {{- if $location.fromNode }}{{ fail "location.fromNode needs replicas of 3 or more: a single node has only one failure domain" }}{{ end -}}
 {{- end -}}
 {{- if and (or $location.siteLabel $location.rackLabel) (not $location.fromNode) -}}

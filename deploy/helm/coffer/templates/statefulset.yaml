@@ -103,6 +103,7 @@ spec:
             - {name: data, mountPath: /data}
             - {name: run, mountPath: /run/coffer}
             - {name: tmp, mountPath: /tmp}
+            - {name: config, mountPath: /config, readOnly: true}
             # Only this container reaches the Kubernetes API.
             - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
       containers:

@@ -18,6 +18,8 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -54,6 +56,10 @@ public final class PodCommand implements Callable<Integer> {
     private static final String NODE = "node";
     private static final String VOLUME_ID = NODE + "/volume-id";
     private static final String OUTPUT = "/run/coffer";
+
+    /** The chart's value {@code recovery} makes this file. */
+    private static final Path RECOVERY = Path.of("/config/recovery");
+
     private static final String GIVEN_TOKEN = "given-token";
     private static final int MAX_TOKEN_BYTES = 4096;
     private static final int ID_BYTES = 4;
@@ -132,7 +138,10 @@ public final class PodCommand implements Callable<Integer> {
         String id = volumeId(data);
         boolean joined = data.exists(NODE + "/metaserver/" + RootCredentials.KEYS + "/" + NodeIdentity.FILE);
         boolean founds = false;
-        if (joined || name.endsWith("-0")) {
+        boolean recovers = Files.exists(RECOVERY);
+        if (recovers) {
+            var _ = secret.addMissing(Map.of(FOUNDER, UNKNOWN_FOUNDER));
+        } else if (joined || name.endsWith("-0")) {
             boolean exists = joined || peers.stream().anyMatch(this::isMember);
             String founder = secret.addMissing(Map.of(FOUNDER, exists ? UNKNOWN_FOUNDER : id))
                     .get(FOUNDER);
@@ -145,7 +154,7 @@ public final class PodCommand implements Callable<Integer> {
         }
         FileSystem output = RealFileSystem.at(OUTPUT);
         String variables = hardware + "COFFER_NODE_NAME=%s-%s\nCOFFER_INITIALIZE=%s\n".formatted(name, id, founds);
-        if (!joined && !founds) {
+        if (!joined && !founds && !recovers) {
             List<URI> admins = peers.stream()
                     .map(peer -> URI.create(
                             "http://" + peer + ":" + defaults.admin().address().port()))
