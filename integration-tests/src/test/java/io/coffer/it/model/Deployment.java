@@ -104,10 +104,6 @@ enum Deployment {
             site.hosts.forEach(Host::awaitReady);
             return report;
         }
-
-        private static String config(Host host) {
-            return host.directory.resolve("config.yaml").toString();
-        }
     };
 
     static final int DISKS = 4;
@@ -116,7 +112,7 @@ enum Deployment {
     /** It also sets the pause between the sweeps of the job, which follows the monotonic clock. */
     private static final String PACK_AFTER = "10s";
 
-    private static final String ROLES = "COFFER_ROLES";
+    static final String ROLES = "COFFER_ROLES";
 
     /** It is added to every seed, so that the short runs of the two forms differ. */
     final long firstSeed;
@@ -136,6 +132,10 @@ enum Deployment {
      * @return the output of that command
      */
     abstract String restore(Site site, List<String> source) throws IOException, InterruptedException;
+
+    static String config(Host host) {
+        return host.directory.resolve("config.yaml").toString();
+    }
 
     /** Gives a site one host with {@code coffer server}, without waiting for it. */
     static Host launchServer(Site site, Path directory, int disks, Map<String, String> environment) throws IOException {

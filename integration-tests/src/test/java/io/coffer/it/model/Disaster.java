@@ -76,7 +76,7 @@ final class Disaster {
         scene.journal.requireNoFailure();
     }
 
-    private static void takeOverTiers(Site store) {
+    static void takeOverTiers(Site store) {
         for (JsonNode tier : store.list("tiers")) {
             if (!tier.path("place").asString().isEmpty()) {
                 store.admin("POST", "tiers/" + tier.path("name").asString() + "/take-over", Map.of());

@@ -69,6 +69,10 @@ final class ModelRun {
         Random setup = new Random(random.nextLong());
         scene.start(setup);
 
+        Recoveries recoveries = new Recoveries(scene, checks);
+        if (scene.store.isCluster()) {
+            recoveries.storeKey();
+        }
         scene.views.markPresent();
         clients.forEach(client -> setup.longs(REQUESTS_OF_CLIENT).forEach(client::act));
         int backupRound = random.nextInt(1, rounds);
@@ -87,6 +91,9 @@ final class ModelRun {
         checks.backgroundWork();
         checks.afterRound();
         checks.usageRecords();
+        if (scene.store.isCluster()) {
+            recoveries.loseMostSystemDisks(setup);
+        }
 
         Optional<Model.Backup> backup = scene.model.backup();
         boolean isBackupOld = random.nextBoolean();
@@ -100,6 +107,9 @@ final class ModelRun {
         scene.views.markPresent();
         playRound(false);
         scene.views.markPresent();
+        if (scene.store.isCluster()) {
+            recoveries.loseAllSystemDisks(setup);
+        }
         new Thief(scene).raid(random, checks, faults);
         new LostChunks(scene).play(random);
         new StolenKeys(scene, random).play();

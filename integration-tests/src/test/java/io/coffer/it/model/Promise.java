@@ -19,6 +19,7 @@ enum Promise {
     JOBS("Once the faults have ended, background work finishes and the store is healthy"),
     CLASSES("Every member of a volume ends on a disk of the volume's class"),
     RESTORE("A restored backup has everything that the restore does not report as lost or as not checked"),
+    DISKS("The data disks bring the cluster back, with all its metaservers and everything that their backup has"),
     TIERS("A tier has an alarm exactly when it has lost objects"),
     EMPTY("When everything is deleted, the disks and the tiers become empty");
 

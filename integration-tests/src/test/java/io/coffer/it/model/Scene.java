@@ -45,6 +45,7 @@ final class Scene implements AutoCloseable {
     volatile String lockMode = Lock.GOVERNANCE;
 
     volatile boolean isRestored;
+    volatile boolean isRecovered;
 
     Scene(Deployment deployment, Path directory) throws IOException {
         this.deployment = deployment;

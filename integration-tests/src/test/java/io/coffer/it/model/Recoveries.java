@@ -1,0 +1,143 @@
+package io.coffer.it.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.it.CofferCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import tools.jackson.databind.JsonNode;
+
+/** The loss of system disks in a cluster, and its return by {@code coffer recover} and {@code coffer join}. The model stays valid. */
+final class Recoveries {
+    private static final List<String> DISKS = List.of("disk-1", Flash.DIRECTORY);
+
+    private final Scene scene;
+    private final Site store;
+    private final Checks checks;
+    private final Path keyFile;
+
+    Recoveries(Scene scene, Checks checks) {
+        this.scene = scene;
+        this.store = scene.store;
+        this.checks = checks;
+        this.keyFile = scene.directory.resolve("recovery.key");
+    }
+
+    void storeKey() throws IOException {
+        String key = store.admin("POST", "recovery-key", Map.of()).path("key").asString();
+        store.admin("POST", "recovery-key/confirm", Map.of("key", key));
+        Files.writeString(keyFile, key);
+    }
+
+    /** One metaserver survives, on any host. */
+    void loseMostSystemDisks(Random random) throws Exception {
+        List<Host> hosts = new ArrayList<>(store.hosts);
+        Collections.shuffle(hosts, random);
+        List<String> members = store.list("metaservers").getFirst().path("members").valueStream().map(JsonNode::toString).toList();
+        Host survivor = hosts.stream()
+                .filter(host -> members.stream().anyMatch(member -> member.contains(host.name)))
+                .findFirst()
+                .orElse(hosts.getFirst());
+        failAtRest(hosts.stream().filter(host -> host != survivor).toList());
+        recover(random);
+    }
+
+    /** Every policy of the test can lose one disk. The others move to the next host. */
+    void loseAllSystemDisks(Random random) throws Exception {
+        failAtRest(store.hosts);
+        String lostName = Choice.any(random, DISKS);
+        Host loser = Choice.any(random, store.hosts);
+        scene.journal.note(lostName + " of " + loser.name + " is lost too");
+        empty(disk(loser, lostName));
+        for (String name : DISKS) {
+            Path aside = Files.createTempDirectory(scene.directory, "disk");
+            Path free = aside;
+            for (Host host : store.hosts) {
+                move(disk(host, name), free);
+                free = disk(host, name);
+            }
+            move(aside, free);
+        }
+        recover(random);
+    }
+
+    /** The clients rest until the backup has their writes. The background work goes on. */
+    private void failAtRest(List<Host> losers) throws IOException {
+        Instant rest = scene.clock.now();
+        // An idle cluster takes no further backup.
+        store.admin("POST", "kms/keys", Map.of("alias", "before-" + rest.toEpochMilli()));
+        Waits.untilNone(Promise.DISKS.words, () -> {
+            JsonNode backup = store.get("health").path("diskBackup");
+            String until = backup.path("completeUntil").asString();
+            return !until.isEmpty() && Instant.parse(until).isAfter(rest) ? "" : backup.toString();
+        });
+        store.hosts.forEach(Host::kill);
+        for (Host host : losers) {
+            scene.journal.note(host.name + " loses its system disk");
+            empty(host.disks.getFirst().root().resolve("data"));
+        }
+    }
+
+    private void recover(Random random) throws Exception {
+        store.hosts.forEach(host -> host.environment.remove(Deployment.ROLES));
+        Host first = Choice.any(random, store.hosts);
+        Path line = Files.createTempDirectory(scene.directory, "recovery").resolve("line");
+        try (ExecutorService terminal = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<String> recovery = terminal.submit(() -> run(first, line, "recover", "--key-file=" + keyFile));
+            Waits.until("the recovery prints its line", () -> Files.exists(line) || recovery.isDone());
+            for (Host host : store.hosts) {
+                if (host != first && !recovery.isDone()) {
+                    scene.journal.note(host.name + " joins, and reads:\n" + run(host, line, "join"));
+                    host.launch();
+                }
+            }
+            scene.journal.note(first.name + " recovers, and reads:\n" + recovery.get());
+        }
+        first.launch();
+        store.hosts.forEach(Host::awaitReady);
+        scene.journal.count("recover", true);
+        scene.isRecovered = true;
+        Disaster.takeOverTiers(store);
+        checks.afterRound();
+        Waits.untilNone(Promise.DISKS.words, () -> {
+            List<JsonNode> nodes = store.list("nodes");
+            List<JsonNode> groups = store.list("metaservers");
+            boolean isWhole = nodes.size() == 3 * store.hosts.size()
+                    && groups.stream().allMatch(group -> group.path("members").size() == 3);
+            return isWhole ? "" : nodes + " " + groups;
+        });
+        checks.backgroundWork();
+    }
+
+    private static String run(Host host, Path line, String... words) throws IOException, InterruptedException {
+        List<String> all = new ArrayList<>(List.of(words));
+        all.addAll(List.of("--yes", "--line-file=" + line, "--config=" + Deployment.config(host)));
+        return CofferCommand.run(host.environment, all.toArray(String[]::new));
+    }
+
+    private static Path disk(Host host, String name) {
+        return host.disks.get(DISKS.indexOf(name)).root().resolve(name);
+    }
+
+    private static void empty(Path directory) throws IOException {
+        RealFileSystem.at(directory.getParent()).deleteRecursively(directory.getFileName().toString());
+        Files.createDirectory(directory);
+    }
+
+    /** The two directories are on different file systems. */
+    private static void move(Path from, Path to) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("cp", "-a", from + "/.", to.toString()).inheritIO().start().waitFor()).isZero();
+        empty(from);
+    }
+}
