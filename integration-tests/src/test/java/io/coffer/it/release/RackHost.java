@@ -103,6 +103,11 @@ final class RackHost implements AutoCloseable {
         show();
     }
 
+    /** Takes over a drive of a host that is off. It still has to be plugged in. */
+    void take(RackHost former, String serial) throws IOException {
+        Files.move(former.directory.resolve(serial), directory.resolve(serial));
+    }
+
     String device(String serial) {
         return Objects.requireNonNull(drives.get(serial));
     }

@@ -1,0 +1,280 @@
+package io.coffer.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.suite.Suite;
+import io.coffer.it.HostNetwork;
+import io.coffer.it.OwnCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs docs/operate/recover-cluster.md on four hosts with systemd and the package, which lose their system disks while restic backs up. */
+@OwnCluster
+@Tag(Suite.RELEASE)
+class RecoverClusterPageIT {
+    private static final ManualPage PAGE = new ManualPage("docs/operate/recover-cluster.md");
+    private static final int HOSTS = 4;
+    private static final int OFFICE = 5;
+    private static final int SHARED = 100;
+    private static final Pattern JOIN_LINE = Pattern.compile("coffer join \\S+:9100 \\S+");
+    private static final String ROOT_KEY = Base64.getEncoder().encodeToString(new byte[32]);
+    private static final String WITH_ROOT_KEY = " --yes --encryption-key-file root.key";
+
+    /** All hosts share the processors and the memory of one machine. */
+    private static final String SMALL_HOST =
+            "mkdir -p /etc/coffer; printf '%s\\n' COFFER_JAVA_OPTS=-XX:TieredStopAtLevel=1 COFFER_MEMORY=2GiB > /etc/coffer/node.env";
+
+    private static final String OWN_SETTINGS = """
+            install -o coffer -m 600 root.key /etc/coffer/root.key
+            printf '%s\\n' COFFER_ENCRYPTION_ROOT_KEY_FILE=/etc/coffer/root.key COFFER_LOCKS_LONGEST_RETENTION=400d >> /etc/coffer/node.env
+            """;
+
+    /** The file {@code acknowledged} gets the time and the key of each write that has succeeded. */
+    private static final String WRITES = """
+            . ./client.env
+            (while [ ! -e stop ]; do head -c 2M /dev/urandom > /srv/$RANDOM; restic backup /srv >> restic.log 2>&1; sleep 5; done) &
+            while [ ! -e stop ]; do
+              key=$RANDOM$RANDOM
+              head -c $((RANDOM % 2 ? 300 : 300000)) /dev/urandom > objects/$key
+              put split/$key objects/$key -H x-amz-server-side-encryption:AES256 && echo "$(date +%s) $key" >> acknowledged
+              sleep 1
+            done
+            wait
+            """;
+
+    private final Map<Integer, RackHost> rack = new TreeMap<>();
+
+    @TempDir
+    private Path temp;
+
+    private HostNetwork network;
+    private SystemdHost office;
+    private String recoveryKey = "";
+
+    @Test
+    void oneCommandOnEachHostBringsTheClusterBack() throws Exception {
+        SystemdHost.assumePossible();
+        HostNetwork.assumePossible();
+        Release.assumeDeb();
+        try (HostNetwork made = HostNetwork.make(OFFICE);
+                SystemdHost other = SystemdHost.boot(temp, "office", made, OFFICE, Map.of(), "restic", "prometheus")) {
+            network = made;
+            office = other;
+            try {
+                setUp();
+                fill();
+
+                long failed = destroyUnderLoad(1, 2);
+                reinstall(Map.of(1, List.of("1A", "1B"), 2, List.of("2A", "2B")));
+                recover(2);
+                check(failed, 2 * HOSTS);
+
+                failed = destroyUnderLoad(1, 2, 3, 4);
+                reinstall(Map.of(1, List.of("3B", "2A"), 2, List.of("4A"), 3, List.of("1A", "4B"), 4, List.of("2B")));
+                recover(4);
+                check(failed, 2 * HOSTS - 2);
+            } catch (Throwable failure) {
+                for (int number : rack.keySet()) {
+                    note(host(number).attempt("hostname; coffer admin health; coffer admin node list; cat recover.log; journalctl --no-pager --lines=150 --unit='coffer*'").output());
+                }
+                throw failure;
+            } finally {
+                for (RackHost host : rack.values()) {
+                    host.close();
+                }
+            }
+        }
+    }
+
+    private void setUp() throws Exception {
+        name(office);
+        String line = "";
+        for (int number = 1; number <= HOSTS; number++) {
+            install(number, number + "A", number + "B").plug(number + "A", number + "B");
+            host(number).sh(OWN_SETTINGS);
+            if (number == 1) {
+                JsonNode founded = json(host(1).sh("coffer setup --yes --json --format all --hosts 4 --protection ec-2+2 --shared-name s3.example.com --shared-address "
+                        + network.address(SHARED)));
+                line = founded.path("joinLine").asString();
+                recoveryKey = founded.path("recoveryKey").asString();
+            } else {
+                host(number).sh(line + " --yes --format all" + (number == HOSTS ? " --roles gateway,dataserver" : ""));
+            }
+            // The host sees the new file systems.
+            rack.get(number).plug();
+        }
+        awaitHealth(2 * HOSTS);
+        host(1).sh("echo " + recoveryKey + " > recovery.key; " + PAGE.commands("The recovery key").lines().findFirst().orElseThrow());
+    }
+
+    /** Makes a backup target with a window, a locked object, and a split bucket. */
+    private void fill() throws Exception {
+        String root = host(1).sh("awk '{print $2}' /var/lib/coffer/metaserver/keys/root | paste -sd:").strip();
+        office.sh("cat > ca.pem <<< '" + host(1).sh("cat /etc/coffer/ca.pem") + "'");
+        office.sh("cat > target.env <<'END'\n" + host(1).sh("coffer admin backup-target nightly --for restic 2> /dev/null") + "\nEND");
+        office.sh("export RESTIC_PASSWORD=secret; . ./target.env; export -p | grep -E ' (RESTIC|AWS|SSL)_' > client.env");
+        office.sh("cat >> client.env <<'END'\n" + """
+                s3() { curl -fsS -m 20 --cacert ca.pem --aws-sigv4 aws:amz:us-east-1:s3 --user %s -H x-amz-content-sha256:UNSIGNED-PAYLOAD "https://s3.example.com:9000/$1" "${@:2}"; }
+                put() { s3 $1 -T $2 -H "Content-MD5: $(openssl md5 -binary $2 | base64)" "${@:3}"; }
+                """.formatted(root) + "END");
+        client("""
+                mkdir objects
+                s3 split -X PUT
+                s3 locked -X PUT -H x-amz-bucket-object-lock-enabled:true
+                head -c 1M /dev/urandom > contract
+                put locked/contract contract -H x-amz-object-lock-mode:COMPLIANCE -H x-amz-object-lock-retain-until-date:$(date -u -d +30days +%FT%TZ) -D contract.headers
+                echo first > /srv/first
+                restic backup /srv
+                """);
+        host(1).sh("coffer admin bucket split split 2 --wait 3min");
+    }
+
+    /** Cuts the power of some hosts while the clients write, and returns the time in seconds. */
+    private long destroyUnderLoad(int... numbers) throws Exception {
+        office.sh("rm -f stop; : > acknowledged; cat > writes <<'END'\n" + WRITES + "END\nsystemd-run --unit=writes --collect --working-directory=/root --setenv=HOME=/root bash writes");
+        long began = Instant.now().getEpochSecond();
+        await(() -> assertThat(office.sh("tail -n 1 acknowledged | cut -d ' ' -f 1").lines().map(Long::parseLong))
+                .anyMatch(last -> last > began + 90));
+        long failed = Instant.now().getEpochSecond();
+        for (int number : numbers) {
+            network.cut(number);
+        }
+        for (int number : numbers) {
+            rack.get(number).close();
+            // The kernel of a real host takes its addresses with it.
+            Release.run(temp, Map.of(), "ip", "-n", network.namespace(number), "address", "flush", "to", network.address(SHARED));
+            network.heal(number);
+        }
+        office.sh("systemctl stop writes");
+        return failed;
+    }
+
+    /** Gives fresh systems the drives with these serial numbers, whose first digit is their first host. */
+    private void reinstall(Map<Integer, List<String>> drives) throws Exception {
+        Map<Integer, RackHost> former = Map.copyOf(rack);
+        for (int number : new TreeSet<>(drives.keySet())) {
+            RackHost host = install(number);
+            for (String serial : drives.get(number)) {
+                host.take(former.get(serial.charAt(0) - '0'), serial);
+                host.plug(serial);
+            }
+        }
+    }
+
+    private void recover(int first) throws Exception {
+        List<String> lines = PAGE.commands("Most or all system disks are lost").lines().toList();
+        host(first).sh("echo " + recoveryKey + " > recovery.key");
+        try (ExecutorService terminal = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<String> recovery = terminal.submit(() -> host(first).sh(lines.get(0) + WITH_ROOT_KEY + " > recover.log 2>&1"));
+            await(() -> assertThat(recovery.isDone() || JOIN_LINE.matcher(host(first).attempt("cat recover.log").output()).find()).isTrue());
+            String line = JOIN_LINE.matcher(host(first).sh("cat recover.log")).results().findFirst().orElseThrow().group();
+            for (int number : rack.keySet()) {
+                if (number != first) {
+                    note(host(number).sh(JOIN_LINE.matcher(lines.get(1)).replaceFirst(line) + WITH_ROOT_KEY));
+                }
+            }
+            recovery.get();
+        }
+        String report = host(first).sh("cat recover.log");
+        note(report);
+        assertThat(report).contains("locks.longest-retention", "s3.example.com", "Nothing of the backup is lost");
+        note(host(first).sh(lines.get(2) + " || true"));
+    }
+
+    private void check(long failed, int disks) throws Exception {
+        await(() -> client("s3 split > /dev/null"));
+        String kept = client("""
+                while read -r time key; do
+                  if s3 split/$key 2> /dev/null | cmp -s - objects/$key; then echo kept; else echo "lost $((%d - time))"; fi
+                done < acknowledged
+                """.formatted(failed));
+        note("seconds before the failure of the lost writes: " + kept.lines().filter(line -> line.startsWith("lost")).toList());
+        assertThat(kept.lines()).contains("kept").allMatch(line -> line.equals("kept") || Integer.parseInt(line.substring(5)) <= 60);
+        assertThat(client("""
+                        s3 locked/contract | cmp - contract
+                        s3 locked/contract?versionId=$(sed -n 's/^x-amz-version-id: \\(\\S*\\).*/\\1/ip' contract.headers) -X DELETE || true
+                        put locked/long contract -H x-amz-object-lock-mode:COMPLIANCE -H x-amz-object-lock-retain-until-date:$(date -u -d +500days +%FT%TZ) || echo bounded
+                        """))
+                .contains("403", "bounded");
+        client("restic unlock --remove-all; restic backup /srv; restic check --read-data");
+        awaitHealth(disks);
+        assertThat(host(1).sh("coffer admin bucket window nightly")).containsPattern("\\d+ ?d");
+        assertThat(json(host(1).sh("coffer admin bucket partitions split --json")).findValues("group")).hasSize(2);
+    }
+
+    private void awaitHealth(int disks) {
+        await(() -> {
+            JsonNode status = json(host(1).sh("coffer admin status --json"));
+            assertThat(status.path("redundancy").asString()).isEqualTo("WHOLE");
+            assertThat(status.path("healthyDisks").asInt()).isEqualTo(disks);
+            assertThat(status.path("failedDisks").asInt()).isZero();
+            assertThat(status.path("alarms")).isEmpty();
+            assertThat(json(host(1).sh("coffer admin host list --json"))).hasSize(HOSTS);
+            assertThat(json(host(1).sh("coffer admin metaserver list --json"))).allSatisfy(group -> {
+                assertThat(group.path("members")).hasSize(3);
+                assertThat(group.path("behind")).isEmpty();
+            });
+        });
+    }
+
+    /** Boots a host with the package, and with blank drives that are not plugged in. */
+    private RackHost install(int number, String... serials) throws Exception {
+        RackHost host = new RackHost(temp, "store-" + number, network, number, serials);
+        rack.put(number, host);
+        name(host.system);
+        host.system.sh(SMALL_HOST + "; echo " + ROOT_KEY + " > root.key");
+        host.system.install();
+        return host;
+    }
+
+    private void name(SystemdHost host) throws Exception {
+        StringBuilder names = new StringBuilder(network.address(SHARED) + " s3.example.com");
+        for (int number = 1; number <= HOSTS; number++) {
+            names.append("\n%s store-%d".formatted(network.address(number), number));
+        }
+        host.sh("cat >> /etc/hosts <<< '" + names + "'");
+    }
+
+    private SystemdHost host(int number) {
+        return rack.get(number).system;
+    }
+
+    private String client(String script) throws Exception {
+        return office.sh(". ./client.env\n" + script);
+    }
+
+    private static JsonNode json(String text) {
+        return JsonMapper.shared().readTree(text);
+    }
+
+    private static void await(ThrowingRunnable assertion) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(5))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(5))
+                .untilAsserted(assertion);
+    }
+
+    private static void note(String text) {
+        System.out.println("%tT".formatted(LocalTime.now(ZoneOffset.UTC)) + " " + text.stripTrailing());
+    }
+}
