@@ -145,7 +145,7 @@ class RecoverClusterPageIT {
                 echo first > /srv/first
                 restic backup /srv
                 """);
-        host(1).sh("coffer admin bucket split split 2 --wait 3min");
+        host(1).sh("coffer admin bucket split split 2 --yes --wait 3min");
     }
 
     /** Cuts the power of some hosts while the clients write, and returns the time in seconds. */
@@ -218,7 +218,7 @@ class RecoverClusterPageIT {
         client("restic unlock --remove-all; restic backup /srv; restic check --read-data");
         awaitHealth(disks);
         assertThat(host(1).sh("coffer admin bucket window nightly")).containsPattern("\\d+ ?d");
-        assertThat(json(host(1).sh("coffer admin bucket partitions split --json")).findValues("group")).hasSize(2);
+        assertThat(json(host(1).sh("coffer admin bucket partitions split --json")).findValues("groupId")).hasSize(2);
     }
 
     private void awaitHealth(int disks) {
