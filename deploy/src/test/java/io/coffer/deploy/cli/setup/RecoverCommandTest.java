@@ -143,6 +143,30 @@ final class RecoverCommandTest {
         awaitWhole(6);
     }
 
+    @Test
+    void aSurvivorAndAnOutsideBackupNeedNoRecoveryKey() throws Exception {
+        found();
+        for (int i = 1; i <= 2; i++) {
+            hosts.get(i).close();
+            hosts.set(i, reinstalled(hosts.get(i), disk(hosts.get(i), 1), disk(hosts.get(i), 2)));
+        }
+        assertThat(recover(hosts.get(0), hosts.subList(1, 3), "--yes")).contains("Taking the metaserver store-1-metaserver");
+        awaitWhole(6);
+
+        String outside = directory.resolve("outside").toString();
+        succeed(hosts.getFirst().admin("backup", "create", outside, "--unencrypted"));
+        hosts.forEach(FakeHost::close);
+        for (int i = 0; i <= 2; i++) {
+            hosts.set(i, reinstalled(hosts.get(i), disk(hosts.get(i), 1), disk(hosts.get(i), 2)));
+            for (int number = 1; number <= 2; number++) {
+                RealFileSystem.at(disk(hosts.get(i), number)).deleteRecursively("backup");
+            }
+        }
+        assertThat(hosts.get(1).recover("--yes", "--key-file", keyFile).err()).contains("--from");
+        assertThat(recover(hosts.get(1), List.of(hosts.get(0), hosts.get(2)), "--yes", "--from", outside)).contains(outside);
+        awaitWhole(6);
+    }
+
     private void found() throws Exception {
         String line = "";
         for (int number = 1; number <= 3; number++) {
@@ -196,8 +220,14 @@ final class RecoverCommandTest {
     }
 
     private String recover(FakeHost host, List<FakeHost> others) throws Exception {
+        return recover(host, others, "--yes", "--key-file", keyFile);
+    }
+
+    private String recover(FakeHost host, List<FakeHost> others, String... options) throws Exception {
         Path lineFile = directory.resolve("line");
-        Future<FakeHost.Run> recovery = background.submit(() -> host.recover("--yes", "--key-file", keyFile, "--line-file", lineFile.toString()));
+        Files.deleteIfExists(lineFile);
+        Future<FakeHost.Run> recovery = background.submit(() -> host.recover(
+                Stream.concat(Stream.of(options), Stream.of("--line-file", lineFile.toString())).toArray(String[]::new)));
         eventually(() -> assertThat(Files.exists(lineFile) || recovery.isDone()).isTrue());
         for (FakeHost other : others) {
             assertThat(recovery.isDone()).as(() -> recovery.resultNow().toString()).isFalse();
