@@ -57,6 +57,9 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     /** A disk that has failed for so long loses its copy to another, and is avoided for {@link #AVOIDED_FOR}. */
     private static final Duration FAILING_AFTER = Duration.ofMinutes(1);
 
+    /** The same for a disk whose host is away. A restart should not cost a full copy. */
+    private static final Duration ABSENT_AFTER = Duration.ofMinutes(5);
+
     private static final Duration AVOIDED_FOR = Duration.ofHours(1);
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
 
@@ -76,6 +79,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
 
     private volatile DiskBackupState known = DiskBackupState.NONE;
     private volatile @Nullable Verification verification;
+    private volatile String seedProblem = "";
 
     /** The remaining fields belong to the job's thread. */
     private final Map<DiskId, Long> avoidedSince = new HashMap<>();
@@ -151,6 +155,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         verifyIfDue(reachable);
         hasWork = !outdated.isEmpty()
                 || verification != null
+                || reachable.size() < copies.size()
                 || reachable.stream().anyMatch(DiskCopy::isWriting);
     }
 
@@ -171,6 +176,9 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         long now = parts.clock.millis();
         avoidedSince.values().removeIf(since -> Math.abs(now - since) > AVOIDED_FOR.toMillis());
         copies.forEach((disk, copy) -> {
+            if (copy.isAbsentSince(now - ABSENT_AFTER.toMillis())) {
+                avoidedSince.putIfAbsent(disk, now);
+            }
             if (!copy.problem().isEmpty()
                     && problem.isEmpty()
                     && now - copy.behindSinceMillis() > FAILING_AFTER.toMillis()
@@ -191,9 +199,10 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
             DiskCopy copy = copies.computeIfAbsent(
                     disk.id(), _ -> new DiskCopy(parts.disk(map, disk, generation), keys, parts.source));
             if (CopyPlacement.answers(map, disk)) {
+                copy.notePresence();
                 reachable.add(copy);
             } else {
-                copy.noteAbsence();
+                copy.noteAbsence(now);
             }
         }
         return reachable;
@@ -307,9 +316,14 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         return Stream.concat(
                         Stream.of(
                                 problem,
-                                reachable.isEmpty() && behindSince != 0 ? "none of its disks answers" : "",
                                 last == null ? "" : last.problem.getNow("")),
-                        reachable.stream().map(DiskCopy::problem))
+                        Stream.concat(
+                                reachable.stream().map(DiskCopy::problem),
+                                Stream.of(
+                                        reachable.size() < copies.size()
+                                                ? "only " + reachable.size() + " of its " + copies.size() + " disks answer"
+                                                : copies.isEmpty() && behindSince != 0 ? "none of its disks answers" : "",
+                                        seedProblem)))
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .orElse("");
@@ -351,6 +365,14 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
             }
         }
         return found;
+    }
+
+    /** @param text empty if every disk that answers has its seed */
+    void noteSeeds(String text) {
+        if (!text.equals(seedProblem)) {
+            seedProblem = text;
+            ended.raise();
+        }
     }
 
     /** Deletes the backup from a disk, unless that has been chosen for a copy. Returns whether it has. */

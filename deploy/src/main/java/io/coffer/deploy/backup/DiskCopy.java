@@ -43,6 +43,7 @@ public final class DiskCopy {
     private volatile @Nullable Thread thread;
     private volatile DiskRound.@Nullable Moment written;
     private volatile long behindSinceMillis;
+    private volatile long absentSinceMillis;
     private volatile boolean damaged;
     private volatile String problem = "";
 
@@ -92,12 +93,23 @@ public final class DiskCopy {
     }
 
     /** The time for which the disk's node is away does not count against it. */
-    void noteAbsence() {
+    void noteAbsence(long millis) {
+        if (absentSinceMillis == 0) {
+            absentSinceMillis = millis;
+        }
         if (!isWriting()) {
             written = null;
             behindSinceMillis = 0;
             problem = "";
         }
+    }
+
+    void notePresence() {
+        absentSinceMillis = 0;
+    }
+
+    boolean isAbsentSince(long millis) {
+        return absentSinceMillis != 0 && absentSinceMillis <= millis;
     }
 
     /** Whether it has a backup in which no damage is known. */

@@ -28,7 +28,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -85,7 +87,13 @@ public final class SeedKeeper {
             return;
         }
         // A reinstalled host gets its settings back even in a cluster without the backup.
-        hasWork = !hosts.update(map);
+        SortedSet<String> problems = new ConcurrentSkipListSet<>();
+        try {
+            hasWork = !hosts.update(map);
+        } catch (BackupException e) {
+            hasWork = true;
+            problems.add("it lacks the current settings of the hosts: " + e.getMessage());
+        }
         if (stored.isEmpty()) {
             return;
         }
@@ -116,10 +124,12 @@ public final class SeedKeeper {
             } catch (IOException e) {
                 LOG.debug("{} has no current seed yet", files, e);
                 if (disk.state() == Disk.State.HEALTHY) {
+                    problems.add("a recovery cannot begin with " + files + ": " + e.getMessage());
                     hasWork = true;
                 }
             }
         });
+        writer.noteSeeds(problems.isEmpty() ? "" : problems.getFirst());
     }
 
     /** Returns the former seed if it is equal, so that each disk's visit is compared by identity. */

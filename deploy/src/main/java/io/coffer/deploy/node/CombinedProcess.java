@@ -170,6 +170,7 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
             return;
         }
         if (first == Node.Role.METASERVER && config.metaserver().initialize()) {
+            MetaserverProcess.refuseAmidRecovery(config.node(first));
             throw new StartException(
                     "the other roles are in a cluster, but "
                             + config.node(first).directory()

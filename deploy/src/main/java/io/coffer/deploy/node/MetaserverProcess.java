@@ -28,6 +28,7 @@ import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.backup.BackupSource;
 import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.NodeConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.TraceSender;
@@ -75,6 +76,9 @@ import org.slf4j.LoggerFactory;
 public final class MetaserverProcess implements RoleProcess {
     private static final Logger LOG = LoggerFactory.getLogger(MetaserverProcess.class);
     public static final String META = "meta";
+
+    /** A recovery moves the metadata to a directory whose name begins with this. */
+    public static final String FORMER = "former-";
 
     private final CloseStack resources = new CloseStack();
     private final MetaserverConfig config;
@@ -166,11 +170,22 @@ public final class MetaserverProcess implements RoleProcess {
         return new MetaserverProcess(config, environment);
     }
 
+    /** A metaserver that a recovery has set aside has no certificate, and must not found another cluster. */
+    static void refuseAmidRecovery(NodeConfig node) throws IOException, StartException {
+        FileSystem directory = node.files();
+        if (directory.exists("")
+                && directory.list("").stream().anyMatch(name -> name.startsWith(FORMER))
+                && NodeIdentity.load(node.keys()).isEmpty()) {
+            throw new StartException("a recovery was interrupted on this host: run 'coffer recover' or 'coffer join' again");
+        }
+    }
+
     private JoinedNode enter(List<String> hosts, ProcessEnvironment environment, SecureRandom random)
-            throws StartException, InterruptedException {
+            throws StartException, IOException, InterruptedException {
         if (!config.initialize()) {
             return JoinedNode.join(config.node(), Node.Role.METASERVER, hosts, environment, random);
         }
+        refuseAmidRecovery(config.node());
         WallClock clock = environment.clock();
         return JoinedNode.open(config.node(), hosts, clock, random, keys -> {
             if (NodeIdentity.load(keys).isEmpty()) {

@@ -13,7 +13,6 @@ import io.coffer.common.backup.disk.Seed;
 import io.coffer.common.backup.job.BackupAgenda;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
@@ -59,6 +58,7 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +68,7 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -189,24 +190,22 @@ public final class ClusterRecovery {
                     line, RecoveryAdmission.back(seed, config.process().node().name(), host.past(), _ -> true));
             host.remember(line.metaservers());
             ServingCheck former = new ServingCheck(self, seed.map());
-            HostWait wait = new HostWait(
-                    seed,
-                    dataservers,
-                    admission,
-                    () -> former.running(line.metaservers().getFirst().toString()),
-                    operator::tell);
+            Supplier<List<Node>> running = () -> former.running(line.metaservers().getFirst().toString());
+            HostWait wait = new HostWait(seed, dataservers, admission, running, operator::tell);
             waiting.set(wait);
             FutureTask<?> own = new FutureTask<>(this::serveOwnDisks);
             Thread starter = Thread.ofPlatform().name("start-dataserver").start(own);
             try {
                 operator.invite(line);
                 wait.await(patience, own);
+                admission.endForDisks();
                 sources.addDisks(dataservers, wait.present());
                 if (wait.missingDisks() >= seed.copies()) {
                     operator.tell("WARNING: " + wait.missingDisks()
                             + " disks are missing, and may have a newer backup than those that are here.");
                 }
-                return restoreNewest(new Hosts(self, line, dataservers, wait.present()));
+                return restoreNewest(new Hosts(self, line, dataservers, wait.present(), admission.admitted(Node.Role.DATASERVER), running,
+                        seed.map().bucketGroups().stream().anyMatch(GroupId::isForked)));
             } finally {
                 starter.interrupt();
                 starter.join(STOP_TIMEOUT);
@@ -224,12 +223,18 @@ public final class ClusterRecovery {
         return true;
     }
 
-    /** The new metaserver and the hosts that it has gathered. */
+    /**
+     * The new metaserver and the hosts that it has gathered.
+     *
+     * @param admitted the dataservers that have got a certificate, by their names, also those that have not started
+     * @param running finds the former metaservers that answer
+     */
     private record Hosts(
-            NodeIdentity self, JoinLine line, SurvivingDataservers dataservers, Map<Node, List<DiskStatus>> present) {}
+            NodeIdentity self, JoinLine line, SurvivingDataservers dataservers, Map<Node, List<DiskStatus>> present,
+            Map<String, NodeId> admitted, Supplier<List<Node>> running, boolean hasSplits) {}
 
     private Recovered restoreNewest(Hosts hosts) throws IOException, StartException {
-        List<Source> ordered = sources.newestFirst().stream()
+        List<Source> ordered = sources.newestFirst(hosts.hasSplits).stream()
                 .filter(source -> {
                     boolean own = source.backup().summary().cluster().equals(hosts.self.cluster());
                     if (!own) {
@@ -271,7 +276,7 @@ public final class ClusterRecovery {
             steps = remainingSteps(states, backup.clusterKey());
             hosts.dataservers.survey(states.survey(), hosts.present.keySet());
             positions = backup.renew(states, Optional.of(ClusterRestore.founder(config.metaserver(), hosts.self)));
-            dismissFormerDataservers(states, before, hosts.present);
+            dismissFormerDataservers(states, before, hosts);
             long now = WallClock.SYSTEM.millis();
             Invitation token = hosts.line.token();
             states.tell(new ClusterCommand.CreateToken(
@@ -284,11 +289,19 @@ public final class ClusterRecovery {
             if (!sources.isOutside(source)) {
                 // This state does not count as an outside backup.
                 long last = notes.hasRemaining() ? BackupNotes.decode(notes).lastMillis() : 0;
-                replace(states, ValueNames.BACKUP_NOTES, new BackupNotes(UUID.randomUUID(), last).encode());
+                states.replace(ValueNames.BACKUP_NOTES, new BackupNotes(UUID.randomUUID(), last).encode());
             }
         }
         operator.tell("All changes after " + source.time() + " will be lost, if there were any.");
+        if (source.isSurvivor() && hosts.hasSplits) {
+            operator.tell("WARNING: An object that was being renamed in a split bucket at that moment may be lost without being listed.");
+        }
         operator.confirm();
+        List<Node> returned = hosts.running.get();
+        if (!returned.isEmpty()) {
+            throw new BackupException(returned.getFirst().label()
+                    + " has started meanwhile, so the recovery has changed no object. Run this command again");
+        }
         ClusterRestore.install(config.metaserver(), restore, hosts.self, backup.clusterKey(), root, positions);
         FileSystem ofDataserver = config.dataserver().node().files();
         ofDataserver.deleteRecursively(CombinedProcess.AWAITS_RECOVERY);
@@ -296,19 +309,16 @@ public final class ClusterRecovery {
     }
 
     /** A dataserver whose name or disks another one has now will not return. It leaves the map when its missing disks are rebuilt. */
-    private static void dismissFormerDataservers(
-            RestoredMetadata states, ClusterMap before, Map<Node, List<DiskStatus>> present) throws RefusedException {
+    private static void dismissFormerDataservers(RestoredMetadata states, ClusterMap before, Hosts hosts) throws RefusedException {
+        Map<String, NodeId> successors = new HashMap<>(hosts.admitted);
+        hosts.present.keySet().forEach(node -> successors.put(node.name(), node.id()));
         Set<NodeId> former = new LinkedHashSet<>();
-        present.forEach((node, disks) -> {
-            disks.forEach(disk -> Stream.ofNullable(before.disks().get(disk.disk()))
-                    .map(Disk::node)
-                    .forEach(former::add));
-            before.nodes().values().stream()
-                    .filter(other -> other.name().equals(node.name()))
-                    .map(Node::id)
-                    .forEach(former::add);
-        });
-        present.keySet().forEach(node -> former.remove(node.id()));
+        hosts.present.values().stream()
+                .flatMap(List::stream)
+                .flatMap(disk -> Stream.ofNullable(before.disks().get(disk.disk())))
+                .forEach(disk -> former.add(disk.node()));
+        before.nodes().values().stream().filter(node -> successors.containsKey(node.name())).forEach(node -> former.add(node.id()));
+        former.removeAll(successors.values());
         for (NodeId node : former) {
             states.tell(new NodeCommand.SetNodeState(node, Node.State.LOST));
             states.tell(new NodeCommand.SetDeparture(List.of(node), Node.Departure.LEAVING));
@@ -319,18 +329,9 @@ public final class ClusterRecovery {
     private void keepKey(RestoredMetadata states, ClusterKey clusterKey, long nowMillis) throws RefusedException {
         Optional<RecoveryKey> key = sources.provenKey();
         if (key.isPresent() && states.ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_5) {
-            replace(
-                    states,
-                    ValueNames.RECOVERY_KEYS,
+            states.replace(ValueNames.RECOVERY_KEYS,
                     RecoveryKeys.recovered(key.get(), sources.highestGeneration(), nowMillis).seal(clusterKey.sealer(random)));
         }
-    }
-
-    private static void replace(RestoredMetadata states, String name, ByteBuffer value) throws RefusedException {
-        long revision = SourceSeed.value(states, name).hasRemaining()
-                ? states.ask(new ClusterQuery.GetDocument(name)).revision()
-                : 0;
-        states.tell(new ClusterCommand.SetDocument(name, revision, value));
     }
 
     /** Other stores cannot tell a recovered cluster from a former one that still runs, so an operator must vouch for it. */

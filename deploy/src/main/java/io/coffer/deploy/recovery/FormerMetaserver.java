@@ -84,7 +84,7 @@ final class FormerMetaserver {
     void retire() throws IOException {
         String certificate = RootCredentials.KEYS + "/" + NodeIdentity.FILE;
         if (MetadataRestore.isInUse(directory.subdirectory(MetaserverProcess.META))) {
-            String former = "former-" + WallClock.SYSTEM.now().getEpochSecond();
+            String former = MetaserverProcess.FORMER + WallClock.SYSTEM.now().getEpochSecond();
             directory.createDirectories(former);
             if (directory.exists(certificate)) {
                 directory.replace(

@@ -11,6 +11,7 @@ import io.coffer.common.id.GroupId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -27,6 +28,8 @@ import java.util.function.Consumer;
  * @param isSurvivor whether it is the state of one metaserver, whose groups may have been behind by different amounts
  */
 record Source(String label, BackupTarget target, BackupReader backup, boolean isSurvivor) {
+    private static final Duration RECENT = Duration.ofMinutes(1);
+
     /** A restore raises all positions, so this also orders the states from before and after one. */
     private static final Comparator<Source> AGE = Comparator.comparingLong(
                     (Source source) -> source.positions().getOrDefault(GroupId.SYSTEM, 0L))
@@ -61,13 +64,21 @@ record Source(String label, BackupTarget target, BackupReader backup, boolean is
         }
     }
 
-    /** Orders sources from the newest on. A metaserver's state counts only if no backup is ahead of it in any group. */
-    static List<Source> newestFirst(Collection<Source> all) {
+    /**
+     * Orders sources from the newest on. A metaserver's state counts only if no backup is ahead of it in any group.
+     *
+     * @param hasSplits whether renames may span two groups. A metaserver may have only the deletion of such a rename, so it then yields to a recent backup
+     */
+    static List<Source> newestFirst(Collection<Source> all, boolean hasSplits) {
         return all.stream()
-                .sorted(Comparator.comparing((Source source) ->
-                                source.isSurvivor && all.stream().anyMatch(source::isBehind))
+                .sorted(Comparator.comparing((Source source) -> source.isSurvivor
+                                && all.stream().anyMatch(other -> source.isBehind(other) || hasSplits && other.isRecentFor(source)))
                         .thenComparing(AGE.reversed()))
                 .toList();
+    }
+
+    private boolean isRecentFor(Source survivor) {
+        return !isSurvivor && time().plus(RECENT).isAfter(survivor.time());
     }
 
     private boolean isBehind(Source other) {

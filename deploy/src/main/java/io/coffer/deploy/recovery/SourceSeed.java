@@ -24,7 +24,7 @@ public final class SourceSeed {
 
     /** @param work a directory with room for the metadata, in which nothing is left */
     public static Seed of(Sources sources, FileSystem work) throws IOException {
-        Source source = sources.newestFirst().stream()
+        Source source = sources.newestFirst(false).stream()
                 .findFirst()
                 .orElseThrow(
                         () -> new BackupException(

@@ -110,8 +110,8 @@ public final class Sources implements Closeable {
         return outside.equals(Optional.of(source.target()));
     }
 
-    List<Source> newestFirst() {
-        return Source.newestFirst(found);
+    List<Source> newestFirst(boolean hasSplits) {
+        return Source.newestFirst(found, hasSplits);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.coffer.metaserver.join;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 record FormerHost(String name, String location, List<Node> nodes, Optional<NodeId> dataserver) {
     private static final String OF_DATASERVER = "-dataserver";
 
-    /** Finds the host with the applicant's name, or else the one that most of its disks come from. */
+    /** Finds the host with the applicant's name, or else the one from which it has more than half of the disks. */
     static Optional<FormerHost> find(ClusterMap map, HostAdmission.Host host, Predicate<Node> isAbsent) {
         List<Node> owners = host.past().formerNodes().stream()
                 .flatMap(id -> Stream.ofNullable(map.nodes().get(id)))
@@ -31,6 +32,9 @@ record FormerHost(String name, String location, List<Node> nodes, Optional<NodeI
                 ? host.name()
                 : owners.stream()
                         .filter(node -> node.name().endsWith(OF_DATASERVER))
+                        .filter(node -> 2L * Collections.frequency(owners, node) > map.disks().values().stream()
+                                .filter(disk -> disk.node().equals(node.id()) && disk.state() != Disk.State.FAILED)
+                                .count())
                         .max(Comparator.comparingInt(node -> Collections.frequency(owners, node)))
                         .map(node -> node.name().substring(0, node.name().length() - OF_DATASERVER.length()))
                         .orElse(host.name());

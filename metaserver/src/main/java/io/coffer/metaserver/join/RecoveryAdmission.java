@@ -45,6 +45,8 @@ public final class RecoveryAdmission implements Admissions {
     private final WallClock clock;
     private final Map<Node.Role, Map<String, NodeId>> admitted = new EnumMap<>(Node.Role.class);
 
+    private volatile boolean takesDisks = true;
+
     /** @param present the dataservers that answer */
     public RecoveryAdmission(Seed seed, JoinLine line, Supplier<Collection<Node>> present, WallClock clock)
             throws IOException {
@@ -63,6 +65,18 @@ public final class RecoveryAdmission implements Admissions {
         return Objects.requireNonNull(admitted.get(role));
     }
 
+    /** Disks that come after the survey are adopted by the recovered cluster. */
+    public void endForDisks() {
+        takesDisks = false;
+    }
+
+    private void requireOpen(boolean bringsDisks) {
+        if (bringsDisks && !takesDisks) {
+            throw NodeAdmission.refused(
+                    Refusal.INVALID_ARGUMENT, "'coffer recover' has stopped waiting for hosts: run this line again when it has ended");
+        }
+    }
+
     private void requireToken(String id, ByteBuffer secretHash) {
         if (!id.equals(line.token().id())
                 || !MessageDigest.isEqual(
@@ -77,6 +91,7 @@ public final class RecoveryAdmission implements Admissions {
     public CompletableFuture<NodeAdmission.Admitted> join(NodeAdmission.Applicant applicant) {
         try {
             requireToken(applicant.tokenId(), applicant.secretHash());
+            requireOpen(applicant.role() == Node.Role.DATASERVER);
             X509Certificate certificate = authority.issue(
                     CertificateRequest.publicKey(NodeAdmission.bytes(applicant.request())),
                     new PeerIdentity(authority.cluster(), applicant.role(), applicant.node()),
@@ -96,6 +111,7 @@ public final class RecoveryAdmission implements Admissions {
     public CompletableFuture<HostCheck> check(HostAdmission.Host host, List<HostPort> addresses) {
         return CompletableFuture.completedFuture(host).thenCompose(_ -> {
             requireToken(host.tokenId(), host.secretHash());
+            requireOpen(!host.past().formerNodes().isEmpty());
             Collection<Node> here = present.get();
             if (here.stream()
                     .anyMatch(node -> FormerHost.isOf(node, host.name())

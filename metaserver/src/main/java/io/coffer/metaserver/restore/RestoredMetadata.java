@@ -21,6 +21,8 @@ import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.object.ObjectCommand.PurgePartition;
 import io.coffer.common.metadata.object.PurgedReply;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metadata.value.SystemGroupCalls;
 import io.coffer.common.seal.Sealer;
 import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.query.MapListener;
@@ -269,12 +271,37 @@ public final class RestoredMetadata implements AutoCloseable {
 
     /** Applies a command to the renewed system group, durably. */
     public void tell(SystemGroupCommand<?> command) throws RefusedException {
-        Transaction tx = system().begin();
-        Stamp stamp = Stamp.after(tx);
-        new SystemGroupRules(new CommittedMap()).apply(tx, stamp, new RequestId(0, 0), command);
-        tx.put(Tables.NUMBERS, Tables.CLOCK, stamp.end());
-        system().commit(tx, system().applied());
-        system().flush();
+        var _ = new Calls().submit(command);
+    }
+
+    /** Writes a named value, whatever it was before. */
+    public void replace(String name, ByteBuffer value) throws RefusedException {
+        var _ = NamedValue.ofBytes(new Calls(), name).rewrite(_ -> value);
+    }
+
+    /** Calls to the restored system group. */
+    private final class Calls implements SystemGroupCalls<RefusedException> {
+        @Override
+        public <R extends Reply> R query(SystemGroupQuery<R> query) throws RefusedException {
+            return ask(query);
+        }
+
+        @Override
+        @SuppressWarnings("unchecked") // The rules answer each command with the reply of its type.
+        public <R extends Reply> R submit(SystemGroupCommand<R> command) throws RefusedException {
+            Transaction tx = system().begin();
+            Stamp stamp = Stamp.after(tx);
+            Reply reply = new SystemGroupRules(new CommittedMap()).apply(tx, stamp, new RequestId(0, 0), command);
+            tx.put(Tables.NUMBERS, Tables.CLOCK, stamp.end());
+            system().commit(tx, system().applied());
+            system().flush();
+            return (R) reply;
+        }
+
+        @Override
+        public RefusedException failure(RefusedException refused) {
+            return refused;
+        }
     }
 
     /** Moves the live versions of deleted buckets into their history. The group's clock has been renewed, so every view still shows them. */

@@ -159,6 +159,9 @@ final class HealthText {
                             ? "not verified yet"
                             : "verified " + text(backup, "lastVerified"));
         }
+        if (!backup.path("problem").asString("").isEmpty()) {
+            facts.add("but " + text(backup, "problem"));
+        }
         lines.put("disk backup", String.join(", ", facts));
     }
 

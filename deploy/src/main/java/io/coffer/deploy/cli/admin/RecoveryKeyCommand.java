@@ -32,7 +32,7 @@ public final class RecoveryKeyCommand extends Noun {
     @Command(
             name = "create",
             description =
-                    "Show a new key once, and switch the backup on the data disks on. An earlier key stays in force until the new one is confirmed.")
+                    "Show a new key once, and switch the backup on the data disks on. An earlier key stays valid until the new one is confirmed.")
     int create(@Option(names = "--bare", description = "Print only the key.") boolean bare) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode created = client.post(Map.of(), "recovery-key");
@@ -72,7 +72,7 @@ public final class RecoveryKeyCommand extends Noun {
             } else {
                 admin.print(
                         confirmed.path("replaced").asBoolean()
-                                ? "The new recovery key is in force. Keep the earlier one until 'coffer admin status' shows that the backup on the data disks is current."
+                                ? "The new recovery key has taken effect. Keep the earlier one until 'coffer admin status' shows that the backup on the data disks is current."
                                 : "The recovery key is confirmed.");
             }
         }

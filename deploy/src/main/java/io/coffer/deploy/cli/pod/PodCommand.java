@@ -18,8 +18,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -58,7 +56,7 @@ public final class PodCommand implements Callable<Integer> {
     private static final String OUTPUT = "/run/coffer";
 
     /** The chart's value {@code recovery} makes this file. */
-    private static final Path RECOVERY = Path.of("/config/recovery");
+    private static final String RECOVERY = "config/recovery";
 
     private static final String GIVEN_TOKEN = "given-token";
     private static final int MAX_TOKEN_BYTES = 4096;
@@ -138,7 +136,7 @@ public final class PodCommand implements Callable<Integer> {
         String id = volumeId(data);
         boolean joined = data.exists(NODE + "/metaserver/" + RootCredentials.KEYS + "/" + NodeIdentity.FILE);
         boolean founds = false;
-        boolean recovers = Files.exists(RECOVERY);
+        boolean recovers = RealFileSystem.at("/").exists(RECOVERY);
         if (recovers) {
             var _ = secret.addMissing(Map.of(FOUNDER, UNKNOWN_FOUNDER));
         } else if (joined || name.endsWith("-0")) {

@@ -7,10 +7,13 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.role.EncryptionRoots;
 import io.coffer.gateway.core.audit.Redaction;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +40,11 @@ final class FormerSettings {
     private final SortedMap<String, String> values = new TreeMap<>();
     private final SortedSet<String> leftOut = new TreeSet<>();
     private final Map<String, Integer> ports = new HashMap<>();
+
+    /** The sections whose ports keep their one address, and those whose address this host lacks. */
+    private final SortedMap<String, String> bound = new TreeMap<>();
+
+    private final SortedMap<String, String> widened = new TreeMap<>();
     private final Set<String> rootKeys = new TreeSet<>();
     private boolean needsRootKey;
     private String rootKey = "";
@@ -47,11 +55,12 @@ final class FormerSettings {
         FormerSettings settings = new FormerSettings();
         SortedMap<String, Optional<String>> all = new TreeMap<>();
         host.groups().keySet().forEach(all::putAll);
-        Map.of("s3.address", "s3", "admin.address", "console")
-                .forEach((key, port) -> Stream.ofNullable(all.remove(key))
-                        .flatMap(Optional::stream)
-                        .forEach(address ->
-                                settings.ports.put(port, HostPort.parse(address).port())));
+        for (String section : List.of("s3", "admin")) {
+            Optional<String> address = all.remove(section + ".address");
+            if (address != null && address.isPresent()) {
+                settings.listen(section, HostPort.parse(address.get()), machine);
+            }
+        }
         // The set-up writes these itself, and only a certificate of the operator's own is worth a word.
         all.remove("tls.enabled");
         all.remove("tls.key");
@@ -78,6 +87,29 @@ final class FormerSettings {
         return settings;
     }
 
+    /** A port that was bound to one address stays so if this host has that address. */
+    private void listen(String section, HostPort former, Machine machine) {
+        ports.put(section.equals("s3") ? "s3" : "console", former.port());
+        InetAddress address = former.resolve().getAddress();
+        if (address != null && address.isAnyLocalAddress()) {
+            return;
+        }
+        try {
+            if (address != null && (address.isLoopbackAddress() || machine.addresses().list().contains(address))) {
+                bound.put(section, former.host());
+                return;
+            }
+        } catch (SocketException e) {
+            // The warning names the address.
+        }
+        widened.put(section, former.host());
+    }
+
+    /** Whether the console keeps an address of its own, at which the host's name may not reach it. */
+    boolean bindsConsole() {
+        return bound.containsKey("admin");
+    }
+
     private static boolean exist(String files, Machine machine) {
         return Stream.of(files.split(", ", -1))
                 .allMatch(file -> file.isEmpty() || file.startsWith("/") && Files.exists(machine.path(file)));
@@ -100,6 +132,11 @@ final class FormerSettings {
                 dialogue.say("  " + key + ": " + Redaction.forLog(value, value.length()));
             });
         }
+        bound.forEach((section, host) -> dialogue.say("As before, " + section + ".address is bound only to " + host + "."));
+        widened.forEach((section, host) -> dialogue.warn(
+                "settings",
+                section + ".address was bound only to " + host + ", which this host lacks, so it will be open on other networks:"
+                        + " add that address first, or give 'listen' in a file for --answers"));
         if (!leftOut.isEmpty()) {
             dialogue.warn(
                     "settings",
@@ -153,6 +190,11 @@ final class FormerSettings {
             put(tree, ROOT_KEY_FILE, rootKeyFile.toString());
         }
         String text = yaml;
+        for (Map.Entry<String, String> port : bound.entrySet()) {
+            text = Pattern.compile("(\n" + port.getKey() + ":\n  address: \")(.*)\"")
+                    .matcher(text)
+                    .replaceFirst(line -> "$1" + Matcher.quoteReplacement(new HostPort(port.getValue(), HostPort.parse(line.group(2)).port()) + "\""));
+        }
         for (Map.Entry<String, JsonNode> top : tree.properties()) {
             String heading = "\n" + top.getKey() + ":\n";
             String lines = top.getValue()

@@ -150,6 +150,11 @@ final class RecoverCommandTest {
             hosts.get(i).close();
             hosts.set(i, reinstalled(hosts.get(i), disk(hosts.get(i), 1), disk(hosts.get(i), 2)));
         }
+        FakeHost founder = hosts.getFirst();
+        founder.replies.addAll(List.of("y", "n"));
+        assertThat(founder.recover("--wait", "1s").err()).contains("not confirmed");
+        founder.start();
+        eventually(() -> assertThat(founder.journal).contains("a recovery was interrupted"));
         assertThat(recover(hosts.get(0), hosts.subList(1, 3), "--yes")).contains("Taking the metaserver store-1-metaserver");
         awaitWhole(6);
 

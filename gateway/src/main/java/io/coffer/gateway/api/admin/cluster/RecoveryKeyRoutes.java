@@ -25,7 +25,7 @@ public record RecoveryKeyRoutes(AdminParts parts, DiskBackups backups, BooleanSu
     record CreatedRecoveryKey(
             @Meaning("It is never shown again.") String key,
 
-            @Meaning("Whether an earlier key stays in force until this one is confirmed.")
+            @Meaning("Whether an earlier key stays valid until this one is confirmed.")
             boolean replacement) {
         @Override
         public String toString() {
