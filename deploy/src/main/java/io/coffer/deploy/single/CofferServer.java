@@ -20,6 +20,7 @@ import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.QuietLog;
 import io.coffer.deploy.observe.TraceSender;
 import io.coffer.deploy.role.CloseStack;
 import io.coffer.deploy.role.ConfiguredDisks;
@@ -113,7 +114,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         boolean started = false;
         Optional<RootCredentials> madeRoot = Optional.empty();
         boolean isNew = directories.isNew();
-        try (FirstStartLog quiet = FirstStartLog.of(isNew)) {
+        try (QuietLog quiet = QuietLog.ofStart(isNew)) {
             resources.add(TraceSender.start(
                     config.tracing(), "coffer-server", config.s3().address().toString()));
             // A change to other metadata must not depend on a file that may have been edited since the start.

@@ -11,6 +11,7 @@ import io.coffer.common.config.ConfigSource;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.QuietLog;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -116,16 +117,16 @@ final class FirstStartTest {
         Level before = all.getLevel();
         try {
             all.setLevel(Level.INFO);
-            try (FirstStartLog log = FirstStartLog.of(true)) {
+            try (QuietLog log = QuietLog.ofStart(true)) {
                 assertThat(part.isInfoEnabled()).isFalse();
                 assertThat(part.isWarnEnabled()).isTrue();
             }
             assertThat(part.isInfoEnabled()).isTrue();
-            try (FirstStartLog log = FirstStartLog.of(false)) {
+            try (QuietLog log = QuietLog.ofStart(false)) {
                 assertThat(part.isInfoEnabled()).isTrue();
             }
             all.setLevel(Level.DEBUG);
-            try (FirstStartLog log = FirstStartLog.of(true)) {
+            try (QuietLog log = QuietLog.ofStart(true)) {
                 assertThat(part.isDebugEnabled()).isTrue();
             }
         } finally {

@@ -196,7 +196,7 @@ class RecoverClusterPageIT {
         }
         String report = host(first).sh("cat recover.log");
         note(report);
-        assertThat(report).contains("locks.longest-retention", "s3.example.com", "Nothing of the backup is lost");
+        assertThat(report).contains("locks.longest-retention", "s3.example.com", "Taking the backup", "Nothing of the backup is lost").doesNotContain(" INFO ", "Exception");
         note(host(first).sh(lines.get(2) + " || true"));
     }
 
@@ -228,7 +228,9 @@ class RecoverClusterPageIT {
             assertThat(status.path("healthyDisks").asInt()).isEqualTo(disks);
             assertThat(status.path("failedDisks").asInt()).isZero();
             assertThat(status.path("alarms")).isEmpty();
-            assertThat(json(host(1).sh("coffer admin host list --json"))).hasSize(HOSTS);
+            assertThat(json(host(1).sh("coffer admin host list --json")))
+                    .hasSize(HOSTS)
+                    .allSatisfy(host -> assertThat(host.path("roles").toString()).containsIgnoringCase("gateway"));
             assertThat(json(host(1).sh("coffer admin metaserver list --json"))).allSatisfy(group -> {
                 assertThat(group.path("members")).hasSize(3);
                 assertThat(group.path("behind")).isEmpty();

@@ -17,6 +17,7 @@ import io.coffer.deploy.cli.ServerCommand;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.node.CombinedProcess;
+import io.coffer.deploy.observe.QuietLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
@@ -153,7 +154,7 @@ abstract class HostCommand implements Callable<Integer> {
                 json,
                 yes || json || answerFile != null ? Optional.empty() : machine.terminal());
         dialogue.document().put("dryRun", dryRun);
-        try (FileSystem.Lock _ = lock(machine, dryRun || ownConfiguration().isPresent())) {
+        try (FileSystem.Lock _ = lock(machine, dryRun || ownConfiguration().isPresent()); QuietLog _ = QuietLog.ofWaiting()) {
             if (ownConfiguration().isPresent()) {
                 runWithoutService(
                         CombinedConfig.load(ConfigSource.ofFile(

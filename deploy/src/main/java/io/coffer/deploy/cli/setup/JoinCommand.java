@@ -7,11 +7,14 @@ import io.coffer.common.rpc.HostClient;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.rpc.Reachability;
 import io.coffer.common.text.SavedText;
+import io.coffer.common.unit.Durations;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.recovery.ReturningHost;
+import io.coffer.deploy.recovery.ServingCheck;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -34,6 +37,7 @@ import picocli.CommandLine.Parameters;
 public final class JoinCommand extends HostCommand {
     private static final String VARIABLE = "COFFER_JOIN_LINE";
     private static final int MAX_LINE_BYTES = 4096;
+    private static final Duration START = Duration.ofSeconds(90);
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
     /** Stands for the address in a check that connects to no port. */
@@ -190,6 +194,25 @@ public final class JoinCommand extends HostCommand {
         }
     }
 
+    /** A recovery needs nothing from a running host without a metaserver, so that host's line may come just while the new metaserver starts. */
+    private static void awaitMetaserver(CombinedConfig config, JoinLine line, Dialogue dialogue) throws IOException, InterruptedException {
+        if (config.process().roles().contains(Node.Role.METASERVER)
+                || HostFiles.identity(config).isEmpty()
+                || isListening(line)
+                || ServingCheck.isServing(config)) {
+            return;
+        }
+        dialogue.say("Waiting up to " + Durations.print(START) + " for a metaserver.");
+        long began = System.nanoTime();
+        while (!isListening(line) && System.nanoTime() - began < START.toNanos()) {
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    private static boolean isListening(JoinLine line) {
+        return Reachability.problems(line.metaservers()).join().size() < line.metaservers().size();
+    }
+
     /** Returns false if the host is an ordinary member of a running cluster, or is new to it. */
     private boolean rejoin(CombinedConfig config, JoinLine line, Dialogue dialogue)
             throws SetupException, StartException, JoinException, IOException, InterruptedException {
@@ -197,6 +220,7 @@ public final class JoinCommand extends HostCommand {
                 line, config.process().node().name(), new ReturningHost(config, dialogue::say).past(), machine.clock());
         HostCheck cluster;
         try {
+            awaitMetaserver(config, line, dialogue);
             cluster = client.check(LOCAL, List.of());
         } catch (JoinException e) {
             if (ownConfiguration().isPresent()) {
