@@ -219,6 +219,11 @@ public final class RestoreSource implements Closeable {
         return positions;
     }
 
+    /** The number of versions that the surveyed disks cannot supply. It is known after {@link #renew}. */
+    public long lostVersions() {
+        return lost.get();
+    }
+
     private void tellLost(RestoredMetadata states) {
         lost.set(0);
         LostVersions.Totals totals = new LostVersions(states).find(one -> {

@@ -26,7 +26,6 @@ import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
-import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.JoinLine;
@@ -58,12 +57,9 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
@@ -276,7 +272,10 @@ public final class ClusterRecovery {
             steps = remainingSteps(states, backup.clusterKey());
             hosts.dataservers.survey(states.survey(), hosts.present.keySet());
             positions = backup.renew(states, Optional.of(ClusterRestore.founder(config.metaserver(), hosts.self)));
-            dismissFormerDataservers(states, before, hosts);
+            int awaited = new MissingHardware(before, hosts.present, hosts.admitted).dismiss(states, backup.lostVersions() == 0);
+            if (awaited > 0) {
+                steps.add("Disks that are still missing: " + awaited + ". Bring them back, or call each lost with 'coffer admin disk replace'.");
+            }
             long now = WallClock.SYSTEM.millis();
             Invitation token = hosts.line.token();
             states.tell(new ClusterCommand.CreateToken(
@@ -306,23 +305,6 @@ public final class ClusterRecovery {
         FileSystem ofDataserver = config.dataserver().node().files();
         ofDataserver.deleteRecursively(CombinedProcess.AWAITS_RECOVERY);
         return new Recovered(source.label(), backup.result(), steps);
-    }
-
-    /** A dataserver whose name or disks another one has now will not return. It leaves the map when its missing disks are rebuilt. */
-    private static void dismissFormerDataservers(RestoredMetadata states, ClusterMap before, Hosts hosts) throws RefusedException {
-        Map<String, NodeId> successors = new HashMap<>(hosts.admitted);
-        hosts.present.keySet().forEach(node -> successors.put(node.name(), node.id()));
-        Set<NodeId> former = new LinkedHashSet<>();
-        hosts.present.values().stream()
-                .flatMap(List::stream)
-                .flatMap(disk -> Stream.ofNullable(before.disks().get(disk.disk())))
-                .forEach(disk -> former.add(disk.node()));
-        before.nodes().values().stream().filter(node -> successors.containsKey(node.name())).forEach(node -> former.add(node.id()));
-        former.removeAll(successors.values());
-        for (NodeId node : former) {
-            states.tell(new NodeCommand.SetNodeState(node, Node.State.LOST));
-            states.tell(new NodeCommand.SetDeparture(List.of(node), Node.Departure.LEAVING));
-        }
     }
 
     /** The key that the operator has just used opens the next backups too, whichever one the restored state had. */

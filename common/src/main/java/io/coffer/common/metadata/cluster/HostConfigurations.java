@@ -24,14 +24,22 @@ public record HostConfigurations(
         SortedMap<String, SortedMap<String, Optional<String>>> byLocation, SortedSet<String> rootKeys) {
     public static final HostConfigurations NONE = new HostConfigurations(new TreeMap<>(), new TreeSet<>());
 
-    /** The part for one host. A host that is not listed gets the settings that most hosts have. */
+    /** The part for one host. A host that is not listed or had no gateway also gets the settings that most gateways have, such as the bounds of locks. */
     public HostConfigurations forHost(String location) {
-        SortedMap<String, Optional<String>> usual = groups().entrySet().stream()
-                .max(Comparator.comparingInt(group -> group.getValue().size()))
-                .map(Map.Entry::getKey)
-                .orElseGet(TreeMap::new);
-        return new HostConfigurations(
-                new TreeMap<>(Map.of(location, byLocation.getOrDefault(location, usual))), rootKeys);
+        SortedMap<String, Optional<String>> own = byLocation.getOrDefault(location, new TreeMap<>());
+        SortedMap<String, Optional<String>> all = new TreeMap<>();
+        if (!isOfGateway(own)) {
+            groups().entrySet().stream()
+                    .max(Comparator.comparing((Map.Entry<SortedMap<String, Optional<String>>, List<String>> group) -> isOfGateway(group.getKey()))
+                            .thenComparingInt(group -> group.getValue().size()))
+                    .ifPresent(usual -> all.putAll(usual.getKey()));
+        }
+        all.putAll(own);
+        return new HostConfigurations(new TreeMap<>(Map.of(location, all)), rootKeys);
+    }
+
+    private static boolean isOfGateway(Map<String, Optional<String>> settings) {
+        return settings.containsKey("s3.address");
     }
 
     /** The locations of the hosts that have equal settings. */

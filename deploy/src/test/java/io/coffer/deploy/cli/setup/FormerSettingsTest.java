@@ -47,6 +47,16 @@ final class FormerSettingsTest {
     }
 
     @Test
+    void aHostWithoutAGatewayGetsTheBoundsOfThoseWithOne() {
+        SortedMap<String, Optional<String>> gateway =
+                new TreeMap<>(Map.of("s3.address", Optional.of("0.0.0.0:9000"), "locks.longest-retention", Optional.of("400 d")));
+        HostConfigurations hosts = new HostConfigurations(
+                new TreeMap<>(Map.of("a/b/1", gateway, "a/b/2", new TreeMap<>(), "a/b/3", new TreeMap<>())), new TreeSet<>());
+
+        assertThat(hosts.forHost("a/b/2").byLocation()).containsEntry("a/b/2", gateway);
+    }
+
+    @Test
     void anAddressThatTheHostLacksIsNamed() {
         assertThat(restore("0.0.0.0:9000", "192.0.2.7:9001")).isEqualTo(YAML);
         assertThat(out.toString()).contains("admin.address was bound only to 192.0.2.7").doesNotContain("s3.address");
