@@ -42,7 +42,9 @@ final class BackupRoomTest {
                             store.settle();
                         }
                     })
-                    .isInstanceOfSatisfying(ChunkException.class, full -> assertThat(full.error()).isEqualTo(ChunkError.DISK_FULL));
+                    .isInstanceOfSatisfying(
+                            ChunkException.class,
+                            full -> assertThat(full.error()).isEqualTo(ChunkError.DISK_FULL));
 
             BackupFiles backups = store.store.backups(store.disk.id(), true);
             write(backups, 1, "new");
@@ -59,7 +61,8 @@ final class BackupRoomTest {
             write(backups, 2, "new");
 
             assertThatThrownBy(() -> write(backups, 1, "late")).hasMessageContaining("later generation");
-            assertThatThrownBy(() -> backups.delete(1, List.of("backups/old"))).hasMessageContaining("later generation");
+            assertThatThrownBy(() -> backups.delete(1, List.of("backups/old")))
+                    .hasMessageContaining("later generation");
             assertThatThrownBy(() -> backups.drop(1, 1)).hasMessageContaining("later generation");
             assertThatThrownBy(() -> backups.drop(1, 2)).hasMessageContaining("later generation");
 

@@ -30,7 +30,9 @@ final class HardDiskBackupSim {
     @CsvSource({"0, 40", "8, 60", "32, 100"})
     void aBackupCostsFewFlushes(int longPieces, int mostFlushes, Simulation simulation) throws Exception {
         try (HardDiskServer server = new HardDiskServer(simulation)) {
-            BackupFiles backups = server.server().chunkStore().backups(server.server().disks().getFirst().disk(), true);
+            BackupFiles backups = server.server()
+                    .chunkStore()
+                    .backups(server.server().disks().getFirst().disk(), true);
             List<String> former = write(backups, "a", longPieces);
 
             DiskCounts work = server.measure(1, _ -> {
@@ -38,7 +40,9 @@ final class HardDiskBackupSim {
                 backups.delete(1, former);
             });
 
-            System.out.printf("a backup of %d MiB keeps the disk busy for %.2f s; %s%n", longPieces * PARTS_OF_PIECE, work.busyNanos() / 1e9, work);
+            System.out.printf(
+                    "a backup of %d MiB keeps the disk busy for %.2f s; %s%n",
+                    longPieces * PARTS_OF_PIECE, work.busyNanos() / 1e9, work);
             assertThat(work.writtenBytes()).isGreaterThan((long) longPieces * PARTS_OF_PIECE * PART);
             assertThat(work.flushes()).isLessThan(mostFlushes);
         }
@@ -50,7 +54,12 @@ final class HardDiskBackupSim {
             names.add("pieces/" + round + i);
             int parts = i < longPieces ? PARTS_OF_PIECE : 1;
             for (int part = 0; part < parts; part++) {
-                backups.write(1, names.getLast(), (long) part * PART, ByteBuffer.allocate(i < longPieces ? PART : 8192), part == parts - 1);
+                backups.write(
+                        1,
+                        names.getLast(),
+                        (long) part * PART,
+                        ByteBuffer.allocate(i < longPieces ? PART : 8192),
+                        part == parts - 1);
             }
         }
         names.add("backups/" + round);

@@ -314,15 +314,16 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private String describe(List<DiskCopy> reachable, long behindSince) {
         Verification last = verification;
         return Stream.concat(
-                        Stream.of(
-                                problem,
-                                last == null ? "" : last.problem.getNow("")),
+                        Stream.of(problem, last == null ? "" : last.problem.getNow("")),
                         Stream.concat(
                                 reachable.stream().map(DiskCopy::problem),
                                 Stream.of(
                                         reachable.size() < copies.size()
-                                                ? "only " + reachable.size() + " of its " + copies.size() + " disks answer"
-                                                : copies.isEmpty() && behindSince != 0 ? "none of its disks answers" : "",
+                                                ? "only " + reachable.size() + " of its " + copies.size()
+                                                        + " disks answer"
+                                                : copies.isEmpty() && behindSince != 0
+                                                        ? "none of its disks answers"
+                                                        : "",
                                         seedProblem)))
                 .filter(text -> !text.isEmpty())
                 .findFirst()

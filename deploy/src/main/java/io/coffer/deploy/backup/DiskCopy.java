@@ -196,7 +196,9 @@ public final class DiskCopy {
         try {
             BackupRepository repository =
                     open(disk.uncached(), keys, source.identity().cluster(), nowMillis);
-            repository.read(readableBackups(repository).backups().getFirst().id()).verify(_ -> {});
+            repository
+                    .read(readableBackups(repository).backups().getFirst().id())
+                    .verify(_ -> {});
         } catch (BackupException e) {
             damaged = true;
             throw e;

@@ -176,7 +176,8 @@ public final class MetaserverProcess implements RoleProcess {
         if (directory.exists("")
                 && directory.list("").stream().anyMatch(name -> name.startsWith(FORMER))
                 && NodeIdentity.load(node.keys()).isEmpty()) {
-            throw new StartException("a recovery was interrupted on this host: run 'coffer recover' or 'coffer join' again");
+            throw new StartException(
+                    "a recovery was interrupted on this host: run 'coffer recover' or 'coffer join' again");
         }
     }
 

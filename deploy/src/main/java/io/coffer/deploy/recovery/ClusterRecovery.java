@@ -186,7 +186,8 @@ public final class ClusterRecovery {
                     line, RecoveryAdmission.back(seed, config.process().node().name(), host.past(), _ -> true));
             host.remember(line.metaservers());
             ServingCheck former = new ServingCheck(self, seed.map());
-            Supplier<List<Node>> running = () -> former.running(line.metaservers().getFirst().toString());
+            Supplier<List<Node>> running =
+                    () -> former.running(line.metaservers().getFirst().toString());
             HostWait wait = new HostWait(seed, dataservers, admission, running, operator::tell);
             waiting.set(wait);
             FutureTask<?> own = new FutureTask<>(this::serveOwnDisks);
@@ -200,7 +201,13 @@ public final class ClusterRecovery {
                     operator.tell("WARNING: " + wait.missingDisks()
                             + " disks are missing, and may have a newer backup than those that are here.");
                 }
-                return restoreNewest(new Hosts(self, line, dataservers, wait.present(), admission.admitted(Node.Role.DATASERVER), running,
+                return restoreNewest(new Hosts(
+                        self,
+                        line,
+                        dataservers,
+                        wait.present(),
+                        admission.admitted(Node.Role.DATASERVER),
+                        running,
                         seed.map().bucketGroups().stream().anyMatch(GroupId::isForked)));
             } finally {
                 starter.interrupt();
@@ -226,8 +233,13 @@ public final class ClusterRecovery {
      * @param running finds the former metaservers that answer
      */
     private record Hosts(
-            NodeIdentity self, JoinLine line, SurvivingDataservers dataservers, Map<Node, List<DiskStatus>> present,
-            Map<String, NodeId> admitted, Supplier<List<Node>> running, boolean hasSplits) {}
+            NodeIdentity self,
+            JoinLine line,
+            SurvivingDataservers dataservers,
+            Map<Node, List<DiskStatus>> present,
+            Map<String, NodeId> admitted,
+            Supplier<List<Node>> running,
+            boolean hasSplits) {}
 
     private Recovered restoreNewest(Hosts hosts) throws IOException, StartException {
         List<Source> ordered = sources.newestFirst(hosts.hasSplits).stream()
@@ -272,9 +284,11 @@ public final class ClusterRecovery {
             steps = remainingSteps(states, backup.clusterKey());
             hosts.dataservers.survey(states.survey(), hosts.present.keySet());
             positions = backup.renew(states, Optional.of(ClusterRestore.founder(config.metaserver(), hosts.self)));
-            int awaited = new MissingHardware(before, hosts.present, hosts.admitted).dismiss(states, backup.lostVersions() == 0);
+            int awaited = new MissingHardware(before, hosts.present, hosts.admitted)
+                    .dismiss(states, backup.lostVersions() == 0);
             if (awaited > 0) {
-                steps.add("Disks that are still missing: " + awaited + ". Bring them back, or call each lost with 'coffer admin disk replace'.");
+                steps.add("Disks that are still missing: " + awaited
+                        + ". Bring them back, or call each lost with 'coffer admin disk replace'.");
             }
             long now = WallClock.SYSTEM.millis();
             Invitation token = hosts.line.token();
@@ -293,7 +307,8 @@ public final class ClusterRecovery {
         }
         operator.tell("All changes after " + source.time() + " will be lost, if there were any.");
         if (source.isSurvivor() && hosts.hasSplits) {
-            operator.tell("WARNING: An object that was being renamed in a split bucket at that moment may be lost without being listed.");
+            operator.tell(
+                    "WARNING: An object that was being renamed in a split bucket at that moment may be lost without being listed.");
         }
         operator.confirm();
         List<Node> returned = hosts.running.get();
@@ -311,8 +326,10 @@ public final class ClusterRecovery {
     private void keepKey(RestoredMetadata states, ClusterKey clusterKey, long nowMillis) throws RefusedException {
         Optional<RecoveryKey> key = sources.provenKey();
         if (key.isPresent() && states.ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_5) {
-            states.replace(ValueNames.RECOVERY_KEYS,
-                    RecoveryKeys.recovered(key.get(), sources.highestGeneration(), nowMillis).seal(clusterKey.sealer(random)));
+            states.replace(
+                    ValueNames.RECOVERY_KEYS,
+                    RecoveryKeys.recovered(key.get(), sources.highestGeneration(), nowMillis)
+                            .seal(clusterKey.sealer(random)));
         }
     }
 
@@ -320,11 +337,14 @@ public final class ClusterRecovery {
     private List<String> remainingSteps(RestoredMetadata states, ClusterKey clusterKey) throws BackupException {
         List<String> steps = new ArrayList<>();
         ByteBuffer jobs = SourceSeed.value(states, ValueNames.BACKUP_JOBS);
-        if (jobs.hasRemaining() && BackupAgenda.open(jobs, clusterKey.sealer(random)).schedule().isPresent()) {
-            steps.add("The outside backups resume after one 'coffer admin backup create --take-over' with their place and key.");
+        if (jobs.hasRemaining()
+                && BackupAgenda.open(jobs, clusterKey.sealer(random)).schedule().isPresent()) {
+            steps.add(
+                    "The outside backups resume after one 'coffer admin backup create --take-over' with their place and key.");
         }
         if (SourceSeed.value(states, ValueNames.TIER_STATES).hasRemaining()) {
-            steps.add("Remote tiers are only read until you take them over: see docs/operate/restore.md#after-a-restore.");
+            steps.add(
+                    "Remote tiers are only read until you take them over: see docs/operate/restore.md#after-a-restore.");
         }
         if (SourceSeed.value(states, ValueNames.PAIR).hasRemaining()) {
             steps.add("If this cluster is paired, repeat 'coffer admin pair start'.");

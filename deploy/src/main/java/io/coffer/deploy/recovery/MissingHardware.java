@@ -26,7 +26,10 @@ import java.util.stream.Stream;
  */
 record MissingHardware(ClusterMap before, Map<Node, List<DiskStatus>> present, Map<String, NodeId> admitted) {
     private Set<DiskId> found() {
-        return present.values().stream().flatMap(List::stream).map(DiskStatus::disk).collect(Collectors.toSet());
+        return present.values().stream()
+                .flatMap(List::stream)
+                .map(DiskStatus::disk)
+                .collect(Collectors.toSet());
     }
 
     /** The dataservers whose names or disks others have now. */
@@ -34,8 +37,12 @@ record MissingHardware(ClusterMap before, Map<Node, List<DiskStatus>> present, M
         Map<String, NodeId> successors = new HashMap<>(admitted);
         present.keySet().forEach(node -> successors.put(node.name(), node.id()));
         Set<NodeId> former = new LinkedHashSet<>();
-        found().stream().flatMap(disk -> Stream.ofNullable(before.disks().get(disk))).forEach(disk -> former.add(disk.node()));
-        before.nodes().values().stream().filter(node -> successors.containsKey(node.name())).forEach(node -> former.add(node.id()));
+        found().stream()
+                .flatMap(disk -> Stream.ofNullable(before.disks().get(disk)))
+                .forEach(disk -> former.add(disk.node()));
+        before.nodes().values().stream()
+                .filter(node -> successors.containsKey(node.name()))
+                .forEach(node -> former.add(node.id()));
         former.removeAll(successors.values());
         return former;
     }
@@ -60,7 +67,8 @@ record MissingHardware(ClusterMap before, Map<Node, List<DiskStatus>> present, M
             }
             if (isWhole && (replaced.contains(disk.node()) || admitted.containsValue(disk.node()))) {
                 states.tell(new NodeCommand.RegisterDisk(
-                        new Disk(disk.id(), disk.node(), "", Disk.State.FAILED, disk.totalBytes(), disk.freeBytes()), 0));
+                        new Disk(disk.id(), disk.node(), "", Disk.State.FAILED, disk.totalBytes(), disk.freeBytes()),
+                        0));
             } else {
                 awaited++;
             }

@@ -71,10 +71,12 @@ public final class ServingCheck {
 
     private static Optional<BackupException> refusalFor(CombinedConfig config) throws IOException {
         for (Node.Role role : config.process().roles()) {
-            Optional<NodeIdentity> identity = NodeIdentity.load(config.node(role).keys());
+            Optional<NodeIdentity> identity =
+                    NodeIdentity.load(config.node(role).keys());
             if (identity.isPresent()) {
                 List<HostPort> known = new StoredSeeds(config.node(role).files()).after(List.of());
-                int running = ClusterRestore.answering(new ClusterTls(identity::get), known).size();
+                int running = ClusterRestore.answering(new ClusterTls(identity::get), known)
+                        .size();
                 if (isMajority(running, known.size())) {
                     return Optional.of(refusal(running, known.size()));
                 }

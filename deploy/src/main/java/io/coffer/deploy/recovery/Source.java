@@ -72,7 +72,9 @@ record Source(String label, BackupTarget target, BackupReader backup, boolean is
     static List<Source> newestFirst(Collection<Source> all, boolean hasSplits) {
         return all.stream()
                 .sorted(Comparator.comparing((Source source) -> source.isSurvivor
-                                && all.stream().anyMatch(other -> source.isBehind(other) || hasSplits && other.isRecentFor(source)))
+                                && all.stream()
+                                        .anyMatch(other ->
+                                                source.isBehind(other) || hasSplits && other.isRecentFor(source)))
                         .thenComparing(AGE.reversed()))
                 .toList();
     }

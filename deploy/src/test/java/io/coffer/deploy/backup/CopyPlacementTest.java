@@ -26,18 +26,25 @@ final class CopyPlacementTest {
         Node node = new Node(new NodeId(new UUID(1, nodes.size())), location, "h:1");
         nodes.add(node);
         for (int i = 0; i < 2; i++) {
-            disks.add(new Disk(new DiskId(new UUID(2, disks.size())), node.id(), "/" + i, Disk.State.HEALTHY, 1000, freeBytes));
+            disks.add(new Disk(
+                    new DiskId(new UUID(2, disks.size())), node.id(), "/" + i, Disk.State.HEALTHY, 1000, freeBytes));
         }
     }
 
     private ClusterMap map(String scheme) {
         ProtectionScheme parsed = ProtectionScheme.parse(scheme);
-        List<Member> members = disks.stream().limit(parsed.width()).map(disk -> new Member(disk.node(), disk.id())).toList();
-        return ClusterMap.of(1, nodes, disks, List.of(new Volume(new VolumeId(1), 1, scheme, parsed, Volume.State.OPEN, members)));
+        List<Member> members = disks.stream()
+                .limit(parsed.width())
+                .map(disk -> new Member(disk.node(), disk.id()))
+                .toList();
+        return ClusterMap.of(
+                1, nodes, disks, List.of(new Volume(new VolumeId(1), 1, scheme, parsed, Volume.State.OPEN, members)));
     }
 
     private static List<String> locations(ClusterMap map, List<Disk> chosen) {
-        return chosen.stream().map(disk -> map.nodes().get(disk.node()).location()).toList();
+        return chosen.stream()
+                .map(disk -> map.nodes().get(disk.node()).location())
+                .toList();
     }
 
     @Test
@@ -47,9 +54,13 @@ final class CopyPlacementTest {
         host("a/2/small", 100);
         host("b/1/tiny", 10);
 
-        assertThat(Stream.of("replica-1", "replica-3", "ec-2+2", "ec-4+3").map(this::map).map(CopyPlacement::copies)).containsExactly(2, 3, 3, 4);
+        assertThat(Stream.of("replica-1", "replica-3", "ec-2+2", "ec-4+3")
+                        .map(this::map)
+                        .map(CopyPlacement::copies))
+                .containsExactly(2, 3, 3, 4);
         ClusterMap map = map("ec-2+2");
-        assertThat(locations(map, CopyPlacement.choose(map, List.of(), Set.of()))).containsExactly("a/1/big", "a/2/small", "b/1/tiny");
+        assertThat(locations(map, CopyPlacement.choose(map, List.of(), Set.of())))
+                .containsExactly("a/1/big", "a/2/small", "b/1/tiny");
     }
 
     @Test
@@ -64,7 +75,11 @@ final class CopyPlacementTest {
         ClusterMap lost = map("replica-2");
 
         assertThat(CopyPlacement.choose(away, present, Set.of())).map(Disk::id).isEqualTo(present);
-        assertThat(locations(lost, CopyPlacement.choose(lost, present, Set.of()))).containsExactly("a/1/two", "a/1/three");
-        assertThat(CopyPlacement.choose(away, present, Set.of(present.getLast()))).map(Disk::id).doesNotContain(present.getLast()).hasSize(2);
+        assertThat(locations(lost, CopyPlacement.choose(lost, present, Set.of())))
+                .containsExactly("a/1/two", "a/1/three");
+        assertThat(CopyPlacement.choose(away, present, Set.of(present.getLast())))
+                .map(Disk::id)
+                .doesNotContain(present.getLast())
+                .hasSize(2);
     }
 }

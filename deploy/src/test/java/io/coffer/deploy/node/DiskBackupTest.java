@@ -70,9 +70,13 @@ final class DiskBackupTest {
                 List.of(cluster.metaserver().rpc().address().toString()),
                 RemoteMetadataClient.Settings.DEFAULT,
                 Ticker.SYSTEM);
-        backups = new DiskBackups(metadata, ClusterKey.load(keys).orElseThrow().sealer(new SecureRandom()), () -> Instant.now().plus(ahead));
+        backups = new DiskBackups(
+                metadata,
+                ClusterKey.load(keys).orElseThrow().sealer(new SecureRandom()),
+                () -> Instant.now().plus(ahead));
         key = backups.offerKey();
-        assertThat(cluster.request("PUT", "/a-telling-name", new byte[0]).statusCode()).isEqualTo(200);
+        assertThat(cluster.request("PUT", "/a-telling-name", new byte[0]).statusCode())
+                .isEqualTo(200);
         put("first");
     }
 
@@ -86,7 +90,8 @@ final class DiskBackupTest {
     void itRevealsNothingAndAnIdleClusterWritesNothing() throws Exception {
         awaitCurrentAndVerified();
         for (Path file : files()) {
-            assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain("a-telling-name", "PRIVATE KEY", SmallCluster.ACCESS_KEY);
+            assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+                    .doesNotContain("a-telling-name", "PRIVATE KEY", SmallCluster.ACCESS_KEY);
         }
         // The changes of the founding die down. Two intervals without a backup then show that none causes another.
         AtomicReference<List<Path>> last = new AtomicReference<>(List.of());
@@ -111,10 +116,12 @@ final class DiskBackupTest {
         restart(Duration.ofHours(25));
         assertThat(backups.state().verifiedMillis()).as("it outlasts a restart").isGreaterThanOrEqualTo(verified);
 
-        SOON.until(() -> backups.state().verifiedMillis() > verified + Duration.ofHours(24).toMillis());
+        SOON.until(() -> backups.state().verifiedMillis()
+                > verified + Duration.ofHours(24).toMillis());
         BackupRepository repository = repository(key);
         repository.read(repository.list().backups().getFirst().id()).verify(_ -> {});
-        SOON.until(() -> DiskSeeds.open(List.of(DiskSeeds.read(RealFileSystem.at(disk()))), key).isPresent());
+        SOON.until(() -> DiskSeeds.open(List.of(DiskSeeds.read(RealFileSystem.at(disk()))), key)
+                .isPresent());
     }
 
     @Test
@@ -136,27 +143,36 @@ final class DiskBackupTest {
     @Test
     void deletedDataGoOnceTheBackupHasLetThemGoAndAStallIsStored() throws Exception {
         awaitCurrentAndVerified();
-        assertThat(cluster.request("DELETE", "/a-telling-name/first", new byte[0]).statusCode()).isEqualTo(204);
+        assertThat(cluster.request("DELETE", "/a-telling-name/first", new byte[0])
+                        .statusCode())
+                .isEqualTo(204);
         cluster.stop();
         ahead = Duration.ofMinutes(20);
         cluster.setClock(() -> WallClock.SYSTEM.millis() + ahead.toMillis());
         cluster.startMetaserver();
-        SOON.until(() -> backups.state().behindSinceMillis() != 0 && !backups.state().problem().isEmpty());
-        SOON.untilAsserted(() -> assertThat(cluster.metrics("metaserver")).containsPattern("coffer_backup_kept_bytes 50000"));
+        SOON.until(() -> backups.state().behindSinceMillis() != 0
+                && !backups.state().problem().isEmpty());
+        SOON.untilAsserted(
+                () -> assertThat(cluster.metrics("metaserver")).containsPattern("coffer_backup_kept_bytes 50000"));
 
         cluster.startDataserver("");
-        SOON.untilAsserted(() -> assertThat(cluster.metrics("dataserver")).containsPattern("coffer_disk_live_bytes\\{.*} 0"));
+        SOON.untilAsserted(
+                () -> assertThat(cluster.metrics("dataserver")).containsPattern("coffer_disk_live_bytes\\{.*} 0"));
     }
 
     private void putAs(String node, long generation) throws Exception {
-        NodeIdentity identity = NodeIdentity.load(RealFileSystem.at(temp.resolve(node + "/keys"))).orElseThrow();
-        ClusterMap map = backups.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterMap()).map();
+        NodeIdentity identity = NodeIdentity.load(RealFileSystem.at(temp.resolve(node + "/keys")))
+                .orElseThrow();
+        ClusterMap map =
+                backups.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterMap()).map();
         Disk disk = map.disks().values().iterator().next();
         try (RemoteChunkStores stores = new RemoteChunkStores(
                 () -> map,
-                new RemoteChunkStores.Caller(identity.cluster(), identity.node(), null, new ClusterTls(() -> identity).chunkClient()),
+                new RemoteChunkStores.Caller(
+                        identity.cluster(), identity.node(), null, new ClusterTls(() -> identity).chunkClient()),
                 ChunkClientOptions.DEFAULT)) {
-            stores.backups(map.nodes().get(disk.node()), disk.id(), disk.path(), generation).put("intruder", new byte[600_000]);
+            stores.backups(map.nodes().get(disk.node()), disk.id(), disk.path(), generation)
+                    .put("intruder", new byte[600_000]);
         }
     }
 
@@ -168,12 +184,16 @@ final class DiskBackupTest {
     }
 
     private void put(String name) throws Exception {
-        assertThat(cluster.request("PUT", "/a-telling-name/" + name, new byte[50_000]).statusCode()).isEqualTo(200);
+        assertThat(cluster.request("PUT", "/a-telling-name/" + name, new byte[50_000])
+                        .statusCode())
+                .isEqualTo(200);
     }
 
     private DiskBackupState awaitCurrentAndVerified() {
         long now = System.currentTimeMillis() - Duration.ofSeconds(1).toMillis();
-        return SOON.until(backups::state, state -> state.takenMillis() > now && state.verifiedMillis() != 0 && state.behindSinceMillis() == 0);
+        return SOON.until(
+                backups::state,
+                state -> state.takenMillis() > now && state.verifiedMillis() != 0 && state.behindSinceMillis() == 0);
     }
 
     private Path disk() {
@@ -188,6 +208,8 @@ final class DiskBackupTest {
 
     private BackupRepository repository(RecoveryKey with) throws IOException {
         return BackupRepository.openToRead(
-                new DirectoryTarget(RealFileSystem.at(disk().resolve("backup/" + backups.state().generation()))), with.backupKey());
+                new DirectoryTarget(RealFileSystem.at(
+                        disk().resolve("backup/" + backups.state().generation()))),
+                with.backupKey());
     }
 }

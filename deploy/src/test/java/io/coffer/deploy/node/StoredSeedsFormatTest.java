@@ -41,9 +41,13 @@ final class StoredSeedsFormatTest {
     @Test
     void removedNodesAreRememberedUntilTheNextStartHasAMap() throws Exception {
         NodeId former = new NodeId(new UUID(0, 1));
-        new StoredSeeds(files).update(ClusterMap.of(1, List.of(), List.of(), List.of(), List.of(), List.of(new RemovedNode(former, 1))));
+        new StoredSeeds(files)
+                .update(ClusterMap.of(
+                        1, List.of(), List.of(), List.of(), List.of(), List.of(new RemovedNode(former, 1))));
 
-        assertThat(files.readSmall("removed-nodes", 100)).asString().isEqualTo("coffer-removed-nodes: 1\n00000000-0000-0000-0000-000000000001\n");
+        assertThat(files.readSmall("removed-nodes", 100))
+                .asString()
+                .isEqualTo("coffer-removed-nodes: 1\n00000000-0000-0000-0000-000000000001\n");
         StoredSeeds restarted = new StoredSeeds(files);
         assertThat(restarted.wasRemoved(former)).isTrue();
         // A restore may bring a removed dataserver back.

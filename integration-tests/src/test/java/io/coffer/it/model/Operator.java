@@ -295,7 +295,11 @@ final class Operator {
         RawResponse ordered = order(
                 "POST",
                 "backup",
-                Map.of("location", scene.directory.resolve("backups").toString(), "takeOver", scene.isRestored || scene.isRecovered));
+                Map.of(
+                        "location",
+                        scene.directory.resolve("backups").toString(),
+                        "takeOver",
+                        scene.isRestored || scene.isRecovered));
         String id = null;
         if (ordered.status() < 300) {
             JsonNode job = Site.json(ordered).path("job");

@@ -44,7 +44,12 @@ final class Recoveries {
     void loseMostSystemDisks(Random random) throws Exception {
         List<Host> hosts = new ArrayList<>(store.hosts);
         Collections.shuffle(hosts, random);
-        List<String> members = store.list("metaservers").getFirst().path("members").valueStream().map(JsonNode::toString).toList();
+        List<String> members = store.list("metaservers")
+                .getFirst()
+                .path("members")
+                .valueStream()
+                .map(JsonNode::toString)
+                .toList();
         Host survivor = hosts.stream()
                 .filter(host -> members.stream().anyMatch(member -> member.contains(host.name)))
                 .findFirst()
@@ -131,13 +136,18 @@ final class Recoveries {
     }
 
     private static void empty(Path directory) throws IOException {
-        RealFileSystem.at(directory.getParent()).deleteRecursively(directory.getFileName().toString());
+        RealFileSystem.at(directory.getParent())
+                .deleteRecursively(directory.getFileName().toString());
         Files.createDirectory(directory);
     }
 
     /** The two directories are on different file systems. */
     private static void move(Path from, Path to) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder("cp", "-a", from + "/.", to.toString()).inheritIO().start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("cp", "-a", from + "/.", to.toString())
+                        .inheritIO()
+                        .start()
+                        .waitFor())
+                .isZero();
         empty(from);
     }
 }

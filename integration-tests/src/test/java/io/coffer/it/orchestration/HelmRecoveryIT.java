@@ -43,21 +43,31 @@ final class HelmRecoveryIT {
     @Test
     void theVolumesWithObjectsBringTheClusterBack() throws Exception {
         try (Kubernetes kubernetes = new Kubernetes(temp)) {
-            kubernetes.helm("install", "coffer", CHART,
+            kubernetes.helm(
+                    "install",
+                    "coffer",
+                    CHART,
                     "--set=replicas=3,config.founding.bucket-groups=1,persistence.disks[0].name=hdd,persistence.disks[0].size=1Ti");
             startAll(kubernetes).forEach(Kubernetes::awaitReady);
             Pod first = kubernetes.pods().getFirst();
             String key = admin(first, "recovery-key", "create").path("key").asString();
             JsonNode secret = kubernetes.secret("coffer");
             try (WriteOnceLoad load = new WriteOnceLoad(
-                    URI.create("http://coffer:9000"), "load", new Random(1),
-                    _ -> new InetAddress[] {InetAddress.ofLiteral(kubernetes.pods().getLast().address())},
-                    AwsBasicCredentials.create(Pod.decode(secret.path("access-key")), Pod.decode(secret.path("secret-key"))))) {
+                    URI.create("http://coffer:9000"),
+                    "load",
+                    new Random(1),
+                    _ -> new InetAddress[] {
+                        InetAddress.ofLiteral(kubernetes.pods().getLast().address())
+                    },
+                    AwsBasicCredentials.create(
+                            Pod.decode(secret.path("access-key")), Pod.decode(secret.path("secret-key"))))) {
                 eventually(() -> assertThat(load.acknowledged()).isGreaterThan(20));
                 load.stop();
                 Instant stopped = Instant.now();
                 admin(first, "user", "create", "last");
-                eventually(() -> assertThat(admin(first, "health").at("/diskBackup/completeUntil").asString())
+                eventually(() -> assertThat(admin(first, "health")
+                                .at("/diskBackup/completeUntil")
+                                .asString())
                         .isNotEmpty()
                         .satisfies(time -> assertThat(Instant.parse(time)).isAfter(stopped)));
                 for (int ordinal = 0; ordinal < PODS; ordinal++) {
@@ -83,8 +93,11 @@ final class HelmRecoveryIT {
         try (ExecutorService terminal = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<String> recovery = terminal.submit(() ->
                     first.exec("sh", "-c", "sh /config/pod.sh recover --yes --key-file /tmp/recovery.key > /tmp/log"));
-            eventually(() -> assertThat(recovery.isDone() || JOIN_LINE.matcher(first.exec("cat", "/tmp/log")).find()).isTrue());
-            for (MatchResult line : JOIN_LINE.matcher(first.exec("cat", "/tmp/log")).results().toList()) {
+            eventually(() -> assertThat(recovery.isDone()
+                            || JOIN_LINE.matcher(first.exec("cat", "/tmp/log")).find())
+                    .isTrue());
+            for (MatchResult line :
+                    JOIN_LINE.matcher(first.exec("cat", "/tmp/log")).results().toList()) {
                 for (Pod other : pods.subList(1, PODS)) {
                     other.exec("sh", "-c", "sh /config/pod.sh join --yes " + line.group(1));
                 }
@@ -102,7 +115,8 @@ final class HelmRecoveryIT {
         eventually(() -> {
             assertThat(admin(again, "node", "list")).hasSize(3 * PODS);
             assertThat(admin(again, "status").path("redundancy").asString()).isEqualTo("WHOLE");
-            assertThat(admin(again, "metaserver", "list")).allSatisfy(group -> assertThat(group.path("members")).hasSize(PODS));
+            assertThat(admin(again, "metaserver", "list"))
+                    .allSatisfy(group -> assertThat(group.path("members")).hasSize(PODS));
         });
     }
 
@@ -114,10 +128,15 @@ final class HelmRecoveryIT {
     }
 
     private static JsonNode admin(Pod pod, String... words) throws IOException, InterruptedException {
-        return JsonMapper.shared().readTree(pod.exec("sh", "-c", "coffer admin --json " + String.join(" ", words) + " 2> /dev/null || true"));
+        return JsonMapper.shared()
+                .readTree(pod.exec(
+                        "sh", "-c", "coffer admin --json " + String.join(" ", words) + " 2> /dev/null || true"));
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(5)).untilAsserted(assertion);
+        await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(5))
+                .untilAsserted(assertion);
     }
 }

@@ -94,7 +94,10 @@ class RecoverClusterPageIT {
                 check(failed, 2 * HOSTS - 2);
             } catch (Throwable failure) {
                 for (int number : rack.keySet()) {
-                    note(host(number).attempt("hostname; coffer admin health; coffer admin node list; cat recover.log; journalctl --no-pager --lines=150 --unit='coffer*'").output());
+                    note(host(number)
+                            .attempt(
+                                    "hostname; coffer admin health; coffer admin node list; cat recover.log; journalctl --no-pager --lines=150 --unit='coffer*'")
+                            .output());
                 }
                 throw failure;
             } finally {
@@ -112,8 +115,9 @@ class RecoverClusterPageIT {
             install(number, number + "A", number + "B").plug(number + "A", number + "B");
             host(number).sh(OWN_SETTINGS);
             if (number == 1) {
-                JsonNode founded = json(host(1).sh("coffer setup --yes --json --format all --hosts 4 --protection ec-2+2 --shared-name s3.example.com --shared-address "
-                        + network.address(SHARED)));
+                JsonNode founded = json(host(1).sh(
+                                "coffer setup --yes --json --format all --hosts 4 --protection ec-2+2 --shared-name s3.example.com --shared-address "
+                                        + network.address(SHARED)));
                 line = founded.path("joinLine").asString();
                 recoveryKey = founded.path("recoveryKey").asString();
             } else {
@@ -123,15 +127,19 @@ class RecoverClusterPageIT {
             rack.get(number).plug();
         }
         awaitHealth(2 * HOSTS);
-        host(1).sh("echo " + recoveryKey + " > recovery.key; " + PAGE.commands("The recovery key").lines().findFirst().orElseThrow());
+        host(1).sh("echo " + recoveryKey + " > recovery.key; "
+                + PAGE.commands("The recovery key").lines().findFirst().orElseThrow());
     }
 
     /** Makes a backup target with a window, a locked object, and a split bucket. */
     private void fill() throws Exception {
-        String root = host(1).sh("awk '{print $2}' /var/lib/coffer/metaserver/keys/root | paste -sd:").strip();
+        String root = host(1).sh("awk '{print $2}' /var/lib/coffer/metaserver/keys/root | paste -sd:")
+                .strip();
         office.sh("cat > ca.pem <<< '" + host(1).sh("cat /etc/coffer/ca.pem") + "'");
-        office.sh("cat > target.env <<'END'\n" + host(1).sh("coffer admin backup-target nightly --for restic 2> /dev/null") + "\nEND");
-        office.sh("export RESTIC_PASSWORD=secret; . ./target.env; export -p | grep -E ' (RESTIC|AWS|SSL)_' > client.env");
+        office.sh("cat > target.env <<'END'\n"
+                + host(1).sh("coffer admin backup-target nightly --for restic 2> /dev/null") + "\nEND");
+        office.sh(
+                "export RESTIC_PASSWORD=secret; . ./target.env; export -p | grep -E ' (RESTIC|AWS|SSL)_' > client.env");
         office.sh("cat >> client.env <<'END'\n" + """
                 s3() { curl -fsS -m 20 --cacert ca.pem --aws-sigv4 aws:amz:us-east-1:s3 --user %s -H x-amz-content-sha256:UNSIGNED-PAYLOAD "https://s3.example.com:9000/$1" "${@:2}"; }
                 put() { s3 $1 -T $2 -H "Content-MD5: $(openssl md5 -binary $2 | base64)" "${@:3}"; }
@@ -150,9 +158,12 @@ class RecoverClusterPageIT {
 
     /** Cuts the power of some hosts while the clients write, and returns the time in seconds. */
     private long destroyUnderLoad(int... numbers) throws Exception {
-        office.sh("rm -f stop; : > acknowledged; cat > writes <<'END'\n" + WRITES + "END\nsystemd-run --unit=writes --collect --working-directory=/root --setenv=HOME=/root bash writes");
+        office.sh("rm -f stop; : > acknowledged; cat > writes <<'END'\n" + WRITES
+                + "END\nsystemd-run --unit=writes --collect --working-directory=/root --setenv=HOME=/root bash writes");
         long began = Instant.now().getEpochSecond();
-        await(() -> assertThat(office.sh("tail -n 1 acknowledged | cut -d ' ' -f 1").lines().map(Long::parseLong))
+        await(() -> assertThat(office.sh("tail -n 1 acknowledged | cut -d ' ' -f 1")
+                        .lines()
+                        .map(Long::parseLong))
                 .anyMatch(last -> last > began + 90));
         long failed = Instant.now().getEpochSecond();
         for (int number : numbers) {
@@ -161,7 +172,16 @@ class RecoverClusterPageIT {
         for (int number : numbers) {
             rack.get(number).close();
             // The kernel of a real host takes its addresses with it.
-            Release.run(temp, Map.of(), "ip", "-n", network.namespace(number), "address", "flush", "to", network.address(SHARED));
+            Release.run(
+                    temp,
+                    Map.of(),
+                    "ip",
+                    "-n",
+                    network.namespace(number),
+                    "address",
+                    "flush",
+                    "to",
+                    network.address(SHARED));
             network.heal(number);
         }
         office.sh("systemctl stop writes");
@@ -181,12 +201,25 @@ class RecoverClusterPageIT {
     }
 
     private void recover(int first) throws Exception {
-        List<String> lines = PAGE.commands("Most or all system disks are lost").lines().toList();
+        List<String> lines =
+                PAGE.commands("Most or all system disks are lost").lines().toList();
         host(first).sh("echo " + recoveryKey + " > recovery.key");
         try (ExecutorService terminal = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<String> recovery = terminal.submit(() -> host(first).sh(lines.get(0) + WITH_ROOT_KEY + " > recover.log 2>&1"));
-            await(() -> assertThat(recovery.isDone() || JOIN_LINE.matcher(host(first).attempt("cat recover.log").output()).find()).isTrue());
-            String line = JOIN_LINE.matcher(host(first).sh("cat recover.log")).results().findFirst().orElseThrow().group();
+            Future<String> recovery =
+                    terminal.submit(() -> host(first).sh(lines.get(0) + WITH_ROOT_KEY + " > recover.log 2>&1"));
+            await(() -> assertThat(recovery.isDone()
+                            || JOIN_LINE
+                                    .matcher(host(first)
+                                            .attempt("cat recover.log")
+                                            .output())
+                                    .find())
+                    .isTrue());
+            String line = JOIN_LINE
+                    .matcher(host(first).sh("cat recover.log"))
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group();
             for (int number : rack.keySet()) {
                 if (number != first) {
                     note(host(number).sh(JOIN_LINE.matcher(lines.get(1)).replaceFirst(line) + WITH_ROOT_KEY));
@@ -196,7 +229,13 @@ class RecoverClusterPageIT {
         }
         String report = host(first).sh("cat recover.log");
         note(report);
-        assertThat(report).contains("locks.longest-retention", "s3.example.com", "Taking the backup", "Nothing of the backup is lost").doesNotContain(" INFO ", "Exception");
+        assertThat(report)
+                .contains(
+                        "locks.longest-retention",
+                        "s3.example.com",
+                        "Taking the backup",
+                        "Nothing of the backup is lost")
+                .doesNotContain(" INFO ", "Exception");
         note(host(first).sh(lines.get(2) + " || true"));
     }
 
@@ -207,18 +246,22 @@ class RecoverClusterPageIT {
                   if s3 split/$key 2> /dev/null | cmp -s - objects/$key; then echo kept; else echo "lost $((%d - time))"; fi
                 done < acknowledged
                 """.formatted(failed));
-        note("seconds before the failure of the lost writes: " + kept.lines().filter(line -> line.startsWith("lost")).toList());
-        assertThat(kept.lines()).contains("kept").allMatch(line -> line.equals("kept") || Integer.parseInt(line.substring(5)) <= 60);
+        note("seconds before the failure of the lost writes: "
+                + kept.lines().filter(line -> line.startsWith("lost")).toList());
+        assertThat(kept.lines())
+                .contains("kept")
+                .allMatch(line -> line.equals("kept") || Integer.parseInt(line.substring(5)) <= 60);
         assertThat(client("""
                         s3 locked/contract | cmp - contract
                         s3 locked/contract?versionId=$(sed -n 's/^x-amz-version-id: \\(\\S*\\).*/\\1/ip' contract.headers) -X DELETE || true
                         put locked/long contract -H x-amz-object-lock-mode:COMPLIANCE -H x-amz-object-lock-retain-until-date:$(date -u -d +500days +%FT%TZ) || echo bounded
-                        """))
-                .contains("403", "bounded");
+                        """)).contains("403", "bounded");
         client("restic unlock --remove-all; restic backup /srv; restic check --read-data");
         awaitHealth(disks);
         assertThat(host(1).sh("coffer admin bucket window nightly")).containsPattern("\\d+ ?d");
-        assertThat(json(host(1).sh("coffer admin bucket partitions split --json")).findValues("groupId")).hasSize(2);
+        assertThat(json(host(1).sh("coffer admin bucket partitions split --json"))
+                        .findValues("groupId"))
+                .hasSize(2);
     }
 
     private void awaitHealth(int disks) {
@@ -230,7 +273,8 @@ class RecoverClusterPageIT {
             assertThat(status.path("alarms")).isEmpty();
             assertThat(json(host(1).sh("coffer admin host list --json")))
                     .hasSize(HOSTS)
-                    .allSatisfy(host -> assertThat(host.path("roles").toString()).containsIgnoringCase("gateway"));
+                    .allSatisfy(
+                            host -> assertThat(host.path("roles").toString()).containsIgnoringCase("gateway"));
             assertThat(json(host(1).sh("coffer admin metaserver list --json"))).allSatisfy(group -> {
                 assertThat(group.path("members")).hasSize(3);
                 assertThat(group.path("behind")).isEmpty();

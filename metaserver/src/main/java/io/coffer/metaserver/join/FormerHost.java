@@ -32,9 +32,11 @@ record FormerHost(String name, String location, List<Node> nodes, Optional<NodeI
                 ? host.name()
                 : owners.stream()
                         .filter(node -> node.name().endsWith(OF_DATASERVER))
-                        .filter(node -> 2L * Collections.frequency(owners, node) > map.disks().values().stream()
-                                .filter(disk -> disk.node().equals(node.id()) && disk.state() != Disk.State.FAILED)
-                                .count())
+                        .filter(node -> 2L * Collections.frequency(owners, node)
+                                > map.disks().values().stream()
+                                        .filter(disk ->
+                                                disk.node().equals(node.id()) && disk.state() != Disk.State.FAILED)
+                                        .count())
                         .max(Comparator.comparingInt(node -> Collections.frequency(owners, node)))
                         .map(node -> node.name().substring(0, node.name().length() - OF_DATASERVER.length()))
                         .orElse(host.name());

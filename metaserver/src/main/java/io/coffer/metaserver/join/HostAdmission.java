@@ -178,7 +178,8 @@ public final class HostAdmission {
                 ClusterMap map = reply.map();
                 // Only the disks prove that a host is an absent one, and not another with its name.
                 Optional<FormerHost> former = FormerHost.find(map, host, node -> node.state() != Node.State.UP)
-                        .filter(found -> found.nodes().stream().map(Node::id).anyMatch(host.past.formerNodes()::contains));
+                        .filter(found ->
+                                found.nodes().stream().map(Node::id).anyMatch(host.past.formerNodes()::contains));
                 if (former.isEmpty()) {
                     requireFreeName(map, host);
                 }

@@ -73,7 +73,8 @@ public final class RecoveryAdmission implements Admissions {
     private void requireOpen(boolean bringsDisks) {
         if (bringsDisks && !takesDisks) {
             throw NodeAdmission.refused(
-                    Refusal.INVALID_ARGUMENT, "'coffer recover' has stopped waiting for hosts: run this line again when it has ended");
+                    Refusal.INVALID_ARGUMENT,
+                    "'coffer recover' has stopped waiting for hosts: run this line again when it has ended");
         }
     }
 

@@ -17,12 +17,21 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class FormerHostTest {
-    private static final Node ABSENT = new Node(new NodeId(new UUID(1, 1)), Node.Role.DATASERVER, "store-1-dataserver", "a/b/store-1", "h:1", "", Node.State.DOWN, false);
+    private static final Node ABSENT = new Node(
+            new NodeId(new UUID(1, 1)),
+            Node.Role.DATASERVER,
+            "store-1-dataserver",
+            "a/b/store-1",
+            "h:1",
+            "",
+            Node.State.DOWN,
+            false);
     private static final ClusterMap MAP = ClusterMap.of(
             1,
             List.of(ABSENT),
             IntStream.range(0, 4)
-                    .mapToObj(i -> new Disk(new DiskId(new UUID(2, i)), ABSENT.id(), "/" + i, Disk.State.HEALTHY, 1000, 1000))
+                    .mapToObj(i ->
+                            new Disk(new DiskId(new UUID(2, i)), ABSENT.id(), "/" + i, Disk.State.HEALTHY, 1000, 1000))
                     .toList(),
             List.of());
 

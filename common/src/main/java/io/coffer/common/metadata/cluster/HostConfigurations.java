@@ -30,7 +30,8 @@ public record HostConfigurations(
         SortedMap<String, Optional<String>> all = new TreeMap<>();
         if (!isOfGateway(own)) {
             groups().entrySet().stream()
-                    .max(Comparator.comparing((Map.Entry<SortedMap<String, Optional<String>>, List<String>> group) -> isOfGateway(group.getKey()))
+                    .max(Comparator.comparing((Map.Entry<SortedMap<String, Optional<String>>, List<String>> group) ->
+                                    isOfGateway(group.getKey()))
                             .thenComparingInt(group -> group.getValue().size()))
                     .ifPresent(usual -> all.putAll(usual.getKey()));
         }

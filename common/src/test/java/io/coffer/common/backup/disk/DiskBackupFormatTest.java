@@ -53,7 +53,9 @@ final class DiskBackupFormatTest {
     @Test
     void aKeyIsReadAsPeopleTypeItAndATypoIsNoticed() {
         assertThat(KEY.text()).isEqualTo(TEXT);
-        assertThat(RecoveryKey.parse(" \"" + TEXT.toLowerCase(Locale.ROOT).replace('-', ' ').replace('o', '0') + "\"\r\n")).isEqualTo(KEY);
+        assertThat(RecoveryKey.parse(
+                        " \"" + TEXT.toLowerCase(Locale.ROOT).replace('-', ' ').replace('o', '0') + "\"\r\n"))
+                .isEqualTo(KEY);
         assertThatThrownBy(() -> RecoveryKey.parse(TEXT.replace("-A", "-C"))).hasMessageContaining("mistyped");
         assertThatThrownBy(() -> RecoveryKey.parse(TEXT.substring(1))).hasMessageContaining("not a recovery key");
         assertThat(KEY.toString()).doesNotContain(TEXT.substring(7, 13));
@@ -62,8 +64,10 @@ final class DiskBackupFormatTest {
     @Test
     void theKeysHaveTheirBytes() throws Exception {
         RecoveryKeys keys = new RecoveryKeys(5, KEY, true, true, Optional.of(key(1)), 6);
-        assertThat(HexFormat.of().formatHex(sealer.open("document:recovery-keys", keys.seal(sealer)))).isEqualTo("0805121c000102030405060708090a0b0c0d0e0f101112131415161718191a1b180120012a1c0102030405060708090a"
- + "0b0c0d0e0f101112131415161718191a1b1c3006");
+        assertThat(HexFormat.of().formatHex(sealer.open("document:recovery-keys", keys.seal(sealer))))
+                .isEqualTo(
+                        "0805121c000102030405060708090a0b0c0d0e0f101112131415161718191a1b180120012a1c0102030405060708090a"
+                                + "0b0c0d0e0f101112131415161718191a1b1c3006");
         assertThat(RecoveryKeys.open(keys.seal(sealer), sealer)).isEqualTo(keys);
     }
 
@@ -76,14 +80,18 @@ final class DiskBackupFormatTest {
         assertThat(pending.key()).isEqualTo(KEY);
         assertThat(pending.confirming(key(1), 50)).isEmpty();
         assertThat(pending.confirming(KEY, 50)).contains(new RecoveryKeys(100, KEY, true, true, Optional.empty(), 0));
-        assertThat(pending.confirming(key(2), 50)).contains(new RecoveryKeys(101, key(2), true, true, Optional.empty(), 0));
+        assertThat(pending.confirming(key(2), 50))
+                .contains(new RecoveryKeys(101, key(2), true, true, Optional.empty(), 0));
     }
 
     @Test
     void theStateAndTheSettingsHaveTheirBytes() {
-        DiskBackupState state = new DiskBackupState(Optional.of(NODE), 1, List.of(DISK), Map.of(new GroupId(4), 5L), 6, 7, 8, "p");
-        assertThat(hex(state.encode())).isEqualTo("0a2430303030303030302d303030302d303030302d303030302d30303030303030303030303210011a24303030303030"
- + "30302d303030302d303030302d303030302d303030303030303030303033220408041005280630073808420170");
+        DiskBackupState state =
+                new DiskBackupState(Optional.of(NODE), 1, List.of(DISK), Map.of(new GroupId(4), 5L), 6, 7, 8, "p");
+        assertThat(hex(state.encode()))
+                .isEqualTo(
+                        "0a2430303030303030302d303030302d303030302d303030302d30303030303030303030303210011a24303030303030"
+                                + "30302d303030302d303030302d303030302d303030303030303030303033220408041005280630073808420170");
         assertThat(DiskBackupState.decode(state.encode())).isEqualTo(state);
         assertThat(hex(HOSTS.encode())).isEqualTo("0a140a05732f722f6812060a016112013112030a016212056b65793a31");
         assertThat(HostConfigurations.decode(HOSTS.encode())).isEqualTo(HOSTS);
@@ -92,10 +100,14 @@ final class DiskBackupFormatTest {
     @Test
     void aSeedOpensOnlyWithItsKeyAndIgnoresTheChangesOfARunningCluster() throws Exception {
         Seed seed = seed(7, 100);
-        Sealer ofSeed = new Sealer(HexFormat.of().parseHex("add61909ba12ed7cb6570bcccef41ceaaf00de752c511794256d98277fc47328"), new SecureRandom());
-        assertThat(HexFormat.of().formatHex(ofSeed.open("seed", ByteBuffer.wrap(seed.seal(KEY))))).isEqualTo("0a010112010218082237080112170a091102000000000000001205732f722f681a03683a311a1a0a0911030000000000"
- + "000012091102000000000000001a022f642803321d0a140a05732f722f6812060a016112013112030a016212056b6579"
- + "3a313a0104");
+        Sealer ofSeed = new Sealer(
+                HexFormat.of().parseHex("add61909ba12ed7cb6570bcccef41ceaaf00de752c511794256d98277fc47328"),
+                new SecureRandom());
+        assertThat(HexFormat.of().formatHex(ofSeed.open("seed", ByteBuffer.wrap(seed.seal(KEY)))))
+                .isEqualTo(
+                        "0a010112010218082237080112170a091102000000000000001205732f722f681a03683a311a1a0a0911030000000000"
+                                + "000012091102000000000000001a022f642803321d0a140a05732f722f6812060a016112013112030a016212056b6579"
+                                + "3a313a0104");
         assertThat(Seed.open(seed.seal(KEY), KEY)).contains(seed(8, 50));
         assertThat(Seed.open(seed.seal(KEY), key(1))).isEmpty();
     }
@@ -106,6 +118,13 @@ final class DiskBackupFormatTest {
                 List.of(new Node(NODE, "s/r/h", "h:1")),
                 List.of(new Disk(DISK, NODE, "/d", Disk.State.HEALTHY, 100, freeBytes)),
                 List.of());
-        return new Seed(ByteBuffer.wrap(new byte[] {1}), ByteBuffer.wrap(new byte[] {2}), 8, map, 3, HOSTS, ByteBuffer.wrap(new byte[] {4}));
+        return new Seed(
+                ByteBuffer.wrap(new byte[] {1}),
+                ByteBuffer.wrap(new byte[] {2}),
+                8,
+                map,
+                3,
+                HOSTS,
+                ByteBuffer.wrap(new byte[] {4}));
     }
 }

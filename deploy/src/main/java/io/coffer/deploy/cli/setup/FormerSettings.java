@@ -54,7 +54,7 @@ final class FormerSettings {
     static FormerSettings of(HostConfigurations host, Machine machine) {
         FormerSettings settings = new FormerSettings();
         SortedMap<String, Optional<String>> all = new TreeMap<>();
-        host.groups().keySet().forEach(all::putAll);
+        host.byLocation().values().forEach(one -> all.putAll(one));
         for (String section : List.of("s3", "admin")) {
             Optional<String> address = all.remove(section + ".address");
             if (address != null && address.isPresent()) {
@@ -95,7 +95,9 @@ final class FormerSettings {
             return;
         }
         try {
-            if (address != null && (address.isLoopbackAddress() || machine.addresses().list().contains(address))) {
+            if (address != null
+                    && (address.isLoopbackAddress()
+                            || machine.addresses().list().contains(address))) {
                 bound.put(section, former.host());
                 return;
             }
@@ -132,10 +134,12 @@ final class FormerSettings {
                 dialogue.say("  " + key + ": " + Redaction.forLog(value, value.length()));
             });
         }
-        bound.forEach((section, host) -> dialogue.say("As before, " + section + ".address is bound only to " + host + "."));
+        bound.forEach(
+                (section, host) -> dialogue.say("As before, " + section + ".address is bound only to " + host + "."));
         widened.forEach((section, host) -> dialogue.warn(
                 "settings",
-                section + ".address was bound only to " + host + ", which this host lacks, so it will be open on other networks:"
+                section + ".address was bound only to " + host
+                        + ", which this host lacks, so it will be open on other networks:"
                         + " add that address first, or give 'listen' in a file for --answers"));
         if (!leftOut.isEmpty()) {
             dialogue.warn(
@@ -193,7 +197,11 @@ final class FormerSettings {
         for (Map.Entry<String, String> port : bound.entrySet()) {
             text = Pattern.compile("(\n" + port.getKey() + ":\n  address: \")(.*)\"")
                     .matcher(text)
-                    .replaceFirst(line -> "$1" + Matcher.quoteReplacement(new HostPort(port.getValue(), HostPort.parse(line.group(2)).port()) + "\""));
+                    .replaceFirst(line -> "$1"
+                            + Matcher.quoteReplacement(new HostPort(
+                                            port.getValue(),
+                                            HostPort.parse(line.group(2)).port())
+                                    + "\""));
         }
         for (Map.Entry<String, JsonNode> top : tree.properties()) {
             String heading = "\n" + top.getKey() + ":\n";

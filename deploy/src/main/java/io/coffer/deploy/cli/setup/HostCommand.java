@@ -154,7 +154,8 @@ abstract class HostCommand implements Callable<Integer> {
                 json,
                 yes || json || answerFile != null ? Optional.empty() : machine.terminal());
         dialogue.document().put("dryRun", dryRun);
-        try (FileSystem.Lock _ = lock(machine, dryRun || ownConfiguration().isPresent()); QuietLog _ = QuietLog.ofWaiting()) {
+        try (FileSystem.Lock _ = lock(machine, dryRun || ownConfiguration().isPresent());
+                QuietLog _ = QuietLog.ofWaiting()) {
             if (ownConfiguration().isPresent()) {
                 runWithoutService(
                         CombinedConfig.load(ConfigSource.ofFile(

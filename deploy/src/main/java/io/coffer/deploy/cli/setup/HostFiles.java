@@ -169,7 +169,9 @@ final class HostFiles {
         String withoutGateway =
                 metaserver ? "http://" + HostPlan.loopback(plan.ports().metaserverAdmin()) : "";
         HostDefaults defaults = new HostDefaults(
-                gateway && !(metaserver && settings.bindsConsole()) ? "https://" + plan.reachedAt(plan.ports().console()) : withoutGateway,
+                gateway && !(metaserver && settings.bindsConsole())
+                        ? "https://" + plan.reachedAt(plan.ports().console())
+                        : withoutGateway,
                 authority().toString(),
                 metaserver ? directory(Node.Role.METASERVER).toString() : "");
         write(etc.resolve(HostDefaults.FILE), defaults.text(), "rw-r--r--");

@@ -195,7 +195,8 @@ public final class JoinCommand extends HostCommand {
     }
 
     /** A recovery needs nothing from a running host without a metaserver, so that host's line may come just while the new metaserver starts. */
-    private static void awaitMetaserver(CombinedConfig config, JoinLine line, Dialogue dialogue) throws IOException, InterruptedException {
+    private static void awaitMetaserver(CombinedConfig config, JoinLine line, Dialogue dialogue)
+            throws IOException, InterruptedException {
         if (config.process().roles().contains(Node.Role.METASERVER)
                 || HostFiles.identity(config).isEmpty()
                 || isListening(line)
@@ -210,7 +211,8 @@ public final class JoinCommand extends HostCommand {
     }
 
     private static boolean isListening(JoinLine line) {
-        return Reachability.problems(line.metaservers()).join().size() < line.metaservers().size();
+        return Reachability.problems(line.metaservers()).join().size()
+                < line.metaservers().size();
     }
 
     /** Returns false if the host is an ordinary member of a running cluster, or is new to it. */

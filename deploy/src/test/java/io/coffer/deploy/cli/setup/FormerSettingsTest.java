@@ -35,23 +35,28 @@ final class FormerSettingsTest {
                 WallClock.SYSTEM,
                 Map.of(),
                 Optional.empty());
-        SortedMap<String, Optional<String>> given = new TreeMap<>(Map.of("s3.address", Optional.of(s3), "admin.address", Optional.of(admin)));
-        FormerSettings settings = FormerSettings.of(new HostConfigurations(new TreeMap<>(Map.of("a/b/c", given)), new TreeSet<>()), machine);
+        SortedMap<String, Optional<String>> given =
+                new TreeMap<>(Map.of("s3.address", Optional.of(s3), "admin.address", Optional.of(admin)));
+        FormerSettings settings = FormerSettings.of(
+                new HostConfigurations(new TreeMap<>(Map.of("a/b/c", given)), new TreeSet<>()), machine);
         settings.show(new Dialogue(new PrintWriter(out, true), false, Optional.empty()));
         return settings.addTo(YAML, Path.of("/root.key"));
     }
 
     @Test
     void aPortThatWasBoundToOneAddressStaysSo() {
-        assertThat(restore("192.0.2.1:9000", "127.0.0.1:9001")).contains("\"192.0.2.1:9000\"", "\"127.0.0.1:9001\"").doesNotContain("0.0.0.0");
+        assertThat(restore("192.0.2.1:9000", "127.0.0.1:9001"))
+                .contains("\"192.0.2.1:9000\"", "\"127.0.0.1:9001\"")
+                .doesNotContain("0.0.0.0");
     }
 
     @Test
     void aHostWithoutAGatewayGetsTheBoundsOfThoseWithOne() {
-        SortedMap<String, Optional<String>> gateway =
-                new TreeMap<>(Map.of("s3.address", Optional.of("0.0.0.0:9000"), "locks.longest-retention", Optional.of("400 d")));
+        SortedMap<String, Optional<String>> gateway = new TreeMap<>(
+                Map.of("s3.address", Optional.of("0.0.0.0:9000"), "locks.longest-retention", Optional.of("400 d")));
         HostConfigurations hosts = new HostConfigurations(
-                new TreeMap<>(Map.of("a/b/1", gateway, "a/b/2", new TreeMap<>(), "a/b/3", new TreeMap<>())), new TreeSet<>());
+                new TreeMap<>(Map.of("a/b/1", gateway, "a/b/2", new TreeMap<>(), "a/b/3", new TreeMap<>())),
+                new TreeSet<>());
 
         assertThat(hosts.forHost("a/b/2").byLocation()).containsEntry("a/b/2", gateway);
     }
@@ -59,6 +64,8 @@ final class FormerSettingsTest {
     @Test
     void anAddressThatTheHostLacksIsNamed() {
         assertThat(restore("0.0.0.0:9000", "192.0.2.7:9001")).isEqualTo(YAML);
-        assertThat(out.toString()).contains("admin.address was bound only to 192.0.2.7").doesNotContain("s3.address");
+        assertThat(out.toString())
+                .contains("admin.address was bound only to 192.0.2.7")
+                .doesNotContain("s3.address");
     }
 }

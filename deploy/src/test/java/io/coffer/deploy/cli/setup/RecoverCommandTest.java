@@ -80,15 +80,22 @@ final class RecoverCommandTest {
         hosts.set(1, reinstalled(former.get(1), disk(former.get(0), 1), disk(former.get(2), 1)));
         hosts.set(2, reinstalled(former.get(2), disk(former.get(1), 2)));
 
-        Path wrong = Files.writeString(directory.resolve("wrong.key"), RecoveryKey.make(new SecureRandom()).text());
-        assertThat(hosts.get(2).recover("--yes", "--key-file", wrong.toString()).err()).contains("does not open");
+        Path wrong = Files.writeString(
+                directory.resolve("wrong.key"),
+                RecoveryKey.make(new SecureRandom()).text());
+        assertThat(hosts.get(2).recover("--yes", "--key-file", wrong.toString()).err())
+                .contains("does not open");
         assertThat(hosts.get(2).recover("--yes").err()).contains("--key-file");
         assertThat(hosts.get(2).configuration().keySet()).noneMatch(file -> file.endsWith("node.yaml"));
 
         String report = recover(hosts.get(2), List.of(hosts.get(0), hosts.get(1)));
-        assertThat(report).contains("locks.longest-retention: 400", "Taking the backup on store-", "Nothing of the backup is lost");
+        assertThat(report)
+                .contains(
+                        "locks.longest-retention: 400", "Taking the backup on store-", "Nothing of the backup is lost");
         hosts.forEach(host -> assertThat(host.commands).noneMatch(line -> line.startsWith("mkfs")));
-        assertThat(hosts.getFirst().root.resolve("etc/coffer/node.yaml")).content().contains("longest-retention: \"400");
+        assertThat(hosts.getFirst().root.resolve("etc/coffer/node.yaml"))
+                .content()
+                .contains("longest-retention: \"400");
         awaitWhole(5);
         assertThat(ask("recovery-key", "confirm", "--key-file", keyFile)).isNotNull();
     }
@@ -106,10 +113,13 @@ final class RecoverCommandTest {
         Path lineFile = directory.resolve("first.line");
         FakeHost declining = hosts.get(1);
         declining.replies.addAll(List.of("y", "n"));
-        Future<FakeHost.Run> declined = background.submit(() -> declining.recover("--key-file", keyFile, "--line-file", lineFile.toString()));
+        Future<FakeHost.Run> declined =
+                background.submit(() -> declining.recover("--key-file", keyFile, "--line-file", lineFile.toString()));
         eventually(() -> assertThat(Files.exists(lineFile) || declined.isDone()).isTrue());
         succeed(hosts.get(2).join("--yes", "--line-file", lineFile.toString()));
-        assertThat(succeed(hosts.get(0).join("--yes", "--line-file", lineFile.toString())).out()).contains("as one of its sources");
+        assertThat(succeed(hosts.get(0).join("--yes", "--line-file", lineFile.toString()))
+                        .out())
+                .contains("as one of its sources");
         assertThat(declined.get().err()).contains("not confirmed");
 
         assertThat(recover(hosts.get(1), List.of())).contains("Taking the metaserver store-1-metaserver");
@@ -121,10 +131,14 @@ final class RecoverCommandTest {
         found();
         FakeHost lost = hosts.get(2);
         lost.close();
-        eventually(() -> assertThat(ask("host", "show", "store-3").at("/host/state").asString()).isEqualTo("DOWN"));
+        eventually(() -> assertThat(
+                        ask("host", "show", "store-3").at("/host/state").asString())
+                .isEqualTo("DOWN"));
         List<String> disks = ask("disk", "list").findValuesAsString("id");
         hosts.set(2, reinstalled(lost, disk(lost, 2), disk(lost, 1)));
-        String line = succeed(hosts.get(0).admin("token", "create", "--role", "host", "--bare")).out().strip();
+        String line = succeed(hosts.get(0).admin("token", "create", "--role", "host", "--bare"))
+                .out()
+                .strip();
         assertThat(succeed(hosts.get(2).join("--yes", line)).out()).contains("adopt", "locks.longest-retention");
         awaitWhole(6);
         assertThat(ask("disk", "list").findValuesAsString("id")).containsExactlyInAnyOrderElementsOf(disks);
@@ -134,12 +148,14 @@ final class RecoverCommandTest {
         hosts.get(1).close();
         hosts.get(2).close();
         Path lineFile = directory.resolve("line");
-        Future<FakeHost.Run> recovery = background.submit(
-                () -> hosts.get(0).recover("--yes", "--key-file", keyFile, "--wait", "20s", "--line-file", lineFile.toString()));
+        Future<FakeHost.Run> recovery = background.submit(() -> hosts.get(0)
+                .recover("--yes", "--key-file", keyFile, "--wait", "20s", "--line-file", lineFile.toString()));
         eventually(() -> assertThat(Files.exists(lineFile) || recovery.isDone()).isTrue());
         succeed(hosts.get(1).join("--yes", "--line-file", lineFile.toString()));
         assertThat(succeed(recovery.get()).out()).contains("2 of 3 hosts", "Taking the metaserver");
-        assertThat(succeed(hosts.get(2).join("--yes", "--line-file", lineFile.toString())).out()).contains("lost track");
+        assertThat(succeed(hosts.get(2).join("--yes", "--line-file", lineFile.toString()))
+                        .out())
+                .contains("lost track");
         awaitWhole(6);
     }
 
@@ -155,7 +171,8 @@ final class RecoverCommandTest {
         assertThat(founder.recover("--wait", "1s").err()).contains("not confirmed");
         founder.start();
         eventually(() -> assertThat(founder.journal).contains("a recovery was interrupted"));
-        assertThat(recover(hosts.get(0), hosts.subList(1, 3), "--yes")).contains("Taking the metaserver store-1-metaserver");
+        assertThat(recover(hosts.get(0), hosts.subList(1, 3), "--yes"))
+                .contains("Taking the metaserver store-1-metaserver");
         awaitWhole(6);
 
         String outside = directory.resolve("outside").toString();
@@ -168,7 +185,8 @@ final class RecoverCommandTest {
             }
         }
         assertThat(hosts.get(1).recover("--yes", "--key-file", keyFile).err()).contains("--from");
-        assertThat(recover(hosts.get(1), List.of(hosts.get(0), hosts.get(2)), "--yes", "--from", outside)).contains(outside);
+        assertThat(recover(hosts.get(1), List.of(hosts.get(0), hosts.get(2)), "--yes", "--from", outside))
+                .contains(outside);
         awaitWhole(6);
     }
 
@@ -180,11 +198,16 @@ final class RecoverCommandTest {
             host.mounted("A", "disks/1");
             host.mounted("B", "disks/2");
             if (number == 1) {
-                host.environment.putAll(Map.of("COFFER_ROOT_ACCESS_KEY", ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", SECRET_KEY));
-                JsonNode founded = succeed(host.setup("--yes", "--json", "--protection", "ec-2+1")).json();
+                host.environment.putAll(
+                        Map.of("COFFER_ROOT_ACCESS_KEY", ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", SECRET_KEY));
+                JsonNode founded = succeed(host.setup("--yes", "--json", "--protection", "ec-2+1"))
+                        .json();
                 line = founded.path("joinLine").asString();
                 authority = host.root.resolve("etc/coffer/ca.pem");
-                keyFile = Files.writeString(directory.resolve("recovery.key"), "\uFEFF" + founded.path("recoveryKey").asString() + "\r\n").toString();
+                keyFile = Files.writeString(
+                                directory.resolve("recovery.key"),
+                                "\uFEFF" + founded.path("recoveryKey").asString() + "\r\n")
+                        .toString();
             } else {
                 succeed(host.join("--yes", line));
             }
@@ -231,12 +254,17 @@ final class RecoverCommandTest {
     private String recover(FakeHost host, List<FakeHost> others, String... options) throws Exception {
         Path lineFile = directory.resolve("line");
         Files.deleteIfExists(lineFile);
-        Future<FakeHost.Run> recovery = background.submit(() -> host.recover(
-                Stream.concat(Stream.of(options), Stream.of("--line-file", lineFile.toString())).toArray(String[]::new)));
+        Future<FakeHost.Run> recovery = background.submit(() ->
+                host.recover(Stream.concat(Stream.of(options), Stream.of("--line-file", lineFile.toString()))
+                        .toArray(String[]::new)));
         eventually(() -> assertThat(Files.exists(lineFile) || recovery.isDone()).isTrue());
         for (FakeHost other : others) {
-            assertThat(recovery.isDone()).as(() -> recovery.resultNow().toString()).isFalse();
-            assertThat(succeed(other.join("--yes", "--line-file", lineFile.toString())).out()).contains("shows its disks");
+            assertThat(recovery.isDone())
+                    .as(() -> recovery.resultNow().toString())
+                    .isFalse();
+            assertThat(succeed(other.join("--yes", "--line-file", lineFile.toString()))
+                            .out())
+                    .contains("shows its disks");
         }
         String report = succeed(recovery.get(5, TimeUnit.MINUTES)).out();
         System.out.println(report);
@@ -254,11 +282,17 @@ final class RecoverCommandTest {
                 for (int number = 1; number <= 2; number++) {
                     SortedMap<Long, ByteBuffer> seeds = DiskSeeds.read(RealFileSystem.at(disk(host, number)));
                     Seed seed = DiskSeeds.open(List.of(seeds), key).orElseThrow(AssertionError::new);
-                    assertThat(seed.hosts().byLocation().values()).hasSize(3).allMatch(settings -> settings.containsKey("locks.longest-retention"));
+                    assertThat(seed.hosts().byLocation().values())
+                            .hasSize(3)
+                            .allMatch(settings -> settings.containsKey("locks.longest-retention"));
                     Path files = disk(host, number).resolve("backup/" + seeds.lastKey());
                     if (Files.exists(files.resolve("repository"))
-                            && BackupRepository.openToRead(new DirectoryTarget(RealFileSystem.at(files)), key.backupKey())
-                                    .list().backups().stream().anyMatch(backup -> backup.time().isAfter(stored))) {
+                            && BackupRepository.openToRead(
+                                            new DirectoryTarget(RealFileSystem.at(files)), key.backupKey())
+                                    .list()
+                                    .backups()
+                                    .stream()
+                                    .anyMatch(backup -> backup.time().isAfter(stored))) {
                         copies++;
                     }
                 }
@@ -272,7 +306,8 @@ final class RecoverCommandTest {
         eventually(() -> {
             assertThat(ask("host", "list"))
                     .as(() -> hosts.getFirst().admin("host", "list").out())
-                    .map(host -> host.path("name").asString() + " " + host.path("state").asString() + host.path("task").asString())
+                    .map(host -> host.path("name").asString() + " "
+                            + host.path("state").asString() + host.path("task").asString())
                     .containsExactly("store-1 UP", "store-2 UP", "store-3 UP");
             assertThat(ask("node", "list")).hasSize(9);
             assertThat(ask("disk", "list")).hasSize(disks);
@@ -307,7 +342,9 @@ final class RecoverCommandTest {
         try (StoreClient s3 = s3(gateway)) {
             for (Map.Entry<String, byte[]> object : objects.entrySet()) {
                 StoreClient.Answer answer = s3.bucket("GET", object.getKey(), "", new byte[0]);
-                assertThat(answer.isOk()).as(object.getKey() + ": " + answer.reason()).isTrue();
+                assertThat(answer.isOk())
+                        .as(object.getKey() + ": " + answer.reason())
+                        .isTrue();
                 assertThat(answer.body()).isEqualTo(object.getValue());
             }
         }
@@ -325,7 +362,10 @@ final class RecoverCommandTest {
     }
 
     private JsonNode ask(String... words) {
-        return succeed(hosts.getFirst().admin(Stream.concat(Stream.of(words), Stream.of("--json")).toArray(String[]::new))).json();
+        return succeed(hosts.getFirst()
+                        .admin(Stream.concat(Stream.of(words), Stream.of("--json"))
+                                .toArray(String[]::new)))
+                .json();
     }
 
     private static void eventually(ThrowingRunnable assertion) {
