@@ -57,11 +57,11 @@ final class RecoveryKeyConsoleIT {
 
     private static String show(Console console, String button) {
         console.button(button).click();
-        console.find(AriaRole.DIALOG, button).waitFor();
+        console.button("Cancel").waitFor();
         console.button(button).click();
         String key = console.find(AriaRole.FIGURE, "Recovery key").innerText().strip();
         console.assertAccessible();
-        console.page().keyboard().press("Escape");
+        console.button("Close").click();
         return key;
     }
 

@@ -76,12 +76,13 @@ class BackupDirectoryIT {
                 "/etc/backup", "belongs to the system",
                 "/srv/used", "it has other files",
                 "/srv/theirs/link", "others than root can change /srv/theirs",
-                "/disks/1/backup", "in a directory of the store");
+                "/disks/1/outside", "on a data disk");
         for (Map.Entry<String, String> unfit : reasons.entrySet()) {
             assertThat(host.attempt(CREATE + unfit.getKey() + KEY).output()).contains(unfit.getValue());
         }
-        assertThat(host.sh(
-                        "ls -d /{tmp,etc,disks/1}/backup 2> /dev/null || true; stat --format=%U /srv/used /srv/empty"))
+        assertThat(
+                        host.sh(
+                                "ls -d /{tmp,etc}/backup /disks/1/outside 2> /dev/null || true; stat --format=%U /srv/used /srv/empty"))
                 .isEqualTo("root\nroot\n");
     }
 

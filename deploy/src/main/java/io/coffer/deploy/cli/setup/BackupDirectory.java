@@ -51,7 +51,7 @@ public final class BackupDirectory implements BackupHost {
             Path typed = Path.of(directory).normalize();
             // The server refuses these with its own reason.
             if (!typed.startsWith(files.state()) && !Files.isRegularFile(typed)) {
-                requireUsable(typed);
+                requireUsable(typed, config);
                 handOver(typed);
                 if (!real(typed).startsWith(machine.path("/disks"))) {
                     openInService(typed, process);
@@ -63,10 +63,15 @@ public final class BackupDirectory implements BackupHost {
         }
     }
 
-    private void requireUsable(Path typed) throws SetupException, IOException {
+    private void requireUsable(Path typed, CombinedConfig config) throws SetupException, IOException {
         Path real = real(typed);
         if (machine.hidesFromServices(typed) || machine.hidesFromServices(real)) {
             throw new SetupException(Machine.HIDDEN_REASON + ". Choose another directory, such as /backup/coffer");
+        }
+        if (config.process().roles().contains(Node.Role.DATASERVER)
+                && config.dataserver().disks().stream()
+                        .anyMatch(disk -> typed.startsWith(disk) || real.startsWith(disk))) {
+            throw new SetupException("it is on a data disk, and would be lost with it. Choose another drive");
         }
         if (real.equals(machine.root())
                 || OF_THE_SYSTEM.stream().map(machine::path).anyMatch(real::startsWith)) {
