@@ -361,7 +361,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
             try {
                 copy.verify(nowMillis);
             } catch (IOException | RuntimeException e) {
-                found = "its verification has failed: " + e.getMessage();
+                found = DiskBackupState.VERIFICATION_FAILED + e.getMessage();
                 LOG.warn("the metadata backup on {} was not verified: {}", copy, e.getMessage());
             }
         }

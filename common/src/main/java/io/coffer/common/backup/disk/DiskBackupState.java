@@ -43,6 +43,9 @@ public record DiskBackupState(
     /** A backup that has been behind for this long counts as stalled. It outlasts the change of a writer. */
     public static final Duration STALLED_AFTER = Duration.ofMinutes(2);
 
+    /** The beginning of the problem after a verification has failed. */
+    public static final String VERIFICATION_FAILED = "its verification has failed: ";
+
     public DiskBackupState {
         disks = List.copyOf(disks);
         marks = Map.copyOf(marks);

@@ -8,9 +8,6 @@ import java.util.Optional;
 public final class DiskBackupAlarms {
     private static final String SUBJECT = "backup on the data disks";
 
-    /** The beginning of the writer's problem after a verification has failed. */
-    private static final String VERIFICATION_FAILED = "its verification has failed: ";
-
     private static final String CREATE = "'coffer admin recovery-key create'";
     private static final String CONFIRM = "'coffer admin recovery-key confirm --key-file FILE'";
     private static final String LOOK =
@@ -30,11 +27,11 @@ public final class DiskBackupAlarms {
                     backup.problem().isEmpty() ? "" : Wording.sentence("the last attempt failed: " + backup.problem());
             return List.of(AlarmKind.DISK_BACKUP_STALLED.of(SUBJECT, (problem + " " + reason).strip(), LOOK));
         }
-        if (backup.problem().startsWith(VERIFICATION_FAILED)) {
+        if (backup.problem().startsWith(DiskBackupState.VERIFICATION_FAILED)) {
             return List.of(AlarmKind.DISK_BACKUP_UNVERIFIED.of(
                     SUBJECT,
                     Wording.sentence("the verification of the backup on the data disks has failed: "
-                            + backup.problem().substring(VERIFICATION_FAILED.length())),
+                            + backup.problem().substring(DiskBackupState.VERIFICATION_FAILED.length())),
                     "The cluster rewrites damaged files by itself. If the alarm stays, replace the disk."));
         }
         return backup.isUnverified(nowMillis)
