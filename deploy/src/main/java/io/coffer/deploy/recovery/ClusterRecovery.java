@@ -194,7 +194,7 @@ public final class ClusterRecovery {
             Thread starter = Thread.ofPlatform().name("start-dataserver").start(own);
             try {
                 operator.invite(line);
-                wait.await(patience, own);
+                wait.await(patience, own, config.dataserver().node().name());
                 admission.endForDisks();
                 sources.addDisks(dataservers, wait.present());
                 if (wait.missingDisks() >= seed.copies()) {

@@ -55,9 +55,10 @@ final class HostWait {
 
     /**
      * @param patience replaces {@link #PATIENCE}, and also ends the wait for hosts that the cluster cannot do without
-     * @param own fails if this host's dataserver has
+     * @param own fails if this host's dataserver has, and succeeds if it has none
+     * @param ownName that dataserver, which is awaited in any case
      */
-    void await(Optional<Duration> patience, Future<?> own) throws StartException, InterruptedException {
+    void await(Optional<Duration> patience, Future<?> own, String ownName) throws StartException, InterruptedException {
         long hosts =
                 seed.map().disks().values().stream().map(Disk::node).distinct().count();
         long newsNanos = System.nanoTime();
@@ -70,11 +71,12 @@ final class HostWait {
                         own.exceptionNow());
             }
             present = dataservers.present();
+            boolean ownIsHere = own.isDone() || present.keySet().stream().anyMatch(node -> node.name().equals(ownName));
             List<Node> former = running.get();
             Set<NodeId> here = present.keySet().stream().map(Node::id).collect(Collectors.toSet());
             boolean starting =
                     !here.containsAll(admission.admitted(Node.Role.DATASERVER).values());
-            boolean complete = !starting && (missingDisks() == 0 || here.size() >= hosts);
+            boolean complete = ownIsHere && !starting && (missingDisks() == 0 || here.size() >= hosts);
             String status = "%d of %d hosts and %d of %d disks are here.%s"
                     .formatted(
                             here.size(),
@@ -86,12 +88,12 @@ final class HostWait {
                                     : " Run the line also on the hosts of "
                                             + former.stream().map(Node::label).collect(Collectors.joining(", "))
                                             + ", which must stop.");
-            boolean suffices = patience.isPresent() || hosts - here.size() < seed.copies();
+            boolean suffices = ownIsHere && (patience.isPresent() || hosts - here.size() < seed.copies());
             if (!status.equals(said)) {
                 newsNanos = System.nanoTime();
                 said = status;
                 out.accept(status
-                        + (complete || !former.isEmpty()
+                        + (complete || !ownIsHere || !former.isEmpty()
                                 ? ""
                                 : suffices
                                         ? " The recovery goes on without the others in "
