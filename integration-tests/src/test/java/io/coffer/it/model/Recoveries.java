@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -21,6 +20,9 @@ import tools.jackson.databind.JsonNode;
 /** The loss of system disks in a cluster, and its return by {@code coffer recover} and {@code coffer join}. The model stays valid. */
 final class Recoveries {
     private static final List<String> DISKS = List.of("disk-1", Flash.DIRECTORY);
+
+    /** The first hosts run them. */
+    private static final int METASERVERS = 3;
 
     private final Scene scene;
     private final Site store;
@@ -42,19 +44,8 @@ final class Recoveries {
 
     /** One metaserver survives, on any host. */
     void loseMostSystemDisks(Random random) throws Exception {
-        List<Host> hosts = new ArrayList<>(store.hosts);
-        Collections.shuffle(hosts, random);
-        List<String> members = store.list("metaservers")
-                .getFirst()
-                .path("members")
-                .valueStream()
-                .map(JsonNode::toString)
-                .toList();
-        Host survivor = hosts.stream()
-                .filter(host -> members.stream().anyMatch(member -> member.contains(host.name)))
-                .findFirst()
-                .orElse(hosts.getFirst());
-        failAtRest(hosts.stream().filter(host -> host != survivor).toList());
+        Host survivor = anyWithMetaserver(random);
+        failAtRest(store.hosts.stream().filter(host -> host != survivor).toList());
         recover(random);
     }
 
@@ -96,7 +87,7 @@ final class Recoveries {
 
     private void recover(Random random) throws Exception {
         store.hosts.forEach(host -> host.environment.remove(Deployment.ROLES));
-        Host first = Choice.any(random, store.hosts);
+        Host first = anyWithMetaserver(random);
         Path line = Files.createTempDirectory(scene.directory, "recovery").resolve("line");
         try (ExecutorService terminal = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<String> recovery = terminal.submit(() -> run(first, line, "recover", "--key-file=" + keyFile));
@@ -118,11 +109,15 @@ final class Recoveries {
         Waits.untilNone(Promise.DISKS.words, () -> {
             List<JsonNode> nodes = store.list("nodes");
             List<JsonNode> groups = store.list("metaservers");
-            boolean isWhole = nodes.size() == 3 * store.hosts.size()
-                    && groups.stream().allMatch(group -> group.path("members").size() == 3);
+            boolean isWhole = nodes.size() == 2 * store.hosts.size() + METASERVERS
+                    && groups.stream().allMatch(group -> group.path("members").size() == METASERVERS);
             return isWhole ? "" : nodes + " " + groups;
         });
         checks.backgroundWork();
+    }
+
+    private Host anyWithMetaserver(Random random) {
+        return Choice.any(random, store.hosts.subList(0, METASERVERS));
     }
 
     private static String run(Host host, Path line, String... words) throws IOException, InterruptedException {
