@@ -71,7 +71,8 @@ final class HostWait {
                         own.exceptionNow());
             }
             present = dataservers.present();
-            boolean ownIsHere = own.isDone() || present.keySet().stream().anyMatch(node -> node.name().equals(ownName));
+            boolean ownIsHere = own.isDone()
+                    || present.keySet().stream().anyMatch(node -> node.name().equals(ownName));
             List<Node> former = running.get();
             Set<NodeId> here = present.keySet().stream().map(Node::id).collect(Collectors.toSet());
             boolean starting =

@@ -90,9 +90,13 @@ final class ConfirmationTest extends AdminCommandFixture {
             assertThat(run((name + " b".repeat((int) needed) + arguments.getOrDefault(name, "")).split(" ")))
                     .as(name)
                     .isOne();
-            assertThat(requests).as(name).allMatch(request -> request.startsWith("GET ") || request.contains("/rollback/plan "));
+            assertThat(requests)
+                    .as(name)
+                    .allMatch(request -> request.startsWith("GET ") || request.contains("/rollback/plan "));
             // The commands for hosts and rollbacks first need a plan from the store.
-            assertThat(questions).as(name).hasSize(name.matches("host .*|bucket (undelete|rollback)") ? questions.size() : 1);
+            assertThat(questions)
+                    .as(name)
+                    .hasSize(name.matches("host .*|bucket (undelete|rollback)") ? questions.size() : 1);
         });
     }
 
