@@ -192,7 +192,7 @@ public final class Authorizer implements AccessCheck {
         }
         String name = request.resource().bucketName();
         boolean anyCase = request.request().switches().get(Switch.BUCKET_NAMING) == BucketNaming.B2STYLE;
-        Resource resource = name == null ? Resource.ALL_BUCKETS : new Resource.InS3(name, null, anyCase);
+        Resource resource = name == null ? Resource.InS3.ALL_BUCKETS : new Resource.InS3(name, null, anyCase);
         RequestFacts facts = new RequestFacts(request, resources, null, shares.decisions());
         ResourceRules rules = Evaluator.ownedBy(signed.accountId());
         Decision decision = evaluate(request, resource, facts, rules);

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Resource {
     String S3_PREFIX = "arn:aws:s3:::";
 
-    /** The resource of ListBuckets. */
-    Resource ALL_BUCKETS = new InS3("*", null);
-
     /**
      * @param key null for the bucket itself
      * @param anyCase whether a policy may spell the name of the bucket in any letter case. Keys are always compared exactly.
      */
     record InS3(String bucket, @Nullable String key, boolean anyCase) implements Resource {
+        /** The resource of ListBuckets. In the interface, it could deadlock two threads that initialise the two types at once. */
+        public static final InS3 ALL_BUCKETS = new InS3("*", null);
+
         public InS3(String bucket, @Nullable String key) {
             this(bucket, key, false);
         }

@@ -112,7 +112,7 @@ final class OwnPermissions {
         List<String> actions = new ArrayList<>();
         for (String action : S3Actions.all()) {
             Set<Resource> samples = switch (Objects.requireNonNull(S3Actions.scope(action))) {
-                case SERVICE -> Set.of(Resource.ALL_BUCKETS);
+                case SERVICE -> Set.of(Resource.InS3.ALL_BUCKETS);
                 case BUCKET -> buckets;
                 case OBJECT -> objects;
             };
