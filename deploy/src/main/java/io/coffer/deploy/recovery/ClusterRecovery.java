@@ -17,6 +17,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
@@ -156,10 +157,36 @@ public final class ClusterRecovery {
                 ServingCheck.refuseIfServing(seed);
             }
             former.retire();
-            Recovered recovered = gather(seed, patience);
-            directory.deleteRecursively(WORK);
-            return recovered;
+            try {
+                Recovered recovered = gather(seed, patience);
+                directory.deleteRecursively(WORK);
+                return recovered;
+            } catch (IOException | StartException | JoinException e) {
+                var _ = putBack();
+                throw e;
+            }
         }
+    }
+
+    /** Gives this host its metaserver back after an interrupted run, because the others may have returned. Returns whether it has. */
+    public boolean undo() throws IOException {
+        if (!directory.exists(WORK + "/" + SURVIVOR)) {
+            return false;
+        }
+        try (FileSystem.Lock _ = directory.lock(JoinedNode.LOCK)) {
+            return putBack();
+        } catch (AlreadyLockedException e) {
+            return false;
+        }
+    }
+
+    private boolean putBack() throws IOException {
+        boolean isBack = directory.exists(WORK + "/" + SURVIVOR)
+                && new FormerMetaserver(config.metaserver().node(), operator::tell).putBack();
+        if (isBack) {
+            directory.deleteRecursively(WORK);
+        }
+        return isBack;
     }
 
     private Recovered gather(Seed seed, Optional<Duration> patience)
@@ -287,6 +314,9 @@ public final class ClusterRecovery {
             int awaited = new MissingHardware(before, hosts.present, hosts.admitted)
                     .dismiss(states, backup.lostVersions() == 0);
             if (awaited > 0) {
+                if (backup.lostVersions() > 0) {
+                    operator.tell("The lost objects may be on the disks that are missing. If you can bring those, answer no.");
+                }
                 steps.add("Disks that are still missing: " + awaited
                         + ". Bring them back, or call each lost with 'coffer admin disk replace'.");
             }
@@ -305,7 +335,7 @@ public final class ClusterRecovery {
                 states.replace(ValueNames.BACKUP_NOTES, new BackupNotes(UUID.randomUUID(), last).encode());
             }
         }
-        operator.tell("All changes after " + source.time() + " will be lost, if there were any.");
+        operator.tell("Every change after " + source.time() + " will be lost.");
         if (source.isSurvivor() && hosts.hasSplits) {
             operator.tell(
                     "WARNING: An object that was being renamed in a split bucket at that moment may be lost without being listed.");

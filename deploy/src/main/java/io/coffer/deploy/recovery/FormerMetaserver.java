@@ -22,6 +22,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -80,6 +81,29 @@ final class FormerMetaserver {
         }
     }
 
+    /** Reverses {@link #retire} unless the host has a new metaserver. Returns whether it has. */
+    boolean putBack() throws IOException {
+        String certificate = RootCredentials.KEYS + "/" + NodeIdentity.FILE;
+        Optional<String> former = directory.list("").stream()
+                .filter(name -> name.startsWith(MetaserverProcess.FORMER))
+                .max(Comparator.naturalOrder());
+        if (former.isEmpty()
+                || directory.exists(certificate)
+                || MetadataRestore.isInUse(directory.subdirectory(MetaserverProcess.META))
+                || !directory.exists(former.get() + "/" + NodeIdentity.FILE)
+                || !directory.exists(former.get() + "/" + MetaserverProcess.META)) {
+            return false;
+        }
+        directory.deleteRecursively(MetaserverProcess.META);
+        directory.rename(former.get() + "/" + MetaserverProcess.META, MetaserverProcess.META);
+        directory.rename(former.get() + "/" + NodeIdentity.FILE, certificate);
+        directory.syncDirectory(RootCredentials.KEYS);
+        directory.deleteRecursively(former.get());
+        directory.syncDirectory("");
+        out.accept("The metaserver of this host is put back as it was. If the others return, start this host's node again.");
+        return true;
+    }
+
     /** Moves the metadata and the certificate aside, so that the host can have a new metaserver. */
     void retire() throws IOException {
         String certificate = RootCredentials.KEYS + "/" + NodeIdentity.FILE;
@@ -94,7 +118,7 @@ final class FormerMetaserver {
             directory.syncDirectory(former);
             directory.syncDirectory("");
             out.accept("The former metadata stay in " + config.directory() + "/" + former
-                    + ". Delete them when the cluster is well.");
+                    + ". Delete them once the recovered cluster is well.");
         }
         if (directory.exists(certificate)) {
             directory.delete(certificate);

@@ -101,6 +101,11 @@ public final class ReturningHost {
             throws IOException, StartException, JoinException, InterruptedException {
         requireStopped();
         HostCheck.Return back = cluster.back();
+        keepDataserver(back);
+        Node.Role first = config.process().roles().getFirst();
+        if (!back.recovering() && first != Node.Role.METASERVER && NodeIdentity.load(config.node(first).keys()).isEmpty()) {
+            admit(first, line, client.exchange(first, false, random).token());
+        }
         if (runs(Node.Role.METASERVER)) {
             FormerMetaserver former = new FormerMetaserver(config.metaserver().node(), out);
             if (back.recovering()) {
@@ -146,10 +151,7 @@ public final class ReturningHost {
         if (!runs(Node.Role.DATASERVER)) {
             return;
         }
-        FileSystem keys = config.dataserver().node().keys();
-        if (back.dataserver().isPresent() && NodeIdentity.load(keys).isEmpty()) {
-            JoinClient.succeed(keys, back.dataserver().get(), random);
-        }
+        keepDataserver(back);
         NodeIdentity self = admit(Node.Role.DATASERVER, line, line.token());
         for (Map.Entry<String, DiskIdentity> disk : disks().entrySet()) {
             DiskIdentity found = disk.getValue();
@@ -160,6 +162,16 @@ public final class ReturningHost {
                                 DiskIdentity.FILE_NAME,
                                 new DiskIdentity(found.cluster(), self.node(), found.disk(), found.createdMillis())
                                         .encode());
+            }
+        }
+    }
+
+    /** A reinstalled host with only its own disks remains the same dataserver. */
+    private void keepDataserver(HostCheck.Return back) throws IOException {
+        if (runs(Node.Role.DATASERVER) && back.dataserver().isPresent()) {
+            FileSystem keys = config.dataserver().node().keys();
+            if (NodeIdentity.load(keys).isEmpty()) {
+                JoinClient.succeed(keys, back.dataserver().get(), random);
             }
         }
     }

@@ -10,6 +10,8 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.bouncycastle.util.encoders.Base32;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +40,9 @@ public final class RecoveryKey {
      * @throws IllegalArgumentException if the text is no key; the message does not repeat it
      */
     public static RecoveryKey parse(String text) {
-        String letters = text.toUpperCase(Locale.ROOT)
+        // People also save the whole output of the command that has shown it.
+        Matcher printed = Pattern.compile(PREFIX + "(-\\w{6}){8}").matcher(text);
+        String letters = (printed.find() ? printed.group() : text).toUpperCase(Locale.ROOT)
                 .replaceAll("[^A-Z0-9]", "")
                 .replace('0', 'O')
                 .replace('1', 'I')

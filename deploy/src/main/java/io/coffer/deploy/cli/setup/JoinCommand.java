@@ -231,11 +231,12 @@ public final class JoinCommand extends HostCommand {
             dialogue.warn("line", "it is not used: " + e.getMessage());
             return false;
         }
-        if (!cluster.back().recovering() && !cluster.back().forgotten()) {
+        boolean isEmpty = ownConfiguration().isPresent() && HostFiles.identity(config).isEmpty();
+        if (!cluster.back().recovering() && !cluster.back().forgotten() && !isEmpty) {
             return false;
         }
         dialogue.say("The cluster "
-                + (cluster.back().recovering() ? "is being recovered" : "has lost track of this host, as in a recovery")
+                + (cluster.back().recovering() ? "is being recovered" : isEmpty ? "is running" : "has lost track of this host, as in a recovery")
                 + ". This host keeps its disks"
                 + (config.process().roles().contains(Node.Role.METASERVER) ? ", and gets a new metaserver." : "."));
         if (!confirm(dialogue)) {
@@ -261,7 +262,7 @@ public final class JoinCommand extends HostCommand {
             dialogue.change("Now start this host's node.");
         } else if (!isDryRun()) {
             dialogue.say(
-                    "The cluster is running and needs nothing from this command. Start the node, with a token if it is new.");
+                    "The cluster is running and knows this host. Start its node.");
         }
     }
 

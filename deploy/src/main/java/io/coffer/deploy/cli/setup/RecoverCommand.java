@@ -117,7 +117,7 @@ public final class RecoverCommand extends HostCommand {
         boolean hasSeeds = sealed.stream().anyMatch(seeds -> !seeds.isEmpty());
         if (seed.isEmpty() && hasSeeds && key.isPresent()) {
             throw new SetupException(
-                    "the recovery key does not open the backup on this host's disks: it was replaced, or is of another cluster");
+                    "the recovery key does not open the backup on this host's disks: it was replaced, was never confirmed as a replacement, or is of another cluster");
         }
         if (seed.isEmpty() && !hasOtherSource) {
             throw new SetupException(
@@ -185,6 +185,9 @@ public final class RecoverCommand extends HostCommand {
             throws SetupException, StartException, JoinException, IOException, InterruptedException {
         try (Sources sources = sources(dialogue)) {
             ClusterRecovery recovery = new ClusterRecovery(config, sources, operator(dialogue));
+            if (!isDryRun() && recovery.undo() && ownConfiguration().isEmpty()) {
+                files.handOver(config);
+            }
             Optional<Seed> seed = seed(recovery.seeds(), from != null || recovery.hasSurvivor());
             if (seed.isPresent()) {
                 ServingCheck.refuseIfServing(seed.get());
@@ -192,7 +195,8 @@ public final class RecoverCommand extends HostCommand {
                 ServingCheck.refuseIfServing(config);
             }
             dialogue.say(
-                    "Most metaservers do not answer. This host is stopped, and founds their successors from the newest metadata.");
+                    "Most metaservers do not answer. This command stops this host, waits for the others, and finds the newest metadata."
+                            + " It asks again before anything is lost.");
             if (!confirm(dialogue)) {
                 return false;
             }
@@ -236,7 +240,8 @@ public final class RecoverCommand extends HostCommand {
                 }
                 dialogue.say(
                         "\nRun this line as root on every other host, reinstalled or not, while this command waits. Guard it like the root key.\n\n"
-                                + line.text() + "\n");
+                                + line.text() + "\n"
+                        + (ownConfiguration().isPresent() ? "\nAdd --config with that host's file, and start its node as soon as the line has ended.\n" : ""));
             }
 
             @Override
@@ -261,6 +266,7 @@ public final class RecoverCommand extends HostCommand {
             throws SetupException, StartException, JoinException, IOException, InterruptedException {
         if (resume(config, dialogue)) {
             dialogue.say("Now start this host's node.");
+            adviseOnLine(dialogue);
         }
     }
 
@@ -276,6 +282,10 @@ public final class RecoverCommand extends HostCommand {
 
     @Override
     void conclude(CombinedConfig config, Answers answers, Optional<String> authority, Dialogue dialogue) {
+        adviseOnLine(dialogue);
+    }
+
+    private void adviseOnLine(Dialogue dialogue) {
         dialogue.say("\nThe other hosts start by themselves. One that is still missing can use the line for a day.");
         dialogue.say("Watch 'coffer admin status', and withdraw the line with 'coffer admin token delete " + tokenId
                 + "' when all are back.");

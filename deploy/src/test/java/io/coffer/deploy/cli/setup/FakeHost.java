@@ -60,7 +60,7 @@ final class FakeHost implements AutoCloseable {
     private final ArrayNode devices = JSON.createArrayNode();
     private boolean enabled;
     private volatile String state = "dead";
-    volatile String journal = "";
+    private volatile String journal = "";
     private volatile @Nullable CombinedProcess process;
     private @Nullable Thread starter;
 

@@ -168,9 +168,10 @@ final class RecoverCommandTest {
         }
         FakeHost founder = hosts.getFirst();
         founder.replies.addAll(List.of("y", "n"));
-        assertThat(founder.recover("--wait", "1s").err()).contains("not confirmed");
-        founder.start();
-        eventually(() -> assertThat(founder.journal).contains("a recovery was interrupted"));
+        FakeHost.Run declined = founder.recover("--wait", "1s");
+        assertThat(declined.err()).contains("not confirmed");
+        assertThat(declined.out()).contains("is put back");
+        assertThat(founder.root.resolve("var/lib/coffer/metaserver/keys/node.pem")).exists();
         assertThat(recover(hosts.get(0), hosts.subList(1, 3), "--yes"))
                 .contains("Taking the metaserver store-1-metaserver");
         awaitWhole(6);
