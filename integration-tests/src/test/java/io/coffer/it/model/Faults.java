@@ -120,7 +120,8 @@ final class Faults {
 
     /** The disk loses everything that was not synced. The running host must let go of it, and take it back. */
     private void unplug(Host host) throws IOException {
-        LoopFileSystem disk = anyDisk(host);
+        // In a cluster, the first file system is also the system disk, which no running host can let go of.
+        LoopFileSystem disk = scene.store.isCluster() ? host.disks.getLast() : anyDisk(host);
         disk.cut();
         last(6);
         disk.unmount();
