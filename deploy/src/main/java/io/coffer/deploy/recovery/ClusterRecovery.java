@@ -315,7 +315,8 @@ public final class ClusterRecovery {
                     .dismiss(states, backup.lostVersions() == 0);
             if (awaited > 0) {
                 if (backup.lostVersions() > 0) {
-                    operator.tell("The lost objects may be on the disks that are missing. If you can bring those, answer no.");
+                    operator.tell(
+                            "The lost objects may be on the disks that are missing. If you can bring those, answer no.");
                 }
                 steps.add("Disks that are still missing: " + awaited
                         + ". Bring them back, or call each lost with 'coffer admin disk replace'.");

@@ -100,7 +100,8 @@ final class FormerMetaserver {
         directory.syncDirectory(RootCredentials.KEYS);
         directory.deleteRecursively(former.get());
         directory.syncDirectory("");
-        out.accept("The metaserver of this host is put back as it was. If the others return, start this host's node again.");
+        out.accept(
+                "The metaserver of this host is put back as it was. If the others return, start this host's node again.");
         return true;
     }
 

@@ -103,7 +103,9 @@ public final class ReturningHost {
         HostCheck.Return back = cluster.back();
         keepDataserver(back);
         Node.Role first = config.process().roles().getFirst();
-        if (!back.recovering() && first != Node.Role.METASERVER && NodeIdentity.load(config.node(first).keys()).isEmpty()) {
+        if (!back.recovering()
+                && first != Node.Role.METASERVER
+                && NodeIdentity.load(config.node(first).keys()).isEmpty()) {
             admit(first, line, client.exchange(first, false, random).token());
         }
         if (runs(Node.Role.METASERVER)) {

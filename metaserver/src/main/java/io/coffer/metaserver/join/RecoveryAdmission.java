@@ -38,6 +38,10 @@ import java.util.function.Supplier;
  * nodes, and they register when the cluster runs again. Thread-safe.
  */
 public final class RecoveryAdmission implements Admissions {
+    /** The refusal for a host that comes during the restore. */
+    public static final String GATHERED =
+            "'coffer recover' has stopped waiting for hosts, so this line works only when it has ended";
+
     private final Seed seed;
     private final CertificateAuthority authority;
     private final JoinLine line;
@@ -72,9 +76,7 @@ public final class RecoveryAdmission implements Admissions {
 
     private void requireOpen(boolean bringsDisks) {
         if (bringsDisks && !takesDisks) {
-            throw NodeAdmission.refused(
-                    Refusal.INVALID_ARGUMENT,
-                    "'coffer recover' has stopped waiting for hosts: run this line again when it has ended");
+            throw NodeAdmission.refused(Refusal.INVALID_ARGUMENT, GATHERED);
         }
     }
 

@@ -79,7 +79,12 @@ final class HealthText {
             JsonNode backup = health.path("diskBackup");
             diskBackup(lines, backup);
             if (!backup.path("disks").isEmpty()) {
-                lines.put("its disks", backup.path("disks").valueStream().map(JsonNode::asString).collect(Collectors.joining(", ")));
+                lines.put(
+                        "its disks",
+                        backup.path("disks")
+                                .valueStream()
+                                .map(JsonNode::asString)
+                                .collect(Collectors.joining(", ")));
             }
             out.append('\n').append(Table.of(lines)).append('\n').append(tolerance(health));
         }

@@ -7,14 +7,13 @@ import io.coffer.common.rpc.HostClient;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.rpc.NodeIdentity;
-import io.coffer.common.rpc.Reachability;
 import io.coffer.common.text.SavedText;
-import io.coffer.common.unit.Durations;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.recovery.ReturningHost;
 import io.coffer.deploy.recovery.ServingCheck;
+import io.coffer.metaserver.join.RecoveryAdmission;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -194,25 +193,34 @@ public final class JoinCommand extends HostCommand {
         }
     }
 
-    /** A recovery needs nothing from a running host without a metaserver, so that host's line may come just while the new metaserver starts. */
-    private static void awaitMetaserver(CombinedConfig config, JoinLine line, Dialogue dialogue)
-            throws IOException, InterruptedException {
-        if (config.process().roles().contains(Node.Role.METASERVER)
-                || HostFiles.identity(config).isEmpty()
-                || isListening(line)
-                || ServingCheck.isServing(config)) {
-            return;
-        }
-        dialogue.say("Waiting up to " + Durations.print(START) + " for a metaserver.");
-        long began = System.nanoTime();
-        while (!isListening(line) && System.nanoTime() - began < START.toNanos()) {
+    /**
+     * A recovery needs nothing from a running host without a metaserver. That host's line may therefore come during the restore, or while the new
+     * metaserver starts, and then waits for it.
+     */
+    private static HostCheck awaitCheck(CombinedConfig config, HostClient client, Dialogue dialogue)
+            throws JoinException, IOException, InterruptedException {
+        boolean mayWait = !config.process().roles().contains(Node.Role.METASERVER)
+                && HostFiles.identity(config).isPresent();
+        long heardNanos = System.nanoTime();
+        for (boolean first = true; ; first = false) {
+            try {
+                return client.check(LOCAL, List.of());
+            } catch (JoinException e) {
+                String reason = String.valueOf(e.getMessage());
+                if (reason.contains(RecoveryAdmission.GATHERED)) {
+                    mayWait = true;
+                    heardNanos = System.nanoTime();
+                } else if (!mayWait
+                        || System.nanoTime() - heardNanos > START.toNanos()
+                        || first && ServingCheck.isServing(config)) {
+                    throw e;
+                }
+                if (first) {
+                    dialogue.say("Waiting for a metaserver: " + reason);
+                }
+            }
             Thread.sleep(PAUSE);
         }
-    }
-
-    private static boolean isListening(JoinLine line) {
-        return Reachability.problems(line.metaservers()).join().size()
-                < line.metaservers().size();
     }
 
     /** Returns false if the host is an ordinary member of a running cluster, or is new to it. */
@@ -222,8 +230,7 @@ public final class JoinCommand extends HostCommand {
                 line, config.process().node().name(), new ReturningHost(config, dialogue::say).past(), machine.clock());
         HostCheck cluster;
         try {
-            awaitMetaserver(config, line, dialogue);
-            cluster = client.check(LOCAL, List.of());
+            cluster = awaitCheck(config, client, dialogue);
         } catch (JoinException e) {
             if (ownConfiguration().isPresent()) {
                 throw e;
@@ -231,12 +238,15 @@ public final class JoinCommand extends HostCommand {
             dialogue.warn("line", "it is not used: " + e.getMessage());
             return false;
         }
-        boolean isEmpty = ownConfiguration().isPresent() && HostFiles.identity(config).isEmpty();
+        boolean isEmpty =
+                ownConfiguration().isPresent() && HostFiles.identity(config).isEmpty();
         if (!cluster.back().recovering() && !cluster.back().forgotten() && !isEmpty) {
             return false;
         }
         dialogue.say("The cluster "
-                + (cluster.back().recovering() ? "is being recovered" : isEmpty ? "is running" : "has lost track of this host, as in a recovery")
+                + (cluster.back().recovering()
+                        ? "is being recovered"
+                        : isEmpty ? "is running" : "has lost track of this host, as in a recovery")
                 + ". This host keeps its disks"
                 + (config.process().roles().contains(Node.Role.METASERVER) ? ", and gets a new metaserver." : "."));
         if (!confirm(dialogue)) {
@@ -261,8 +271,7 @@ public final class JoinCommand extends HostCommand {
         if (rejoin(config, line(), dialogue)) {
             dialogue.change("Now start this host's node.");
         } else if (!isDryRun()) {
-            dialogue.say(
-                    "The cluster is running and knows this host. Start its node.");
+            dialogue.say("The cluster is running and knows this host. Start its node.");
         }
     }
 

@@ -241,7 +241,9 @@ public final class RecoverCommand extends HostCommand {
                 dialogue.say(
                         "\nRun this line as root on every other host, reinstalled or not, while this command waits. Guard it like the root key.\n\n"
                                 + line.text() + "\n"
-                        + (ownConfiguration().isPresent() ? "\nAdd --config with that host's file, and start its node as soon as the line has ended.\n" : ""));
+                                + (ownConfiguration().isPresent()
+                                        ? "\nAdd --config with that host's file, and start its node as soon as the line has ended.\n"
+                                        : ""));
             }
 
             @Override

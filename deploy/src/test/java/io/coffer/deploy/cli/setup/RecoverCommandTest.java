@@ -171,7 +171,8 @@ final class RecoverCommandTest {
         FakeHost.Run declined = founder.recover("--wait", "1s");
         assertThat(declined.err()).contains("not confirmed");
         assertThat(declined.out()).contains("is put back");
-        assertThat(founder.root.resolve("var/lib/coffer/metaserver/keys/node.pem")).exists();
+        assertThat(founder.root.resolve("var/lib/coffer/metaserver/keys/node.pem"))
+                .exists();
         assertThat(recover(hosts.get(0), hosts.subList(1, 3), "--yes"))
                 .contains("Taking the metaserver store-1-metaserver");
         awaitWhole(6);
