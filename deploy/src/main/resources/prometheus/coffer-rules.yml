@@ -16,7 +16,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'The cluster has the critical alarm {{ $labels.kind }}{{ with $labels.subject }} for {{ . }}{{ end }}.'
-          description: 'A critical alarm has lasted for about two minutes, and the label `kind` names it. Act now: `coffer admin health` shows its subject and the remedy. For `metadata_unreachable` that command fails too; start the metaservers that are down, or recover the metadata.'
+          description: 'A critical alarm has lasted for about two minutes, and the label `kind` names it. Act now: `coffer admin health` shows its subject and the remedy. For `metadata_unreachable` that command fails too; start the metaservers that are down, or recover the cluster.'
           runbook: docs/operate/alerts.md#coffercriticalalarm
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#coffercriticalalarm'
 

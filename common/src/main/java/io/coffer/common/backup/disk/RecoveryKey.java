@@ -41,7 +41,7 @@ public final class RecoveryKey {
      */
     public static RecoveryKey parse(String text) {
         // People also save the whole output of the command that has shown it.
-        Matcher printed = Pattern.compile(PREFIX + "(-\\w{6}){8}").matcher(text);
+        Matcher printed = Pattern.compile(PREFIX + "(-\\w{6}){8}(?![\\w-])").matcher(text);
         String letters = (printed.find() ? printed.group() : text)
                 .toUpperCase(Locale.ROOT)
                 .replaceAll("[^A-Z0-9]", "")

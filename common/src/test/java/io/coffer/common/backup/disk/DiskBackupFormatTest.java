@@ -56,6 +56,8 @@ final class DiskBackupFormatTest {
         assertThat(RecoveryKey.parse(
                         " \"" + TEXT.toLowerCase(Locale.ROOT).replace('-', ' ').replace('o', '0') + "\"\r\n"))
                 .isEqualTo(KEY);
+        assertThat(RecoveryKey.parse("It is shown only once:\n\n" + TEXT + "\n\nStore it."))
+                .isEqualTo(KEY);
         assertThatThrownBy(() -> RecoveryKey.parse(TEXT.replace("-A", "-C"))).hasMessageContaining("mistyped");
         assertThatThrownBy(() -> RecoveryKey.parse(TEXT.substring(1))).hasMessageContaining("not a recovery key");
         assertThat(KEY.toString()).doesNotContain(TEXT.substring(7, 13));

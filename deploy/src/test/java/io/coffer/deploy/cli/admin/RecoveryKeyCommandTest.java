@@ -49,6 +49,6 @@ final class RecoveryKeyCommandTest extends AdminCommandFixture {
         assertThat(out.toString())
                 .containsPattern("disk backup +current, on 2 disks, last written noon, verified dawn\n")
                 .containsPattern("disk backup +behind since one, on 2 disks, complete until noon, not verified yet\n")
-                .containsPattern("its disks +/a on h,/b on i\n");
+                .containsPattern("its disks +/a on h, /b on i\n");
     }
 }
