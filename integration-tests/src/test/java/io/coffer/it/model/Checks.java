@@ -423,10 +423,12 @@ final class Checks {
                 if (object.path("verdict").asString().equals("DEGRADED")) {
                     continue;
                 }
-                if (object.path("removed").asString().isEmpty()) {
+                // A backup can have an open upload, whose parts are no version of its key.
+                if ((object.path("removed").asString() + object.path("uploadId").asString()).isEmpty()) {
                     reported.put(Seen.nameInVerification(object), object);
                 } else if (!scene.isRestored) {
-                    scene.report(Finding.of(Promise.VERIFY, "nothing is lost, but a kept version is " + object));
+                    scene.report(
+                            Finding.of(Promise.VERIFY, "nothing is lost, but a kept version or part is " + object));
                 }
             }
         }
