@@ -204,6 +204,7 @@ final class ClusterMember implements Closeable, Measured {
         ReachWatch reach = new ReachWatch(
                 neighbours,
                 new RemoteNeighbours(remote),
+                raft::reconnect,
                 remote.watch()::current,
                 here,
                 hosts,

@@ -33,6 +33,9 @@ public final class Neighbours {
     /** The start of the first call of those that have failed in a row. */
     private final Map<NodeId, Long> failingSinceNanos = new HashMap<>();
 
+    /** The neighbours that have not answered since their calls failed for {@link #COMPLAIN_AFTER}. */
+    private final Set<NodeId> broken = new HashSet<>();
+
     private Set<NodeId> all = Set.of();
     private long probationEndNanos;
 
@@ -61,6 +64,7 @@ public final class Neighbours {
                 .filter(member -> !member.equals(self))
                 .collect(Collectors.toUnmodifiableSet());
         failingSinceNanos.keySet().retainAll(all);
+        broken.retainAll(all);
         received.values().removeIf(last -> ticker.nanos() - last.nanos() > REPORT_LIFE.toNanos());
         if (isOnProbation() && !complainers().isEmpty()) {
             beginProbation();
@@ -78,16 +82,21 @@ public final class Neighbours {
         received.put(report.sender(), new Received(report, ticker.nanos()));
     }
 
-    synchronized void reached(NodeId neighbour) {
+    /** Returns whether this ends a long outage of the link. */
+    synchronized boolean reached(NodeId neighbour) {
         if (failingSinceNanos.keySet().containsAll(all)) {
             // This server was cut off itself, and its other connections need a moment too.
             failingSinceNanos.clear();
         }
         failingSinceNanos.remove(neighbour);
+        return broken.remove(neighbour);
     }
 
     synchronized void missed(NodeId neighbour, long calledNanos) {
-        failingSinceNanos.putIfAbsent(neighbour, calledNanos);
+        long since = failingSinceNanos.computeIfAbsent(neighbour, _ -> calledNanos);
+        if (ticker.nanos() - since >= COMPLAIN_AFTER.toNanos()) {
+            broken.add(neighbour);
+        }
     }
 
     synchronized Report reportFor(NodeId neighbour) {

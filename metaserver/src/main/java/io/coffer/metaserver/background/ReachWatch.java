@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ public final class ReachWatch {
 
     private final Neighbours neighbours;
     private final Caller caller;
+    private final Consumer<NodeId> reconnect;
     private final Supplier<ClusterMap> maps;
     private final GroupHost here;
     private final GroupHost.All hosts;
@@ -57,12 +59,14 @@ public final class ReachWatch {
     }
 
     /**
+     * @param reconnect replaces Raft's connections to a neighbour that answers again
      * @param maps gives the last known map without a call
-     * @param movers run the hand-overs, which wait
+     * @param movers run the hand-overs and reconnections, which wait
      */
     public ReachWatch(
             Neighbours neighbours,
             Caller caller,
+            Consumer<NodeId> reconnect,
             Supplier<ClusterMap> maps,
             GroupHost here,
             GroupHost.All hosts,
@@ -70,6 +74,7 @@ public final class ReachWatch {
             Ticker ticker) {
         this.neighbours = neighbours;
         this.caller = caller;
+        this.reconnect = reconnect;
         this.maps = maps;
         this.here = here;
         this.hosts = hosts;
@@ -96,7 +101,9 @@ public final class ReachWatch {
         long began = ticker.nanos();
         Outcomes.observe(caller.exchange(neighbour, neighbours.reportFor(neighbour)), (report, failure) -> {
             if (failure == null) {
-                neighbours.reached(neighbour);
+                if (neighbours.reached(neighbour)) {
+                    movers.execute(() -> reconnect.accept(neighbour));
+                }
                 report.ifPresent(neighbours::note);
             } else {
                 neighbours.missed(neighbour, began);

@@ -388,6 +388,14 @@ public final class RaftNode implements Closeable {
         return Optional.ofNullable(groups.get(group));
     }
 
+    /**
+     * Replaces Ratis' connections to a peer, which may take seconds. Ratis keeps them through an outage, after which TCP and gRPC back off for up to two
+     * minutes.
+     */
+    public void reconnect(NodeId peer) {
+        server.getServerRpc().handleException(Peer.idOf(peer), new IOException("the link was broken"), true);
+    }
+
     /** This node's members of groups. */
     public List<ConsensusGroup> groups() {
         return List.copyOf(groups.values());

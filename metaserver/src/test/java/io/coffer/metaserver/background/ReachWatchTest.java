@@ -39,6 +39,7 @@ final class ReachWatchTest {
     private final ManualTime time = new ManualTime(0);
     private final List<Host> hosts = IntStream.range(0, 3).mapToObj(Host::new).toList();
     private final List<Integer> leaders = new ArrayList<>(List.of(0));
+    private final List<String> reconnected = new ArrayList<>();
 
     /** The calls that fail, such as "1>0". */
     private Set<String> blocked = Set.of();
@@ -100,6 +101,17 @@ final class ReachWatchTest {
     }
 
     @Test
+    void raftReconnectsOnceOverEachLinkThatWasBrokenForLong() throws Exception {
+        pass(4, "0>2");
+        pass(30, "0>1", "1>0", "1>2", "2>1");
+        assertThat(reconnected).isEmpty();
+
+        pass(10);
+
+        assertThat(reconnected).containsExactlyInAnyOrder("0>1", "1>0", "1>2", "2>1");
+    }
+
+    @Test
     void aServerThatCanCallNobodyDoesNotTakeOver() throws Exception {
         pass(30, "1>0", "1>2");
         assertThat(leaders).containsExactly(0);
@@ -135,7 +147,14 @@ final class ReachWatchTest {
             this.number = number;
             this.neighbours = new Neighbours(NODES.get(number), time);
             this.watch = new ReachWatch(
-                    neighbours, this::call, () -> MAP, this, node -> hostOf(node.id()), Runnable::run, time);
+                    neighbours,
+                    this::call,
+                    peer -> reconnected.add(number + ">" + hostOf(peer).number),
+                    () -> MAP,
+                    this,
+                    node -> hostOf(node.id()),
+                    Runnable::run,
+                    time);
         }
 
         private CompletableFuture<Optional<Neighbours.Report>> call(NodeId to, Neighbours.Report report) {
