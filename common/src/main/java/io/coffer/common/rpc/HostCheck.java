@@ -41,6 +41,7 @@ public record HostCheck(
      * @param dataserver that host's dataserver, if this host can go on as that node
      * @param settings those of that host
      * @param forgotten whether the host's first node must join again, as after a recovery
+     * @param refused the nodes that the host must not obey, such as the former metaservers
      */
     public record Return(
             Optional<ClusterId> cluster,
@@ -49,7 +50,8 @@ public record HostCheck(
             String location,
             Optional<NodeId> dataserver,
             HostConfigurations settings,
-            boolean forgotten) {}
+            boolean forgotten,
+            List<NodeId> refused) {}
 
     public CheckHostResponse toMessage() {
         CheckHostResponse.Builder m = CheckHostResponse.newBuilder()
@@ -57,7 +59,8 @@ public record HostCheck(
                 .setFormerName(back.name)
                 .setFormerLocation(back.location)
                 .setSettings(ByteString.copyFrom(back.settings.encode()))
-                .setForgotten(back.forgotten);
+                .setForgotten(back.forgotten)
+                .addAllRefused(Messages.map(back.refused, IdCodec::encode));
         back.cluster.ifPresent(id -> m.setCluster(IdCodec.encode(id.value())));
         back.dataserver.ifPresent(id -> m.setDataserver(IdCodec.encode(id)));
         return m.setNowMillis(nowMillis)
@@ -90,6 +93,7 @@ public record HostCheck(
                         m.getFormerLocation(),
                         m.hasDataserver() ? Optional.of(IdCodec.node(m.getDataserver())) : Optional.empty(),
                         HostConfigurations.decode(m.getSettings().asReadOnlyByteBuffer()),
-                        m.getForgotten()));
+                        m.getForgotten(),
+                        Messages.map(m.getRefusedList(), IdCodec::node)));
     }
 }

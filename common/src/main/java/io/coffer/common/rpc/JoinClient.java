@@ -140,7 +140,7 @@ public final class JoinClient {
 
     static boolean isFinal(Status status) {
         return switch (status.getCode()) {
-            case PERMISSION_DENIED, INVALID_ARGUMENT, FAILED_PRECONDITION -> true;
+            case PERMISSION_DENIED, INVALID_ARGUMENT, FAILED_PRECONDITION, ABORTED -> true;
             default -> false;
         };
     }

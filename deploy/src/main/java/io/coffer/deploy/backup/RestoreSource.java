@@ -214,7 +214,7 @@ public final class RestoreSource implements Closeable {
             tell(unknown.chunks() + " chunks of " + rounded(unknown.bytes()) + " are not in the backup, stored from "
                     + Instant.ofEpochMilli(unknown.oldestMillis()) + " to "
                     + Instant.ofEpochMilli(unknown.newestMillis())
-                    + ". They stay until you let them go: './coffer admin orphan list' shows them after a day.");
+                    + ". They stay until you let them go: 'coffer admin orphan list' shows them after a day.");
         }
         return positions;
     }
@@ -245,7 +245,7 @@ public final class RestoreSource implements Closeable {
         if (totals.tiered() > 0) {
             tell("Not checked: the bytes that " + totals.tiered()
                     + " of them have in remote tiers. Start the store, and run"
-                    + " './coffer admin verify --quick', which names the versions that a tier has lost.");
+                    + " 'coffer admin verify --quick', which names the versions that a tier has lost.");
         }
     }
 

@@ -115,6 +115,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
             server.dismiss(metadata.watch().current().removed().keySet());
             resources.add(() -> server.drain(DRAIN_TIMEOUT));
             resources.add(environment.local().offer(node, data.chunks()));
+            boolean joinedRecovery = node.directory().exists(CombinedProcess.AWAITS_RECOVERY);
             resources
                     .add(environment
                             .local()
@@ -125,7 +126,8 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
                                             data.registeredDisks(),
                                             millis,
                                             KnownVersions.OWN,
-                                            Optional.of(self)),
+                                            Optional.of(self),
+                                            joinedRecovery && map.get().revision() == 0),
                                     clock,
                                     environment.removal()::tell)))
                     .awaitAnswer();

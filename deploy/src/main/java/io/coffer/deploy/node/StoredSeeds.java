@@ -74,13 +74,22 @@ public final class StoredSeeds {
                 .sorted(Comparator.comparing(HostPort::toString))
                 .toList();
         try {
-            if (!map.removed().keySet().equals(removed)) {
-                write(REMOVED_FILE, REMOVED_HEAD, map.removed().keySet());
-                removed = Set.copyOf(map.removed().keySet());
-            }
+            refuse(map.removed().keySet());
             store(addresses);
         } catch (IOException e) {
             LOG.warn("cannot write the file '{}' or '{}': {}", FILE_NAME, REMOVED_FILE, e.getMessage());
+        }
+    }
+
+    /** The nodes that the next start refuses until it has a map. */
+    public Set<NodeId> refused() {
+        return removed;
+    }
+
+    public synchronized void refuse(Set<NodeId> nodes) throws IOException {
+        if (!nodes.equals(removed)) {
+            write(REMOVED_FILE, REMOVED_HEAD, nodes);
+            removed = Set.copyOf(nodes);
         }
     }
 

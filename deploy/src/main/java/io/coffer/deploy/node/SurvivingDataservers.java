@@ -132,6 +132,11 @@ public final class SurvivingDataservers implements AutoCloseable {
         return present;
     }
 
+    /** Whether a dataserver's host has run the line of a recovery. */
+    public boolean hasJoined(Node node) {
+        return rollCall.hasJoined(node.id());
+    }
+
     public RemoteBackupDisk backups(Node node, DiskStatus disk, long generation) {
         return stores.backups(node, disk.disk(), disk.path(), generation);
     }

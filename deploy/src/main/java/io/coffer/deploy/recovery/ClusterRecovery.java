@@ -41,7 +41,6 @@ import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.node.ClusterRestore;
-import io.coffer.deploy.node.CombinedProcess;
 import io.coffer.deploy.node.DataserverProcess;
 import io.coffer.deploy.node.JoinedNode;
 import io.coffer.deploy.node.MetaserverProcess;
@@ -110,7 +109,8 @@ public final class ClusterRecovery {
      */
     public record Recovered(String source, Map<String, Object> summary, List<String> steps) {}
 
-    public ClusterRecovery(CombinedConfig config, Sources sources, Operator operator) throws IOException {
+    public ClusterRecovery(CombinedConfig config, Sources sources, Operator operator)
+            throws IOException, InterruptedException {
         this.config = config;
         this.sources = sources;
         this.operator = operator;
@@ -119,6 +119,10 @@ public final class ClusterRecovery {
         if (!config.process().roles().contains(Node.Role.METASERVER)) {
             throw new BackupException("this host runs no metaserver: run this command on one that does");
         }
+    }
+
+    public ReturningHost host() {
+        return host;
     }
 
     /** The sealed seeds on this host's disks. */
@@ -184,6 +188,7 @@ public final class ClusterRecovery {
         boolean isBack = directory.exists(WORK + "/" + SURVIVOR)
                 && new FormerMetaserver(config.metaserver().node(), operator::tell).putBack();
         if (isBack) {
+            host.acceptFormer();
             directory.deleteRecursively(WORK);
         }
         return isBack;
@@ -235,6 +240,7 @@ public final class ClusterRecovery {
                         wait.present(),
                         admission.admitted(Node.Role.DATASERVER),
                         running,
+                        seed.metaservers(),
                         seed.map().bucketGroups().stream().anyMatch(GroupId::isForked)));
             } finally {
                 starter.interrupt();
@@ -266,6 +272,7 @@ public final class ClusterRecovery {
             Map<Node, List<DiskStatus>> present,
             Map<String, NodeId> admitted,
             Supplier<List<Node>> running,
+            List<NodeId> formerMetaservers,
             boolean hasSplits) {}
 
     private Recovered restoreNewest(Hosts hosts) throws IOException, StartException {
@@ -347,9 +354,9 @@ public final class ClusterRecovery {
             throw new BackupException(returned.getFirst().label()
                     + " has started meanwhile, so the recovery has changed no object. Run this command again");
         }
+        host.refuse(hosts.formerMetaservers);
         ClusterRestore.install(config.metaserver(), restore, hosts.self, backup.clusterKey(), root, positions);
-        FileSystem ofDataserver = config.dataserver().node().files();
-        ofDataserver.deleteRecursively(CombinedProcess.AWAITS_RECOVERY);
+        host.stopAwaiting();
         return new Recovered(source.label(), backup.result(), steps);
     }
 

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Waits until enough hosts have brought their disks, and until every former metaserver is stopped. Used by one thread. */
+/** Waits until enough hosts have run the line and brought their disks, and until every former metaserver is stopped. Used by one thread. */
 final class HostWait {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -77,18 +77,18 @@ final class HostWait {
             Set<NodeId> here = present.keySet().stream().map(Node::id).collect(Collectors.toSet());
             boolean starting =
                     !here.containsAll(admission.admitted(Node.Role.DATASERVER).values());
-            boolean complete = ownIsHere && !starting && (missingDisks() == 0 || here.size() >= hosts);
+            List<Node> unjoined = present.keySet().stream()
+                    .filter(node -> !node.name().equals(ownName) && !dataservers.hasJoined(node))
+                    .toList();
+            boolean complete =
+                    ownIsHere && !starting && unjoined.isEmpty() && (missingDisks() == 0 || here.size() >= hosts);
             String status = "%d of %d hosts and %d of %d disks are here.%s"
                     .formatted(
                             here.size(),
                             hosts,
                             seed.map().disks().size() - missingDisks(),
                             seed.map().disks().size(),
-                            former.isEmpty()
-                                    ? ""
-                                    : " Run the line also on the hosts of "
-                                            + former.stream().map(Node::label).collect(Collectors.joining(", "))
-                                            + ", which must stop.");
+                            request(former, unjoined));
             boolean suffices = ownIsHere && (patience.isPresent() || hosts - here.size() < seed.copies());
             if (!status.equals(said)) {
                 newsNanos = System.nanoTime();
@@ -106,10 +106,26 @@ final class HostWait {
                             || suffices
                                     && System.nanoTime() - newsNanos
                                             >= patience.orElse(PATIENCE).toNanos())) {
+                if (!unjoined.isEmpty()) {
+                    out.accept(
+                            "WARNING: The line has not run for " + labels(unjoined)
+                                    + ". Keep the absent hosts off until it has, because a former metaserver could use those disks.");
+                }
                 return;
             }
             Thread.sleep(PAUSE);
         }
+    }
+
+    private static String request(List<Node> former, List<Node> unjoined) {
+        if (!former.isEmpty()) {
+            return " Run the line also on the hosts of " + labels(former) + ", which must stop.";
+        }
+        return unjoined.isEmpty() ? "" : " The line has yet to run for " + labels(unjoined) + ".";
+    }
+
+    private static String labels(List<Node> nodes) {
+        return nodes.stream().map(Node::label).sorted().collect(Collectors.joining(", "));
     }
 
     /** The number of the cluster's disks that no host has brought. */

@@ -33,17 +33,23 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.node.CombinedProcess;
 import io.coffer.deploy.node.JoinedNode;
 import io.coffer.deploy.node.StoredSeeds;
+import io.coffer.deploy.role.DirectoryProbe;
 import java.io.File;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prepares the directories and disks of a stopped host for a cluster that is being recovered, or has been. Every step can be repeated. */
 public final class ReturningHost {
@@ -52,20 +58,32 @@ public final class ReturningHost {
     private final CombinedConfig config;
     private final Consumer<String> out;
     private final SecureRandom random = new SecureRandom();
+    private final List<String> answering;
 
-    public ReturningHost(CombinedConfig config, Consumer<String> out) {
+    public ReturningHost(CombinedConfig config, Consumer<String> out) throws InterruptedException {
         this.config = config;
         this.out = out;
+        this.answering =
+                new ArrayList<>(runs(Node.Role.DATASERVER) ? config.dataserver().disks() : List.of());
+        for (DirectoryProbe hanging : DirectoryProbe.hanging(answering, List.of(), false)) {
+            out.accept("The disk at " + hanging.path() + " does not answer, and is left out.");
+            answering.remove(hanging.path());
+        }
     }
 
-    private boolean runs(Node.Role role) {
+    /** The configured disks that do not hang. */
+    public List<String> answeringDisks() {
+        return List.copyOf(answering);
+    }
+
+    public boolean runs(Node.Role role) {
         return config.process().roles().contains(role);
     }
 
     /** The paths of the readable disks, with their identities. */
     Map<String, DiskIdentity> disks() {
         Map<String, DiskIdentity> found = new LinkedHashMap<>();
-        for (String path : runs(Node.Role.DATASERVER) ? config.dataserver().disks() : List.<String>of()) {
+        for (String path : answering) {
             try {
                 DiskDirectory.identify(RealFileSystem.at(path), path).ifPresent(identity -> found.put(path, identity));
             } catch (DiskRefusedException | IOException e) {
@@ -124,11 +142,43 @@ public final class ReturningHost {
         }
         if (back.recovering()) {
             admitOthers(line, back);
-            if (runs(Node.Role.DATASERVER)) {
-                config.dataserver().node().files().replace(CombinedProcess.AWAITS_RECOVERY, new byte[0]);
-            }
         }
+        follow(cluster);
+    }
+
+    /** Makes the host's next start call these metaservers, and no former ones. */
+    public void follow(HostCheck cluster) throws IOException {
         remember(cluster.metaservers());
+        HostCheck.Return back = cluster.back();
+        if (!back.recovering()) {
+            changeRefused(_ -> Set.copyOf(back.refused()));
+            stopAwaiting();
+        } else if (runs(Node.Role.DATASERVER)) {
+            refuse(back.refused());
+            config.dataserver().node().files().replace(CombinedProcess.AWAITS_RECOVERY, new byte[0]);
+        }
+    }
+
+    void stopAwaiting() throws IOException {
+        config.dataserver().node().files().deleteRecursively(CombinedProcess.AWAITS_RECOVERY);
+    }
+
+    /** Keeps every role from these metaservers until it has a map, which then lists them as removed. */
+    void refuse(List<NodeId> former) throws IOException {
+        changeRefused(before -> Stream.concat(before.stream(), former.stream()).collect(Collectors.toSet()));
+    }
+
+    /** Reverses {@link #refuse} on a host that has got its former metaserver back. */
+    void acceptFormer() throws IOException {
+        List<NodeId> own = past().members();
+        changeRefused(before -> Collections.disjoint(before, own) ? before : Set.of());
+    }
+
+    private void changeRefused(UnaryOperator<Set<NodeId>> change) throws IOException {
+        for (Node.Role role : config.process().roles()) {
+            StoredSeeds stored = new StoredSeeds(config.node(role).files());
+            stored.refuse(change.apply(stored.refused()));
+        }
     }
 
     /** The recovery finds the state on a data disk, beside the cluster's own backups. */
@@ -159,12 +209,18 @@ public final class ReturningHost {
             DiskIdentity found = disk.getValue();
             // There are no metadata that could decide on an adoption. The recovery puts each disk where it finds it.
             if (found.cluster().equals(self.cluster()) && !found.node().equals(self.node())) {
-                RealFileSystem.at(disk.getKey())
-                        .replace(
-                                DiskIdentity.FILE_NAME,
-                                new DiskIdentity(found.cluster(), self.node(), found.disk(), found.createdMillis())
-                                        .encode());
+                relabel(
+                        disk.getKey(),
+                        new DiskIdentity(found.cluster(), self.node(), found.disk(), found.createdMillis()));
             }
+        }
+    }
+
+    private void relabel(String disk, DiskIdentity identity) {
+        try {
+            RealFileSystem.at(disk).replace(DiskIdentity.FILE_NAME, identity.encode());
+        } catch (IOException e) {
+            out.accept("WARNING: The disk at " + disk + " takes no write, and counts as missing: " + e.getMessage());
         }
     }
 

@@ -85,7 +85,7 @@ class RecoverClusterPageIT {
 
                 long failed = destroyUnderLoad(1, 2);
                 reinstall(Map.of(1, List.of("1A", "1B"), 2, List.of("2A", "2B")));
-                recover(2);
+                assertThat(recover(2)).contains("The line has yet to run for store-4");
                 check(failed, 2 * HOSTS);
 
                 failed = destroyUnderLoad(1, 2, 3, 4);
@@ -200,7 +200,7 @@ class RecoverClusterPageIT {
         }
     }
 
-    private void recover(int first) throws Exception {
+    private String recover(int first) throws Exception {
         List<String> lines =
                 PAGE.commands("Most or all system disks are lost").lines().toList();
         host(first).sh("echo " + recoveryKey + " > recovery.key");
@@ -235,8 +235,9 @@ class RecoverClusterPageIT {
                         "s3.example.com",
                         "Taking the backup",
                         "Nothing of the backup is lost")
-                .doesNotContain(" INFO ", "Exception");
+                .doesNotContain(" INFO ", "Exception", "The line has not run");
         note(host(first).sh(lines.get(2) + " || true"));
+        return report;
     }
 
     private void check(long failed, int disks) throws Exception {

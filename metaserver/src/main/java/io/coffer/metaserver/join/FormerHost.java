@@ -76,7 +76,8 @@ record FormerHost(String name, String location, List<Node> nodes, Optional<NodeI
             ClusterId cluster,
             boolean recovering,
             HostConfigurations settings,
-            boolean forgotten) {
+            boolean forgotten,
+            List<NodeId> refused) {
         String location = former.map(FormerHost::location).orElse("");
         return new HostCheck.Return(
                 Optional.of(cluster),
@@ -85,6 +86,7 @@ record FormerHost(String name, String location, List<Node> nodes, Optional<NodeI
                 location,
                 former.flatMap(FormerHost::dataserver),
                 former.isPresent() || recovering ? settings.forHost(location) : HostConfigurations.NONE,
-                forgotten);
+                forgotten,
+                refused);
     }
 }

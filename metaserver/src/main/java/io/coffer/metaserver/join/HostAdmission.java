@@ -5,6 +5,7 @@ import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.GroupId;
@@ -51,6 +52,9 @@ public final class HostAdmission {
 
     /** The addresses of one kind in an answer: enough to find a closed port, and far below the size limit of an answer. */
     private static final int MAX_ADDRESSES = 64;
+
+    /** More than the metaservers of the largest cluster. */
+    private static final int MAX_REFUSED = 1000;
 
     private final MetadataClient metadata;
     private final WallClock clock;
@@ -109,7 +113,16 @@ public final class HostAdmission {
                                         Objects.requireNonNull(cluster.cluster()),
                                         false,
                                         settings,
-                                        isForgotten(state.map, host.past.members()))));
+                                        isForgotten(state.map, host.past.members()),
+                                        lastRemoved(state.map))));
+    }
+
+    private static List<NodeId> lastRemoved(ClusterMap map) {
+        return map.removed().values().stream()
+                .sorted(Comparator.comparingLong(RemovedNode::removedMillis).reversed())
+                .limit(MAX_REFUSED)
+                .map(RemovedNode::id)
+                .toList();
     }
 
     private static boolean isForgotten(ClusterMap map, List<NodeId> members) {

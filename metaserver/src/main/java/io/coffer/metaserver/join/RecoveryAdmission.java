@@ -38,10 +38,6 @@ import java.util.function.Supplier;
  * nodes, and they register when the cluster runs again. Thread-safe.
  */
 public final class RecoveryAdmission implements Admissions {
-    /** The refusal for a host that comes during the restore. */
-    public static final String GATHERED =
-            "'coffer recover' has stopped waiting for hosts, so this line works only when it has ended";
-
     private final Seed seed;
     private final CertificateAuthority authority;
     private final JoinLine line;
@@ -50,6 +46,15 @@ public final class RecoveryAdmission implements Admissions {
     private final Map<Node.Role, Map<String, NodeId>> admitted = new EnumMap<>(Node.Role.class);
 
     private volatile boolean takesDisks = true;
+
+    /** The refusal for a host that comes during the restore. */
+    public static final class RestoringException extends CompletionException {
+        private static final long serialVersionUID = 1L;
+
+        private RestoringException() {
+            super("'coffer recover' has stopped waiting for hosts, so this line works only when it has ended");
+        }
+    }
 
     /** @param present the dataservers that answer */
     public RecoveryAdmission(Seed seed, JoinLine line, Supplier<Collection<Node>> present, WallClock clock)
@@ -76,7 +81,7 @@ public final class RecoveryAdmission implements Admissions {
 
     private void requireOpen(boolean bringsDisks) {
         if (bringsDisks && !takesDisks) {
-            throw NodeAdmission.refused(Refusal.INVALID_ARGUMENT, GATHERED);
+            throw new RestoringException();
         }
     }
 
@@ -154,7 +159,8 @@ public final class RecoveryAdmission implements Admissions {
                     seed.openAuthority().cluster(),
                     true,
                     seed.hosts(),
-                    true);
+                    true,
+                    seed.metaservers());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,6 +2,7 @@ package io.coffer.metaserver.rpc;
 
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.metaserver.join.RecoveryAdmission;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.security.cert.CertificateException;
@@ -20,6 +21,8 @@ final class Failures {
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         Status status = switch (cause) {
             case CertificateException invalid -> Status.INVALID_ARGUMENT.withDescription(invalid.getMessage());
+            case RecoveryAdmission.RestoringException restoring ->
+                Status.ABORTED.withDescription(restoring.getMessage());
             case RefusedException refused -> status(refused);
             case MetadataUnavailableException unavailable ->
                 Status.UNAVAILABLE.withDescription(

@@ -23,6 +23,7 @@ import io.coffer.proto.rpc.MetadataMessages.PingRequest;
 import io.coffer.proto.rpc.MetadataMessages.WatchMapRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -43,6 +44,7 @@ public final class RollCall extends MetadataGrpc.MetadataImplBase {
     private final Answer cluster;
     private final Answer disks;
     private final Map<NodeId, Node> heard = new ConcurrentHashMap<>();
+    private final Set<NodeId> joined = ConcurrentHashMap.newKeySet();
 
     /** Both are those of the backup. */
     public RollCall(ClusterIdReply cluster, ClusterMap map) {
@@ -56,10 +58,18 @@ public final class RollCall extends MetadataGrpc.MetadataImplBase {
         return Map.copyOf(heard);
     }
 
+    /** Whether a dataserver has said that it waits for a recovery. */
+    public boolean hasJoined(NodeId dataserver) {
+        return joined.contains(dataserver);
+    }
+
     @Override
     public void heartbeat(HeartbeatRequest message, StreamObserver<Answer> out) {
         Heartbeat heartbeat = RpcCodec.decode(message);
         if (isDataserver()) {
+            if (heartbeat.awaitsRecovery()) {
+                joined.add(heartbeat.node());
+            }
             heartbeat
                     .self()
                     .filter(self -> self.id().equals(heartbeat.node()))

@@ -7,6 +7,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.cluster.HostConfigurations;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.seal.ClusterKey;
@@ -66,6 +67,13 @@ public record Seed(
     public CertificateAuthority openAuthority() throws IOException {
         return CertificateAuthority.decode(
                 ByteString.copyFrom(authority.duplicate()).toByteArray(), new SecureRandom());
+    }
+
+    public List<NodeId> metaservers() {
+        return map.nodes().values().stream()
+                .filter(node -> node.role() == Node.Role.METASERVER)
+                .map(Node::id)
+                .toList();
     }
 
     public ClusterKey openClusterKey() {

@@ -14,14 +14,21 @@ import java.util.Optional;
  * @param millis its own time of day
  * @param versions the cluster versions that the node's program knows
  * @param self a dataserver as it registers itself, by which a restore finds it; empty for the others
+ * @param awaitsRecovery whether it is a dataserver that has joined a recovery, and refuses the former metaservers
  */
-public record Heartbeat(NodeId node, List<DiskStatus> disks, long millis, KnownVersions versions, Optional<Node> self) {
+public record Heartbeat(
+        NodeId node,
+        List<DiskStatus> disks,
+        long millis,
+        KnownVersions versions,
+        Optional<Node> self,
+        boolean awaitsRecovery) {
     public Heartbeat {
         disks = List.copyOf(disks);
     }
 
     public Heartbeat(NodeId node, List<DiskStatus> disks, long millis, KnownVersions versions) {
-        this(node, disks, millis, versions, Optional.empty());
+        this(node, disks, millis, versions, Optional.empty(), false);
     }
 
     /** A heartbeat with the cluster versions of this program. */

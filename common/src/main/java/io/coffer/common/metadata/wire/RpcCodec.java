@@ -63,6 +63,7 @@ public final class RpcCodec {
         HeartbeatRequest.Builder m = HeartbeatRequest.newBuilder()
                 .setNode(IdCodec.encode(heartbeat.node()))
                 .setMillis(heartbeat.millis())
+                .setAwaitsRecovery(heartbeat.awaitsRecovery())
                 .setOldestVersion(heartbeat.versions().oldest())
                 .setNewestVersion(heartbeat.versions().newest());
         heartbeat.self().ifPresent(self -> m.setSelf(self.toMessage()));
@@ -108,7 +109,8 @@ public final class RpcCodec {
                                 disk.getDrive())),
                 m.getMillis(),
                 known(m.getOldestVersion(), m.getNewestVersion()),
-                m.hasSelf() ? Optional.of(Node.fromMessage(m.getSelf())) : Optional.empty());
+                m.hasSelf() ? Optional.of(Node.fromMessage(m.getSelf())) : Optional.empty(),
+                m.getAwaitsRecovery());
     }
 
     /** The cluster versions in a heartbeat; a program that does not report them sends 0. */

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The disks of a reinstalled host that have the data of a cluster. Finding them changes none, and using them formats none. */
 final class FoundDisks {
@@ -70,15 +71,15 @@ final class FoundDisks {
         return found;
     }
 
-    /** Not even the journal is replayed. */
     private void peek(BlockDevice device, Dialogue dialogue) throws SetupException, IOException, InterruptedException {
         if (!Files.isWritable(machine.path("/run"))) {
             dialogue.warn("disks", "only root can see whether " + device.path() + " has data");
             return;
         }
         Path at = Files.createTempDirectory(machine.path("/run"), "coffer-disk");
-        Programs.Result mount =
-                machine.programs().attempt(List.of("mount", "-o", "ro,norecovery", device.path(), at.toString()));
+        Programs.Result mount = machine.programs()
+                .attempt(Stream.concat(Programs.LOOK.stream(), Stream.of(device.path(), at.toString()))
+                        .toList());
         try {
             if (mount.exitCode() == 0) {
                 read(Optional.of(device), Optional.empty(), at);

@@ -6,7 +6,6 @@ import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.common.config.HostPort;
-import io.coffer.common.id.DiskClass;
 import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
@@ -30,8 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -131,9 +128,6 @@ abstract class HostCommand implements Callable<Integer> {
     /** Does the command's work for such a host. */
     void runWithoutService(CombinedConfig config, Dialogue dialogue)
             throws SetupException, StartException, JoinException, IOException, InterruptedException {}
-
-    /** Whether the host may run fewer than all roles. */
-    abstract boolean mayOmitRoles();
 
     /** Checks that the configuration of an earlier run fits this command. Returns whether the service needs a restart. */
     abstract boolean resume(CombinedConfig config, Dialogue dialogue)
@@ -356,88 +350,6 @@ abstract class HostCommand implements Callable<Integer> {
         return value;
     }
 
-    /**
-     * Lists all disks, and adds the taken ones to the plan.
-     *
-     * @param cluster empty on the first host
-     * @param found the disks with data of that cluster
-     */
-    final HostPlan chooseDisks(
-            HostPlan plan, Optional<HostCheck> cluster, FoundDisks found, Answers answers, Dialogue dialogue)
-            throws SetupException, IOException, InterruptedException {
-        boolean serials = !answers.format().isEmpty() || !answers.wipe().isEmpty();
-        if (!plan.runs(Node.Role.DATASERVER)) {
-            if (serials || !answers.disks().isEmpty()) {
-                throw new IllegalArgumentException("disks are named, but the roles include no dataserver");
-            }
-            return plan;
-        }
-        DiskSurvey survey = new DiskSurvey(machine, new DiskFormatter(machine), Set.of());
-        List<DiskSurvey.Verdict> verdicts = found.beside(survey, answers, answers.format(), answers.wipe());
-        dialogue.disks(verdicts);
-        if (!serials
-                && verdicts.stream()
-                        .flatMap(verdict -> verdict.device().stream())
-                        .anyMatch(disk -> disk.isBlank() && !disk.serial().isEmpty())) {
-            boolean needed = dialogue.asks()
-                    && verdicts.stream().allMatch(verdict -> verdict.action() == DiskSurvey.Action.LEAVE);
-            List<DiskSurvey.Verdict> revised = dialogue.ask(
-                    "",
-                    "Serial numbers of the blank disks to format, separated by commas, or 'all'"
-                            + (needed ? "" : " (none if empty)"),
-                    "",
-                    reply -> {
-                        if (reply.isEmpty() && needed) {
-                            throw new SetupException("this host has no other disk, so name at least one");
-                        }
-                        return reply.isEmpty()
-                                ? List.of()
-                                : found.beside(
-                                        survey,
-                                        answers,
-                                        Stream.of(reply.split(",", -1))
-                                                .map(String::strip)
-                                                .toList(),
-                                        List.of());
-                    });
-            if (!revised.isEmpty()) {
-                verdicts = revised;
-                dialogue.disks(verdicts);
-            }
-        }
-        List<DiskSurvey.Verdict> taken = verdicts.stream()
-                .filter(verdict -> verdict.action() != DiskSurvey.Action.LEAVE)
-                .toList();
-        if (taken.isEmpty()) {
-            throw new SetupException(
-                    "no disk can be taken: mount an empty file system below /disks, or name a disk with --format SERIAL or --disk DIRECTORY"
-                            + (mayOmitRoles()
-                                    ? ". For a host without disks, leave the dataserver out of --roles"
-                                    : ""));
-        }
-
-        Map<Boolean, List<DiskSurvey.Verdict>> adopted =
-                taken.stream().collect(Collectors.partitioningBy(disk -> disk.action() == DiskSurvey.Action.ADOPT));
-        List<DiskSurvey.Verdict> fresh = adopted.getOrDefault(false, List.of());
-        List<DiskSurvey.Verdict> classed = fresh.isEmpty()
-                ? fresh
-                : new ClassChoice(
-                                survey,
-                                cluster.map(HostCheck::diskClasses).orElse(List.of(DiskClass.DEFAULT)),
-                                dialogue)
-                        .choose(fresh, answers.diskClasses(), cluster.isEmpty(), _ -> Optional.empty());
-        if (plan.runs(Node.Role.METASERVER)
-                && survey.rotates(files.state()).orElse(false)
-                && taken.stream().anyMatch(disk -> !survey.rotates(disk).orElse(true))) {
-            dialogue.warn(
-                    "classes",
-                    "the metadata would be on a hard disk, which delays every write: mount flash at " + files.state()
-                            + " first");
-        }
-        return plan.withDisks(Stream.concat(adopted.getOrDefault(true, List.of()).stream(), classed.stream())
-                .toList());
-    }
-
     static void show(HostPlan plan, Dialogue dialogue) {
         dialogue.say("Plan");
         dialogue.fact("name", "Name", plan.name());
@@ -469,26 +381,5 @@ abstract class HostCommand implements Callable<Integer> {
             throw new SetupException("the plan was declined; nothing was changed");
         }
         return true;
-    }
-
-    final void prepareDisks(HostPlan plan, Dialogue dialogue) throws SetupException, IOException, InterruptedException {
-        for (DiskSurvey.Verdict disk : plan.disks()) {
-            if (disk.action() == DiskSurvey.Action.ADOPT) {
-                dialogue.change("Using the disk at " + disk.directory().orElseThrow() + " with its data");
-                if (disk.device().isPresent()) {
-                    new DiskFormatter(machine)
-                            .mountUsed(disk.device().get(), disk.directory().orElseThrow());
-                }
-                continue;
-            }
-            if (disk.action() != DiskSurvey.Action.TAKE) {
-                String serial = disk.device().orElseThrow().serial();
-                dialogue.change("Preparing the disk " + serial + " at "
-                        + disk.directory().orElseThrow());
-                new DiskFormatter(machine)
-                        .prepare(serial, disk.action(), disk.directory().orElseThrow());
-            }
-            ClassChoice.label(disk, disk.directory().orElseThrow());
-        }
     }
 }

@@ -14,6 +14,7 @@ import io.coffer.deploy.cli.admin.HostDefaults;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.recovery.ReturningHost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -188,9 +189,8 @@ final class HostFiles {
         }
     }
 
-    void handOver(CombinedConfig config) throws SetupException, IOException, InterruptedException {
-        boolean hasDisks = config.process().roles().contains(Node.Role.DATASERVER);
-        handOver(hasDisks ? config.dataserver().disks().stream().map(Path::of).toList() : List.of());
+    void handOver(ReturningHost host) throws SetupException, IOException, InterruptedException {
+        handOver(host.answeringDisks().stream().map(Path::of).toList());
     }
 
     /** Makes the host's next dataserver the node that its disks name. */

@@ -13,13 +13,11 @@ import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.recovery.ReturningHost;
 import io.coffer.deploy.recovery.ServingCheck;
-import io.coffer.metaserver.join.RecoveryAdmission;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,11 +34,6 @@ import picocli.CommandLine.Parameters;
 public final class JoinCommand extends HostCommand {
     private static final String VARIABLE = "COFFER_JOIN_LINE";
     private static final int MAX_LINE_BYTES = 4096;
-    private static final Duration START = Duration.ofSeconds(90);
-    private static final Duration PAUSE = Duration.ofSeconds(2);
-
-    /** Stands for the address in a check that connects to no port. */
-    private static final String LOCAL = "localhost";
 
     @Parameters(
             paramLabel = "LINE",
@@ -97,7 +90,7 @@ public final class JoinCommand extends HostCommand {
             throws SetupException, StartException, JoinException, IOException, InterruptedException {
         JoinLine line = line();
         FoundDisks found = FoundDisks.on(machine, answers, dialogue);
-        HostPlan plan = identify(answers, formerHost(line, usualName(answers), found), dialogue);
+        HostPlan plan = identify(answers, formerHost(line, usualName(answers), found, dialogue), dialogue);
         HostClient client = new HostClient(line, plan.name(), found.past(), machine.clock());
         HostCheck cluster = client.check(plan.address(), List.of());
         found = found.of(cluster.back().cluster());
@@ -110,7 +103,7 @@ public final class JoinCommand extends HostCommand {
         SharedAddressChecks.ofCluster(cluster.sharedName(), cluster.sharedAddresses(), plan, dialogue);
         ClusterChecks.outward(plan, cluster, dialogue);
         ClusterChecks.inward(plan, client, dialogue);
-        plan = chooseDisks(plan, Optional.of(cluster), found, answers, dialogue);
+        plan = new HostDisks(machine, dialogue).choose(plan, Optional.of(cluster), found, answers);
         show(plan, dialogue);
         FormerSettings settings = FormerSettings.of(cluster.back().settings(), machine);
         settings.show(dialogue);
@@ -120,11 +113,11 @@ public final class JoinCommand extends HostCommand {
         if (!confirm(dialogue)) {
             return false;
         }
-        prepareDisks(plan, dialogue);
+        new HostDisks(machine, dialogue).prepare(plan);
         if (cluster.back().recovering()) {
             dialogue.change("Writing " + files.configuration());
             files.writeConfiguration(plan, cluster.metaservers(), Optional.empty(), settings, dialogue);
-            comeBack(files.written(), line, client, cluster, dialogue);
+            comeBack(new ReturningHost(files.written(), dialogue::say), line, client, cluster, dialogue);
             return true;
         }
         // Another host may have taken the last metaserver's place since the check.
@@ -151,13 +144,13 @@ public final class JoinCommand extends HostCommand {
     }
 
     /** Asks the cluster which host these disks come from, because its name and its ports become the defaults. */
-    private Optional<HostCheck.Return> formerHost(JoinLine line, String name, FoundDisks found)
+    private Optional<HostCheck.Return> formerHost(JoinLine line, String name, FoundDisks found, Dialogue dialogue)
             throws InterruptedException {
         try {
             return found.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new HostClient(line, name, found.past(), machine.clock())
-                            .check(LOCAL, List.of())
+                    : Optional.of(new RecoveryWait(new HostClient(line, name, found.past(), machine.clock()), dialogue)
+                            .check(false)
                             .back());
         } catch (JoinException e) {
             // The check with the chosen name reports it.
@@ -166,71 +159,34 @@ public final class JoinCommand extends HostCommand {
     }
 
     /** Prepares a stopped host for a cluster that is being recovered, or has been. */
-    private void comeBack(CombinedConfig config, JoinLine line, HostClient client, HostCheck cluster, Dialogue dialogue)
+    private void comeBack(ReturningHost host, JoinLine line, HostClient client, HostCheck cluster, Dialogue dialogue)
             throws SetupException, StartException, JoinException, IOException, InterruptedException {
         try {
-            new ReturningHost(config, dialogue::say).join(line, client, cluster);
+            host.join(line, client, cluster);
+            if (cluster.back().recovering() && !host.runs(Node.Role.DATASERVER)) {
+                dialogue.say(
+                        "Waiting for the end of 'coffer recover', which needs nothing more from a host without disks.");
+                host.follow(new RecoveryWait(client, dialogue).awaitEnd());
+            }
         } finally {
             if (ownConfiguration().isEmpty()) {
-                files.handOver(config);
+                files.handOver(host);
             }
-        }
-        if (cluster.back().recovering() && !config.process().roles().contains(Node.Role.DATASERVER)) {
-            dialogue.say(
-                    "Waiting for the end of 'coffer recover', which needs nothing more from a host without disks.");
-            while (isRecovering(client)) {
-                Thread.sleep(PAUSE);
-            }
-        }
-    }
-
-    /** Nothing answers between the end of the recovery and the start of its metaserver. */
-    private static boolean isRecovering(HostClient client) throws InterruptedException {
-        try {
-            return client.check(LOCAL, List.of()).back().recovering();
-        } catch (JoinException e) {
-            return false;
-        }
-    }
-
-    /**
-     * A recovery needs nothing from a running host without a metaserver. That host's line may therefore come during the restore, or while the new
-     * metaserver starts, and then waits for it.
-     */
-    private static HostCheck awaitCheck(CombinedConfig config, HostClient client, Dialogue dialogue)
-            throws JoinException, IOException, InterruptedException {
-        boolean mayWait = !config.process().roles().contains(Node.Role.METASERVER)
-                && HostFiles.identity(config).isPresent();
-        long heardNanos = System.nanoTime();
-        for (boolean first = true; ; first = false) {
-            try {
-                return client.check(LOCAL, List.of());
-            } catch (JoinException e) {
-                String reason = String.valueOf(e.getMessage());
-                if (reason.contains(RecoveryAdmission.GATHERED)) {
-                    mayWait = true;
-                    heardNanos = System.nanoTime();
-                } else if (!mayWait
-                        || System.nanoTime() - heardNanos > START.toNanos()
-                        || first && ServingCheck.isServing(config)) {
-                    throw e;
-                }
-                if (first) {
-                    dialogue.say("Waiting for a metaserver: " + reason);
-                }
-            }
-            Thread.sleep(PAUSE);
         }
     }
 
     /** Returns false if the host is an ordinary member of a running cluster, or is new to it. */
     private boolean rejoin(CombinedConfig config, JoinLine line, Dialogue dialogue)
             throws SetupException, StartException, JoinException, IOException, InterruptedException {
-        HostClient client = new HostClient(
-                line, config.process().node().name(), new ReturningHost(config, dialogue::say).past(), machine.clock());
+        ReturningHost host = new ReturningHost(config, dialogue::say);
+        HostClient client = new HostClient(line, config.process().node().name(), host.past(), machine.clock());
         HostCheck cluster;
         try {
-            cluster = awaitCheck(config, client, dialogue);
+            // A recovery does not wait for a host without disks and metadata.
+            cluster = new RecoveryWait(client, dialogue)
+                    .check(config.process().roles().equals(List.of(Node.Role.GATEWAY))
+                            && HostFiles.identity(config).isPresent()
+                            && !ServingCheck.isServing(config));
         } catch (JoinException e) {
             if (ownConfiguration().isPresent()) {
                 throw e;
@@ -240,13 +196,13 @@ public final class JoinCommand extends HostCommand {
         }
         boolean isEmpty =
                 ownConfiguration().isPresent() && HostFiles.identity(config).isEmpty();
-        if (!cluster.back().recovering() && !cluster.back().forgotten() && !isEmpty) {
+        if (!cluster.back().recovering() && !cluster.back().forgotten() && !isEmpty && !awaitsRecovery(config)) {
             return false;
         }
         dialogue.say("The cluster "
                 + (cluster.back().recovering()
                         ? "is being recovered"
-                        : isEmpty ? "is running" : "has lost track of this host, as in a recovery")
+                        : cluster.back().forgotten() ? "has lost track of this host, as in a recovery" : "is running")
                 + ". This host keeps its disks"
                 + (config.process().roles().contains(Node.Role.METASERVER) ? ", and gets a new metaserver." : "."));
         if (!confirm(dialogue)) {
@@ -256,7 +212,7 @@ public final class JoinCommand extends HostCommand {
             dialogue.change("Stopping " + NodeService.UNIT);
             service.stop();
         }
-        comeBack(config, line, client, cluster, dialogue);
+        comeBack(host, line, client, cluster, dialogue);
         return true;
     }
 
@@ -278,11 +234,6 @@ public final class JoinCommand extends HostCommand {
     @Override
     NewDisks newDisks() {
         return newDisks;
-    }
-
-    @Override
-    boolean mayOmitRoles() {
-        return true;
     }
 
     @Override

@@ -14,6 +14,11 @@ interface Programs {
     /** Formatting a large disk is the slowest call. */
     Duration TIMEOUT = Duration.ofMinutes(15);
 
+    /** Mounts a disk for a look. It replays no journal, so only a hanging drive takes longer than {@link #LOOK_TIMEOUT}. */
+    List<String> LOOK = List.of("mount", "-o", "ro,norecovery");
+
+    Duration LOOK_TIMEOUT = Duration.ofMinutes(1);
+
     /** lsblk prints about 2 KiB for each device, partition and path. */
     int MAX_OUTPUT_BYTES = 16 << 20;
 
@@ -34,7 +39,8 @@ interface Programs {
     /** The program gets no variable but {@code PATH}, so it sees no secret and prints in the C locale. */
     static Result execute(List<String> command) throws InterruptedException {
         try {
-            Tool.Output output = new Tool(command.getFirst(), TIMEOUT, MAX_OUTPUT_BYTES, "PATH"::equals)
+            Duration limit = command.containsAll(LOOK) ? LOOK_TIMEOUT : TIMEOUT;
+            Tool.Output output = new Tool(command.getFirst(), limit, MAX_OUTPUT_BYTES, "PATH"::equals)
                     .run(command.subList(1, command.size()));
             return new Result(output.exitCode(), output.text(), output.errors());
         } catch (IOException e) {

@@ -170,12 +170,12 @@ public final class RecoverCommand extends HostCommand {
             if (!confirm(dialogue)) {
                 return false;
             }
-            prepareDisks(plan, dialogue);
+            new HostDisks(machine, dialogue).prepare(plan);
             dialogue.change("Writing " + files.configuration());
             files.writeConfiguration(
                     plan, List.of(plan.reachedAt(plan.ports().rpc())), Optional.empty(), settings, dialogue);
             CombinedConfig config = files.written();
-            recover(config, new ClusterRecovery(config, sources, operator(dialogue)), Optional.of(seed), dialogue);
+            recover(new ClusterRecovery(config, sources, operator(dialogue)), Optional.of(seed), dialogue);
             return true;
         }
     }
@@ -186,7 +186,7 @@ public final class RecoverCommand extends HostCommand {
         try (Sources sources = sources(dialogue)) {
             ClusterRecovery recovery = new ClusterRecovery(config, sources, operator(dialogue));
             if (!isDryRun() && recovery.undo() && ownConfiguration().isEmpty()) {
-                files.handOver(config);
+                files.handOver(recovery.host());
             }
             Optional<Seed> seed = seed(recovery.seeds(), from != null || recovery.hasSurvivor());
             if (seed.isPresent()) {
@@ -204,12 +204,12 @@ public final class RecoverCommand extends HostCommand {
                 dialogue.change("Stopping " + NodeService.UNIT);
                 service.stop();
             }
-            recover(config, recovery, seed, dialogue);
+            recover(recovery, seed, dialogue);
             return true;
         }
     }
 
-    private void recover(CombinedConfig config, ClusterRecovery recovery, Optional<Seed> seed, Dialogue dialogue)
+    private void recover(ClusterRecovery recovery, Optional<Seed> seed, Dialogue dialogue)
             throws SetupException, StartException, JoinException, IOException, InterruptedException {
         try {
             ClusterRecovery.Recovered recovered = recovery.run(seed, patience());
@@ -219,7 +219,7 @@ public final class RecoverCommand extends HostCommand {
             recovered.steps().forEach(step -> dialogue.warn("next", step));
         } finally {
             if (ownConfiguration().isEmpty()) {
-                files.handOver(config);
+                files.handOver(recovery.host());
             }
         }
     }
@@ -275,11 +275,6 @@ public final class RecoverCommand extends HostCommand {
     @Override
     NewDisks newDisks() {
         return new NewDisks();
-    }
-
-    @Override
-    boolean mayOmitRoles() {
-        return false;
     }
 
     @Override

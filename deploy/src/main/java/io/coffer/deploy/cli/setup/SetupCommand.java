@@ -85,7 +85,7 @@ public final class SetupCommand extends HostCommand {
         HostChecks.ports(plan, dialogue);
         SharedAddresses shared = shared(answers);
         SharedAddressChecks.ofNew(shared, plan, dialogue);
-        plan = chooseDisks(plan, Optional.empty(), FoundDisks.none(machine), answers, dialogue);
+        plan = new HostDisks(machine, dialogue).choose(plan, Optional.empty(), FoundDisks.none(machine), answers);
         List<DiskSurvey.Verdict> disks = plan.disks();
         List<String> drives = disks.stream()
                 .filter(disk -> disk.classOrDefault().isDefault())
@@ -112,7 +112,7 @@ public final class SetupCommand extends HostCommand {
         if (!confirm(dialogue)) {
             return false;
         }
-        prepareDisks(plan, dialogue);
+        new HostDisks(machine, dialogue).prepare(plan);
         dialogue.change("Writing " + files.configuration());
         files.writeRootKey(rootKey);
         files.writeConfiguration(
@@ -191,11 +191,6 @@ public final class SetupCommand extends HostCommand {
     @Override
     NewDisks newDisks() {
         return newDisks;
-    }
-
-    @Override
-    boolean mayOmitRoles() {
-        return false;
     }
 
     @Override

@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
@@ -136,10 +137,7 @@ final class RecoverCommandTest {
                 .isEqualTo("DOWN"));
         List<String> disks = ask("disk", "list").findValuesAsString("id");
         hosts.set(2, reinstalled(lost, disk(lost, 2), disk(lost, 1)));
-        String line = succeed(hosts.get(0).admin("token", "create", "--role", "host", "--bare"))
-                .out()
-                .strip();
-        assertThat(succeed(hosts.get(2).join("--yes", line)).out()).contains("adopt", "locks.longest-retention");
+        assertThat(succeed(hosts.get(2).join("--yes", newLine())).out()).contains("adopt", "locks.longest-retention");
         awaitWhole(6);
         assertThat(ask("disk", "list").findValuesAsString("id")).containsExactlyInAnyOrderElementsOf(disks);
 
@@ -190,6 +188,60 @@ final class RecoverCommandTest {
         assertThat(recover(hosts.get(1), List.of(hosts.get(0), hosts.get(2)), "--yes", "--from", outside))
                 .contains(outside);
         awaitWhole(6);
+    }
+
+    @Test
+    void formerMetaserversGetNoHostThatHasJoinedUnlessTheRecoveryIsDeclined() throws Exception {
+        found();
+        FakeHost fourth = machine("store-4");
+        fourth.mounted("A", "disks/1");
+        succeed(fourth.join("--yes", "--roles", "gateway,dataserver", newLine()));
+        hosts.add(fourth);
+        awaitWhole(7);
+        RecoveryKey key = RecoveryKey.parse(Files.readString(Path.of(keyFile)));
+        FakeHost first = hosts.getFirst();
+        eventually(() -> assertThat(DiskSeeds.open(List.of(DiskSeeds.read(RealFileSystem.at(disk(first, 1)))), key))
+                .hasValueSatisfying(seed -> assertThat(seed.map().disks()).hasSize(7)));
+        List<FakeHost> majority = hosts.subList(1, 3);
+
+        majority.forEach(FakeHost::close);
+        first.replies.addAll(List.of("y", "n"));
+        assertThat(attempt(first, List.of(fourth), "--key-file", keyFile, "--wait", "20s")
+                        .err())
+                .contains("not confirmed");
+        hosts.subList(0, 3).forEach(FakeHost::start);
+        eventually(() -> succeed(fourth.join("--yes", newLine())));
+        awaitWhole(7);
+
+        // The recovery is complete, but the former majority starts before its metaserver.
+        majority.forEach(FakeHost::close);
+        first.failing = line -> line.startsWith("systemctl restart");
+        assertThat(attempt(first, List.of(fourth), "--yes", "--key-file", keyFile, "--wait", "20s")
+                        .out())
+                .contains("The metadata are recovered")
+                .doesNotContain("The line has not run");
+        majority.forEach(FakeHost::start);
+        eventually(() -> assertThat(succeed(majority.getFirst().admin("host", "show", "store-4", "--json"))
+                        .json()
+                        .at("/host/state")
+                        .asString())
+                .isEqualTo("DOWN"));
+        assertThat(fourth.root.resolve("var/lib/coffer/dataserver/awaits-recovery"))
+                .exists();
+
+        first.start();
+        eventually(() ->
+                assertThat(ask("host", "show", "store-4").at("/host/roles")).hasSize(2));
+        for (FakeHost late : majority) {
+            succeed(late.join("--yes", "--line-file", directory.resolve("line").toString()));
+        }
+        awaitWhole(7);
+    }
+
+    private String newLine() {
+        return succeed(hosts.getFirst().admin("token", "create", "--role", "host", "--bare"))
+                .out()
+                .strip();
     }
 
     private void found() throws Exception {
@@ -254,6 +306,10 @@ final class RecoverCommandTest {
     }
 
     private String recover(FakeHost host, List<FakeHost> others, String... options) throws Exception {
+        return succeed(attempt(host, others, options)).out();
+    }
+
+    private FakeHost.Run attempt(FakeHost host, List<FakeHost> others, String... options) throws Exception {
         Path lineFile = directory.resolve("line");
         Files.deleteIfExists(lineFile);
         Future<FakeHost.Run> recovery = background.submit(() ->
@@ -268,9 +324,9 @@ final class RecoverCommandTest {
                             .out())
                     .contains("shows its disks");
         }
-        String report = succeed(recovery.get(5, TimeUnit.MINUTES)).out();
-        System.out.println(report);
-        return report;
+        FakeHost.Run run = recovery.get(5, TimeUnit.MINUTES);
+        System.out.println(run.out());
+        return run;
     }
 
     /** Waits for a backup with all writes so far, and for seeds with the settings of all hosts. */
@@ -303,15 +359,17 @@ final class RecoverCommandTest {
         });
     }
 
-    /** The cluster has three whole hosts and nothing else, serves the old objects with the old key and certificate, and takes new ones. */
+    /** The cluster has its whole hosts, three metaservers and nothing else, serves the old objects with the old key and certificate, and takes new ones. */
     private void awaitWhole(int disks) {
         eventually(() -> {
             assertThat(ask("host", "list"))
                     .as(() -> hosts.getFirst().admin("host", "list").out())
                     .map(host -> host.path("name").asString() + " "
                             + host.path("state").asString() + host.path("task").asString())
-                    .containsExactly("store-1 UP", "store-2 UP", "store-3 UP");
-            assertThat(ask("node", "list")).hasSize(9);
+                    .isEqualTo(IntStream.rangeClosed(1, hosts.size())
+                            .mapToObj("store-%d UP"::formatted)
+                            .toList());
+            assertThat(ask("node", "list")).hasSize(3 + 2 * hosts.size());
             assertThat(ask("disk", "list")).hasSize(disks);
             assertThat(ask("metaserver", "list")).allSatisfy(group -> {
                 assertThat(group.path("members")).hasSize(3);

@@ -1,0 +1,53 @@
+package io.coffer.deploy.cli.setup;
+
+import io.coffer.common.rpc.HostCheck;
+import io.coffer.common.rpc.HostClient;
+import io.coffer.common.rpc.JoinException;
+import java.time.Duration;
+import java.util.List;
+
+/** Lets {@code coffer join} wait for a recovery that has gone on without its host. */
+record RecoveryWait(HostClient client, Dialogue dialogue) {
+    /** Nothing answers between the end of a recovery and the start of its metaserver. */
+    private static final Duration START = Duration.ofSeconds(90);
+
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    /** Stands for the address in a check that connects to no port. */
+    private static final String LOCAL = "localhost";
+
+    /**
+     * Asks the cluster about this host, and waits while the metadata are being restored.
+     *
+     * @param mayBeStarting whether to wait after any failure, because the recovery may just have ended
+     */
+    HostCheck check(boolean mayBeStarting) throws JoinException, InterruptedException {
+        long untilNanos = System.nanoTime() + (mayBeStarting ? START.toNanos() : 0);
+        for (boolean first = true; ; first = false) {
+            try {
+                return client.check(LOCAL, List.of());
+            } catch (JoinException e) {
+                if (e.isDuringRestore()) {
+                    untilNanos = System.nanoTime() + START.toNanos();
+                } else if (System.nanoTime() - untilNanos >= 0) {
+                    throw e;
+                }
+                if (first) {
+                    dialogue.say("Waiting for a metaserver: " + e.getMessage());
+                }
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    /** Returns the answer of the recovered cluster. */
+    HostCheck awaitEnd() throws JoinException, InterruptedException {
+        while (true) {
+            HostCheck cluster = check(true);
+            if (!cluster.back().recovering()) {
+                return cluster;
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+}
