@@ -11,10 +11,12 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Chooses the data disks that have a copy of the metadata backup. */
 public final class CopyPlacement {
@@ -44,17 +46,19 @@ public final class CopyPlacement {
      */
     static List<Disk> choose(ClusterMap map, Collection<DiskId> present, Set<DiskId> failing) {
         List<Disk> candidates = new ArrayList<>(map.disks().values().stream()
-                .filter(disk -> !map.isDraining(disk.id()))
                 .filter(disk -> present.contains(disk.id()) ? !map.isGone(locationOf(disk)) : answers(map, disk))
                 .toList());
         Map<String, Integer> used = new HashMap<>();
-        Comparator<Disk> order = Comparator.comparing((Disk disk) -> failing.contains(disk.id()));
+        Set<DiskId> drained = drained(map);
+        Comparator<Disk> order =
+                Comparator.comparing((Disk disk) -> failing.contains(disk.id()) || drained.contains(disk.id()));
         for (int level = 0; level < 4; level++) {
             int at = level;
             order = order.thenComparing(
                     disk -> used.getOrDefault(domains(map, disk).get(at), 0));
         }
-        order = order.thenComparing(disk -> !present.contains(disk.id()))
+        order = order.thenComparing(disk -> map.isDraining(disk.id()))
+                .thenComparing(disk -> !present.contains(disk.id()))
                 .thenComparingLong(disk -> -disk.freeBytes())
                 .thenComparing(disk -> disk.id().value());
         List<Disk> chosen = new ArrayList<>();
@@ -66,6 +70,16 @@ public final class CopyPlacement {
         }
         chosen.sort(Comparator.comparing(disk -> disk.id().value()));
         return chosen;
+    }
+
+    /** A drain needs no approval and may never end, so it narrows the spread of the copies only once the objects have left too. */
+    private static Set<DiskId> drained(ClusterMap map) {
+        Set<DiskId> drained =
+                map.disks().keySet().stream().filter(map::isDraining).collect(Collectors.toCollection(HashSet::new));
+        if (!drained.isEmpty()) {
+            map.volumes().values().stream().flatMap(Volume::usedDisks).forEach(drained::remove);
+        }
+        return drained;
     }
 
     static boolean answers(ClusterMap map, Disk disk) {

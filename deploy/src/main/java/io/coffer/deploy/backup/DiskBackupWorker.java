@@ -156,7 +156,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         hasWork = !outdated.isEmpty()
                 || verification != null
                 || reachable.size() < copies.size()
-                || reachable.stream().anyMatch(DiskCopy::isWriting);
+                || reachable.stream().anyMatch(copy -> copy.isWriting() || copy.isUnproven());
     }
 
     private boolean isWriter(DiskBackupState state, ClusterMap map) {
@@ -197,7 +197,12 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         List<DiskCopy> reachable = new ArrayList<>();
         for (Disk disk : chosen) {
             DiskCopy copy = copies.computeIfAbsent(
-                    disk.id(), _ -> new DiskCopy(parts.disk(map, disk, generation), keys, parts.source));
+                    disk.id(),
+                    _ -> new DiskCopy(
+                            parts.disk(map, disk, generation),
+                            keys,
+                            parts.source,
+                            !known.disks().contains(disk.id())));
             if (CopyPlacement.answers(map, disk)) {
                 copy.notePresence();
                 reachable.add(copy);
@@ -334,12 +339,15 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private void verifyIfDue(List<DiskCopy> reachable) {
         long now = parts.clock.millis();
         Verification last = verification;
+        boolean isDue = last != null
+                || reachable.stream().anyMatch(DiskCopy::isUnproven)
+                || Math.abs(now - known.verifiedMillis()) >= VERIFIED_EVERY.toMillis();
         if (last != null && last.begunMillis == known.verifiedMillis()) {
             verification = null;
         } else if ((last == null
                         || last.problem.isDone() && Math.abs(now - last.begunMillis) > FAILING_AFTER.toMillis())
                 && known.generation() == generation
-                && Math.abs(now - known.verifiedMillis()) >= VERIFIED_EVERY.toMillis()
+                && isDue
                 && !reachable.isEmpty()
                 && reachable.stream().allMatch(DiskCopy::isReadable)) {
             CompletableFuture<String> outcome = new CompletableFuture<>();
@@ -376,10 +384,12 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         }
     }
 
-    /** Deletes the backup from a disk, unless that has been chosen for a copy. Returns whether it has. */
+    /** Deletes the backup from a disk, unless that has been chosen for a copy or a new copy is not verified yet. Returns whether it has. */
     boolean clearUnlessChosen(DiskId disk, RemoteBackupDisk files) throws IOException {
         synchronized (this) {
-            if (copies.isEmpty() || copies.containsKey(disk)) {
+            if (copies.isEmpty()
+                    || copies.containsKey(disk)
+                    || copies.values().stream().anyMatch(DiskCopy::isUnproven)) {
                 return false;
             }
             clearing.add(disk);

@@ -45,9 +45,12 @@ public final class DiskCopy {
     private volatile long behindSinceMillis;
     private volatile long absentSinceMillis;
     private volatile boolean damaged;
+    private volatile boolean unproven;
     private volatile String problem = "";
 
-    DiskCopy(RemoteBackupDisk disk, RecoveryKeys keys, BackupSource source) {
+    /** @param isNew whether the disk has had no copy so far */
+    DiskCopy(RemoteBackupDisk disk, RecoveryKeys keys, BackupSource source, boolean isNew) {
+        this.unproven = isNew;
         this.disk = disk;
         this.keys = keys;
         this.source = source;
@@ -110,6 +113,11 @@ public final class DiskCopy {
 
     boolean isAbsentSince(long millis) {
         return absentSinceMillis != 0 && absentSinceMillis <= millis;
+    }
+
+    /** Whether it is new on its disk, and has not been read back. */
+    boolean isUnproven() {
+        return unproven;
     }
 
     /** Whether it has a backup in which no damage is known. */
@@ -199,6 +207,7 @@ public final class DiskCopy {
             repository
                     .read(readableBackups(repository).backups().getFirst().id())
                     .verify(_ -> {});
+            unproven = false;
         } catch (BackupException e) {
             damaged = true;
             throw e;

@@ -64,6 +64,29 @@ final class CopyPlacementTest {
     }
 
     @Test
+    void drainsMoveCopiesButLeaveThemAsManyAndAsWidelySpreadAsTheObjects() {
+        host("a/1/one", 100);
+        host("a/1/two", 100);
+        host("a/1/three", 100);
+        List<DiskId> present = List.of(disks.get(0).id(), disks.get(2).id());
+
+        nodes.set(0, nodes.getFirst().withDraining(true));
+        ClusterMap one = map("ec-2+1");
+        assertThat(locations(one, CopyPlacement.choose(one, present, Set.of())))
+                .containsExactly("a/1/two", "a/1/three");
+
+        nodes.set(1, nodes.get(1).withDraining(true));
+        ClusterMap two = map("ec-2+1");
+        assertThat(locations(two, CopyPlacement.choose(two, present, Set.of())))
+                .containsExactly("a/1/one", "a/1/three");
+
+        nodes.replaceAll(node -> node.withDraining(true));
+        assertThat(CopyPlacement.choose(map("ec-2+1"), present, Set.of()))
+                .map(Disk::id)
+                .isEqualTo(present);
+    }
+
+    @Test
     void aCopyStaysOnAnAbsentDiskAndLeavesALostOrFailingOne() {
         host("a/1/one", 100);
         host("a/1/two", 100);
