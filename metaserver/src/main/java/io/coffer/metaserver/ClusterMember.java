@@ -132,7 +132,7 @@ final class ClusterMember implements Closeable, Measured {
     /**
      * Opens the port and goes on from there by itself.
      *
-     * @param removed told, once, that this server was removed from the cluster
+     * @param removed told that this server was removed from the cluster
      * @param founding whether this is the first metaserver of a new cluster
      * @param founded called when the cluster is founded, for good
      */
@@ -203,7 +203,7 @@ final class ClusterMember implements Closeable, Measured {
         metrics.include(background);
         ReachWatch reach = new ReachWatch(
                 neighbours,
-                new RemoteNeighbours(remote),
+                new RemoteNeighbours(remote, removed),
                 raft::reconnect,
                 remote.watch()::current,
                 here,

@@ -3,6 +3,7 @@ package io.coffer.metaserver.rpc;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.rpc.Removal;
 import io.coffer.metaserver.background.Neighbours;
 import io.coffer.metaserver.background.ReachWatch;
 import io.coffer.proto.rpc.GroupsGrpc;
@@ -10,13 +11,17 @@ import io.coffer.proto.rpc.MetadataMessages.ReachReport;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Calls other metaservers at the port of their clients, and converts the reports. */
 public final class RemoteNeighbours implements ReachWatch.Caller {
     private final RemoteMetadataClient remote;
+    private final Consumer<String> removed;
 
-    public RemoteNeighbours(RemoteMetadataClient remote) {
+    /** @param removed is told if a neighbour knows this server as removed. The former majority of a recovered cluster hears that from no leader. */
+    public RemoteNeighbours(RemoteMetadataClient remote, Consumer<String> removed) {
+        this.removed = removed;
         this.remote = remote;
     }
 
@@ -27,6 +32,11 @@ public final class RemoteNeighbours implements ReachWatch.Caller {
                         (channel, answer) -> GroupsGrpc.newStub(channel)
                                 .withDeadlineAfter(RpcLimits.PEER_CALL.toMillis(), TimeUnit.MILLISECONDS)
                                 .reach(encode(report), answer))
+                .whenComplete((_, failure) -> {
+                    if (failure != null && Removal.isToldBy(failure)) {
+                        removed.accept(Removal.text(report.sender()));
+                    }
+                })
                 .thenApply(answer -> answer.map(RemoteNeighbours::decode));
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.remote;
 
+import io.coffer.common.rpc.Removal;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
@@ -37,6 +38,10 @@ final class SingleCall<A> implements StreamObserver<A> {
 
     @Override
     public void onError(Throwable why) {
+        if (Removal.isToldBy(why)) {
+            result.completeExceptionally(why);
+            return;
+        }
         Status status = Status.fromThrowable(why);
         switch (status.getCode()) {
             case INVALID_ARGUMENT, UNIMPLEMENTED, PERMISSION_DENIED -> onCompleted();
