@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
  * cluster that it may join, by the fingerprint it knows the cluster before it says anything. It never shows its secret.
  */
 public final class Invitation {
+    /** The id of the token that {@code coffer recover} prints. A restore deletes all earlier tokens, so it is free. */
+    public static final String RECOVERY_ID = "000000000000";
+
     private static final int ID_BYTES = 6;
     private static final int SECRET_BYTES = 32;
     private static final Pattern FORM = Pattern.compile("([0-9a-f]{12})\\.([A-Za-z0-9_-]{43})\\.([A-Za-z0-9_-]{43})");
@@ -40,6 +43,14 @@ public final class Invitation {
         random.nextBytes(id);
         random.nextBytes(secret);
         return new Invitation(HexFormat.of().formatHex(id), secret, fingerprint(authority));
+    }
+
+    public boolean isOfRecovery() {
+        return id.equals(RECOVERY_ID);
+    }
+
+    public Invitation forRecovery() {
+        return new Invitation(RECOVERY_ID, secret, fingerprint);
     }
 
     /** A new one into the same cluster, for a host that exchanges this one. */

@@ -11,6 +11,11 @@ public final class JoinException extends Exception {
         super(message, cause);
     }
 
+    /** Whether the cluster has answered with a refusal. */
+    public boolean isRefusal() {
+        return JoinClient.isFinal(Status.fromThrowable(this));
+    }
+
     /** Whether {@code coffer recover} is restoring the metadata, after which the call can succeed. */
     public boolean isDuringRestore() {
         return Status.fromThrowable(this).getCode() == Status.Code.ABORTED;

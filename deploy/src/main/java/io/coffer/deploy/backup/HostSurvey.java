@@ -6,12 +6,15 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.GivenKeys;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.HostConfigurations;
 import io.coffer.common.metadata.encryption.KeyStoreCodec;
 import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.common.rpc.Invitation;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.feature.config.NodeSettings;
 import java.time.Duration;
@@ -74,9 +77,18 @@ public final class HostSurvey {
                 }
             }
         }
+        if (!hosts.keySet().containsAll(before.byLocation().keySet()) && awaitsHosts()) {
+            before.byLocation().forEach(hosts::putIfAbsent);
+        }
         values.storeHosts(new HostConfigurations(hosts, rootKeys()));
         complete = all;
         return all;
+    }
+
+    /** A recovery takes the gateways off the map, and their hosts can return for as long as it has a line. */
+    private boolean awaitsHosts() throws BackupException {
+        return values.ask(GroupId.SYSTEM, new ClusterQuery.ListTokens()).tokens().stream()
+                .anyMatch(token -> token.id().equals(Invitation.RECOVERY_ID));
     }
 
     /** The roles of one process share their keys. Only the admin address differs between them. */

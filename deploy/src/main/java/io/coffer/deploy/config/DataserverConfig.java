@@ -54,6 +54,21 @@ public record DataserverConfig(
         }
     }
 
+    public DataserverConfig withDisks(List<String> others) {
+        return new DataserverConfig(
+                node,
+                others,
+                diskClasses,
+                chunks,
+                admin,
+                scrubPeriod,
+                crossCheckPeriod,
+                indexDirectory,
+                repair,
+                tracing,
+                given);
+    }
+
     /** The class of a new disk in a directory, which is written as in {@code disks}. */
     public record ClassOfDisk(String directory, DiskClass diskClass) {
         public static ClassOfDisk parse(String text) {

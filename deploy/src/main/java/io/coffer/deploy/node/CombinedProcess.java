@@ -279,7 +279,10 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
         synchronized void close() {
             starter.interrupt();
             try {
-                starter.join(ABORT_TIMEOUT);
+                // A role that awaits a recovery has not begun to start.
+                if (starter.isAlive()) {
+                    starter.join(ABORT_TIMEOUT);
+                }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

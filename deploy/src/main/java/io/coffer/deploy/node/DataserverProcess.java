@@ -94,7 +94,8 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
             RoleContext context = node.context(metadata, clock, random, new Scheduler(Ticker.SYSTEM, clock), resources);
             DataserverRole role = new DataserverRole(context);
             Node self = node.node(reachedAt, "");
-            DataServer data = open(config, role, self);
+            boolean joinedRecovery = node.directory().exists(CombinedProcess.AWAITS_RECOVERY);
+            DataServer data = open(config, role, self, joinedRecovery);
             this.data = data;
             RemoteChunkStores stores = resources.add(node.chunkStores(map, data.chunks(), ChunkClientOptions.DEFAULT));
             NodeRegistration registration = new NodeRegistration(
@@ -115,7 +116,6 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
             server.dismiss(metadata.watch().current().removed().keySet());
             resources.add(() -> server.drain(DRAIN_TIMEOUT));
             resources.add(environment.local().offer(node, data.chunks()));
-            boolean joinedRecovery = node.directory().exists(CombinedProcess.AWAITS_RECOVERY);
             resources
                     .add(environment
                             .local()
@@ -170,7 +170,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
     }
 
     /** Opens the disks without waiting for those that hang. */
-    private DataServer open(DataserverConfig config, DataserverRole role, Node self)
+    private DataServer open(DataserverConfig config, DataserverRole role, Node self, boolean joinedRecovery)
             throws StartException, IOException, InterruptedException {
         List<DirectoryProbe> hanging = DirectoryProbe.hanging(config.disks(), List.of(), false);
         List<String> paths = new ArrayList<>();
@@ -180,7 +180,8 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
                 canonical.put(disk, paths.getLast());
             }
         }
-        ClusterMap known = adopt(role.adoption(paths, self));
+        // A recovery takes no command, so an adoption would keep all disks from it.
+        ClusterMap known = adopt(role.adoption(joinedRecovery ? List.of() : paths, self));
         DataServer data = role.open(
                 new DataserverRole.Disks(paths, known, false, path -> newClass(config, path)),
                 config.scrubPeriod(),

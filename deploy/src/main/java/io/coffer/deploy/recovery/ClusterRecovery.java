@@ -47,6 +47,7 @@ import io.coffer.deploy.node.MetaserverProcess;
 import io.coffer.deploy.node.ProcessEnvironment;
 import io.coffer.deploy.node.RemovedNodeExit;
 import io.coffer.deploy.node.SurvivingDataservers;
+import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.metaserver.MetadataRestore;
 import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.join.RecoveryAdmission;
@@ -81,6 +82,7 @@ public final class ClusterRecovery {
     private static final Duration LINE_LIFE = Duration.ofDays(1);
 
     private static final int LISTED = 10;
+    private static final int MAX_PLACE = 1024;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     private final CombinedConfig config;
@@ -109,8 +111,7 @@ public final class ClusterRecovery {
      */
     public record Recovered(String source, Map<String, Object> summary, List<String> steps) {}
 
-    public ClusterRecovery(CombinedConfig config, Sources sources, Operator operator)
-            throws IOException, InterruptedException {
+    public ClusterRecovery(CombinedConfig config, Sources sources, Operator operator) throws IOException {
         this.config = config;
         this.sources = sources;
         this.operator = operator;
@@ -198,7 +199,9 @@ public final class ClusterRecovery {
             throws IOException, StartException, JoinException, InterruptedException {
         MetaserverConfig metaserver = config.metaserver();
         NodeIdentity self = ServingCheck.identity(seed, metaserver.hosts());
-        JoinLine line = new JoinLine(List.of(metaserver.rpc().reachedAt()), Invitation.make(self.authority(), random));
+        JoinLine line = new JoinLine(
+                List.of(metaserver.rpc().reachedAt()),
+                Invitation.make(self.authority(), random).forRecovery());
         AtomicReference<HostWait> waiting = new AtomicReference<>();
         RecoveryAdmission admission = new RecoveryAdmission(
                 seed,
@@ -233,6 +236,12 @@ public final class ClusterRecovery {
                     operator.tell("WARNING: " + wait.missingDisks()
                             + " disks are missing, and may have a newer backup than those that are here.");
                 }
+                if (2 * (admission.admitted(Node.Role.METASERVER).size() + 1)
+                                < seed.metaservers().size()
+                        && wait.missingDisks() > 0) {
+                    operator.tell(
+                            "WARNING: Most former metaservers may be on the absent hosts. Keep clients away from each of those until the line has run there.");
+                }
                 return restoreNewest(new Hosts(
                         self,
                         line,
@@ -251,10 +260,11 @@ public final class ClusterRecovery {
 
     /** The start of a dataserver serves its disks, and then waits for a registration until it is interrupted. */
     private boolean serveOwnDisks() throws StartException, IOException, InterruptedException {
-        if (config.process().roles().contains(Node.Role.DATASERVER)) {
+        if (!host.usableDisks().isEmpty()) {
             ProcessEnvironment environment =
                     new ProcessEnvironment(Map.of(), WallClock.SYSTEM, new RemovedNodeExit(() -> {}));
-            DataserverProcess.start(config.dataserver(), environment).close();
+            DataserverProcess.start(config.dataserver().withDisks(host.usableDisks()), environment)
+                    .close();
         }
         return true;
     }
@@ -318,8 +328,13 @@ public final class ClusterRecovery {
             steps = remainingSteps(states, backup.clusterKey());
             hosts.dataservers.survey(states.survey(), hosts.present.keySet());
             positions = backup.renew(states, Optional.of(ClusterRestore.founder(config.metaserver(), hosts.self)));
-            int awaited = new MissingHardware(before, hosts.present, hosts.admitted)
-                    .dismiss(states, backup.lostVersions() == 0);
+            MissingHardware missing = new MissingHardware(before, hosts.present, hosts.admitted);
+            if (!missing.gatewayHosts().isEmpty()) {
+                steps.add(
+                        "These hosts without disks are in no status until the line has run there, with --roles gateway if they are reinstalled: "
+                                + String.join(", ", missing.gatewayHosts()));
+            }
+            int awaited = missing.dismiss(states, backup.lostVersions() == 0);
             if (awaited > 0) {
                 if (backup.lostVersions() > 0) {
                     operator.tell(
@@ -375,10 +390,13 @@ public final class ClusterRecovery {
     private List<String> remainingSteps(RestoredMetadata states, ClusterKey clusterKey) throws BackupException {
         List<String> steps = new ArrayList<>();
         ByteBuffer jobs = SourceSeed.value(states, ValueNames.BACKUP_JOBS);
-        if (jobs.hasRemaining()
-                && BackupAgenda.open(jobs, clusterKey.sealer(random)).schedule().isPresent()) {
-            steps.add(
-                    "The outside backups resume after one 'coffer admin backup create --take-over' with their place and key.");
+        if (jobs.hasRemaining()) {
+            BackupAgenda.open(jobs, clusterKey.sealer(random))
+                    .schedule()
+                    .ifPresent(schedule -> steps.add("The outside backups in "
+                            + Redaction.forLog(schedule.order().location(), MAX_PLACE)
+                            + " resume after one 'coffer admin backup create --take-over' with that place and its key."
+                            + " A hardened cluster needs an approval for it."));
         }
         if (SourceSeed.value(states, ValueNames.TIER_STATES).hasRemaining()) {
             steps.add(

@@ -3,6 +3,7 @@ package io.coffer.deploy.recovery;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
@@ -47,8 +48,17 @@ record MissingHardware(ClusterMap before, Map<Node, List<DiskStatus>> present, M
         return former;
     }
 
+    /** The hosts with a gateway and without a dataserver, for which no recovery waits. */
+    List<String> gatewayHosts() {
+        return Host.allOf(before).stream()
+                .filter(host -> host.nodes().stream().anyMatch(node -> node.role() == Node.Role.GATEWAY)
+                        && host.nodes().stream().noneMatch(node -> node.role() == Node.Role.DATASERVER))
+                .map(Host::name)
+                .toList();
+    }
+
     /**
-     * Does the work of {@code node lost} and {@code disk replace}. Hosts that are absent may still come, and keep their disks.
+     * Does the work of {@code node lost} and {@code disk replace}. Absent hosts count as down, so that they can come at once, and keep their disks.
      *
      * @param isWhole whether every object can be read without the missing disks; otherwise none is given up
      * @return the number of missing disks that the cluster still waits for
@@ -58,6 +68,15 @@ record MissingHardware(ClusterMap before, Map<Node, List<DiskStatus>> present, M
         for (NodeId node : replaced) {
             states.tell(new NodeCommand.SetNodeState(node, Node.State.LOST));
             states.tell(new NodeCommand.SetDeparture(List.of(node), Node.Departure.LEAVING));
+        }
+        Set<NodeId> here = present.keySet().stream().map(Node::id).collect(Collectors.toSet());
+        for (Node node : before.nodes().values()) {
+            if (node.role() == Node.Role.DATASERVER
+                    && node.state() == Node.State.UP
+                    && !here.contains(node.id())
+                    && !replaced.contains(node.id())) {
+                states.tell(new NodeCommand.SetNodeState(node.id(), Node.State.DOWN));
+            }
         }
         Set<DiskId> found = found();
         int awaited = 0;

@@ -58,22 +58,22 @@ public final class ReturningHost {
     private final CombinedConfig config;
     private final Consumer<String> out;
     private final SecureRandom random = new SecureRandom();
-    private final List<String> answering;
+    private final List<String> usable;
 
-    public ReturningHost(CombinedConfig config, Consumer<String> out) throws InterruptedException {
+    public ReturningHost(CombinedConfig config, Consumer<String> out) {
         this.config = config;
         this.out = out;
-        this.answering =
+        this.usable =
                 new ArrayList<>(runs(Node.Role.DATASERVER) ? config.dataserver().disks() : List.of());
-        for (DirectoryProbe hanging : DirectoryProbe.hanging(answering, List.of(), false)) {
-            out.accept("The disk at " + hanging.path() + " does not answer, and is left out.");
-            answering.remove(hanging.path());
+        for (String hanging : DirectoryProbe.hangingForCommand(usable)) {
+            out.accept("The disk at " + hanging + " does not answer, and is left out.");
+            usable.remove(hanging);
         }
     }
 
-    /** The configured disks that do not hang. */
-    public List<String> answeringDisks() {
-        return List.copyOf(answering);
+    /** The configured disks, without those that hang or have refused a write. */
+    public List<String> usableDisks() {
+        return List.copyOf(usable);
     }
 
     public boolean runs(Node.Role role) {
@@ -83,7 +83,7 @@ public final class ReturningHost {
     /** The paths of the readable disks, with their identities. */
     Map<String, DiskIdentity> disks() {
         Map<String, DiskIdentity> found = new LinkedHashMap<>();
-        for (String path : answering) {
+        for (String path : usable) {
             try {
                 DiskDirectory.identify(RealFileSystem.at(path), path).ifPresent(identity -> found.put(path, identity));
             } catch (DiskRefusedException | IOException e) {
@@ -220,6 +220,7 @@ public final class ReturningHost {
         try {
             RealFileSystem.at(disk).replace(DiskIdentity.FILE_NAME, identity.encode());
         } catch (IOException e) {
+            usable.remove(disk);
             out.accept("WARNING: The disk at " + disk + " takes no write, and counts as missing: " + e.getMessage());
         }
     }

@@ -1,13 +1,18 @@
 package io.coffer.deploy.role;
 
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.Tool;
 import io.coffer.dataserver.format.DataserverLimits;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +54,24 @@ public final class DirectoryProbe {
                     probe.path,
                     DataserverLimits.HUNG_DISK_FAILS_SECONDS);
         }
+        return hanging;
+    }
+
+    /** The same in child processes, because a command could not exit while one of its own threads waits for a disk. */
+    public static Set<String> hangingForCommand(List<String> paths) {
+        Tool shell = new Tool("sh", Duration.ofSeconds(DataserverLimits.HUNG_DISK_FAILS_SECONDS));
+        Set<String> hanging = new ConcurrentSkipListSet<>();
+        Parallel.forEach("probe", Math.max(1, paths.size()), paths, path -> {
+            try {
+                var _ = shell.run(List.of("-c", "cd -- \"$0\" && ls > /dev/null && touch -r . . && sync .", path));
+            } catch (IOException e) {
+                if (e.getCause() instanceof TimeoutException) {
+                    hanging.add(path);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
         return hanging;
     }
 

@@ -3,6 +3,8 @@ package io.coffer.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Suite;
+import io.coffer.deploy.cli.cluster.LoopbackPorts;
+import io.coffer.it.CofferCommand;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -72,6 +75,26 @@ class HangingDiskIT {
             Awaitility.await().atMost(SOON).until(() -> healthyDisks(store) == 3);
             IntStream.range(0, WRITERS).forEach(number -> requireThere(s3, number));
             assertThat(store.stop()).isZero();
+        }
+    }
+
+    @Test
+    void aRecoveryLeavesTheDiskOutAndExitsWhileItHangs() throws Exception {
+        try (LoopFileSystem files = LoopFileSystem.make(LoopFileSystem.Kind.EXT4, temp, MEBIBYTES);
+                AutoCloseable frozen = files.freeze()) {
+            Path config = Files.writeString(
+                    temp.resolve("node.yaml"),
+                    "{node: {name: one, directory: %s, metaservers: ['127.0.0.1:%d']}, disks: [%s]}"
+                            .formatted(temp.resolve("state"), LoopbackPorts.free(Set.of()), files.root()));
+            Path output = temp.resolve("output");
+            Process recovery = CofferCommand.process(List.of(
+                            CofferCommand.program().toString(), "recover", "--dry-run", "--config", config.toString()))
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
+
+            assertThat(recovery.waitFor(SOON)).isTrue();
+            assertThat(output).content().contains(files.root() + " does not answer, and is left out");
         }
     }
 

@@ -7,6 +7,7 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.cluster.HostConfigurations;
 import io.coffer.common.rpc.HostCheck;
+import io.coffer.common.rpc.Invitation;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +72,9 @@ record FormerHost(String name, String location, List<Node> nodes, Optional<NodeI
                 .toList();
     }
 
+    /** The line of a recovery gives settings to every host, because the recovered map has no gateway by which to know one without disks. */
     static HostCheck.Return answer(
+            HostAdmission.Host host,
             Optional<FormerHost> former,
             ClusterId cluster,
             boolean recovering,
@@ -85,7 +88,9 @@ record FormerHost(String name, String location, List<Node> nodes, Optional<NodeI
                 former.map(FormerHost::name).orElse(""),
                 location,
                 former.flatMap(FormerHost::dataserver),
-                former.isPresent() || recovering ? settings.forHost(location) : HostConfigurations.NONE,
+                former.isPresent() || host.tokenId().equals(Invitation.RECOVERY_ID)
+                        ? settings.forHost(former.isPresent() ? location : settings.locationOf(host.name()))
+                        : HostConfigurations.NONE,
                 forgotten,
                 refused);
     }

@@ -109,6 +109,7 @@ public final class HostAdmission {
                                 shared.name(),
                                 classes,
                                 FormerHost.answer(
+                                        host,
                                         state.former,
                                         Objects.requireNonNull(cluster.cluster()),
                                         false,

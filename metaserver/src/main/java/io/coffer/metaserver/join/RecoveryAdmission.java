@@ -11,6 +11,7 @@ import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRequest;
 import io.coffer.common.rpc.HostCheck;
 import io.coffer.common.rpc.HostPast;
+import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.common.rpc.Reachability;
@@ -152,9 +153,10 @@ public final class RecoveryAdmission implements Admissions {
 
     /** The place of a host in the cluster that a seed describes. */
     public static HostCheck.Return back(Seed seed, String name, HostPast past, Predicate<Node> isAbsent) {
-        HostAdmission.Host host = new HostAdmission.Host("", ByteBuffer.allocate(0), name, past);
+        HostAdmission.Host host = new HostAdmission.Host(Invitation.RECOVERY_ID, ByteBuffer.allocate(0), name, past);
         try {
             return FormerHost.answer(
+                    host,
                     FormerHost.find(seed.map(), host, isAbsent),
                     seed.openAuthority().cluster(),
                     true,

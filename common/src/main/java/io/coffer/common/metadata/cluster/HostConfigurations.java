@@ -39,6 +39,14 @@ public record HostConfigurations(
         return new HostConfigurations(new TreeMap<>(Map.of(location, all)), rootKeys);
     }
 
+    /** Empty if no listed location ends with this name. */
+    public String locationOf(String host) {
+        return byLocation.keySet().stream()
+                .filter(location -> location.endsWith("/" + host))
+                .findFirst()
+                .orElse("");
+    }
+
     private static boolean isOfGateway(Map<String, Optional<String>> settings) {
         return settings.containsKey("s3.address");
     }

@@ -5,6 +5,7 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.rpc.HostPast;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.deploy.recovery.DiskSeeds;
+import io.coffer.deploy.role.DirectoryProbe;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -59,6 +60,11 @@ final class FoundDisks {
                     found.peek(device, dialogue);
                 }
             }
+        }
+        for (String hanging : DirectoryProbe.hangingForCommand(
+                directories.stream().map(Path::toString).toList())) {
+            dialogue.warn("disks", hanging + " does not answer, and is left out");
+            directories.remove(Path.of(hanging));
         }
         for (Path directory : directories) {
             found.read(

@@ -188,7 +188,7 @@ abstract class HostCommand implements Callable<Integer> {
             return RealFileSystem.at(machine.path("/run")).lock("coffer-setup.lock");
         } catch (AlreadyLockedException e) {
             throw new SetupException(
-                    "another 'coffer setup', 'coffer join' or 'coffer disk add' is running on this host");
+                    "another 'coffer setup', 'coffer join', 'coffer recover' or 'coffer disk add' is running on this host");
         }
     }
 

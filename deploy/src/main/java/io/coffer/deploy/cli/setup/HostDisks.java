@@ -5,6 +5,7 @@ import io.coffer.common.id.DiskClass;
 import io.coffer.common.rpc.HostCheck;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,8 +70,8 @@ record HostDisks(Machine machine, Dialogue dialogue) {
             throw new SetupException(
                     "no disk can be taken: mount an empty file system below /disks, or name a disk with --format SERIAL or --disk DIRECTORY"
                             + (cluster.isPresent()
-                                    ? ". For a host without disks, leave the dataserver out of --roles"
-                                    : ""));
+                                    ? ". For a host without disks, add --roles gateway"
+                                    : ". Disks with the data of a cluster need 'coffer recover' or 'coffer join' instead"));
         }
 
         Map<Boolean, List<DiskSurvey.Verdict>> adopted =
@@ -96,13 +97,23 @@ record HostDisks(Machine machine, Dialogue dialogue) {
                 .toList());
     }
 
-    void prepare(HostPlan plan) throws SetupException, IOException, InterruptedException {
+    /** Returns the plan without the used disks that cannot be mounted. */
+    HostPlan prepare(HostPlan plan) throws SetupException, IOException, InterruptedException {
+        List<DiskSurvey.Verdict> usable = new ArrayList<>(plan.disks());
         for (DiskSurvey.Verdict disk : plan.disks()) {
             if (disk.action() == DiskSurvey.Action.ADOPT) {
                 dialogue.change("Using the disk at " + disk.directory().orElseThrow() + " with its data");
-                if (disk.device().isPresent()) {
-                    new DiskFormatter(machine)
-                            .mountUsed(disk.device().get(), disk.directory().orElseThrow());
+                try {
+                    if (disk.device().isPresent()) {
+                        new DiskFormatter(machine)
+                                .mountUsed(disk.device().get(), disk.directory().orElseThrow());
+                    }
+                } catch (SetupException e) {
+                    usable.remove(disk);
+                    if (usable.isEmpty()) {
+                        throw e;
+                    }
+                    dialogue.warn("disks", "the disk is left out, because " + e.getMessage());
                 }
                 continue;
             }
@@ -115,5 +126,6 @@ record HostDisks(Machine machine, Dialogue dialogue) {
             }
             ClassChoice.label(disk, disk.directory().orElseThrow());
         }
+        return plan.withDisks(usable);
     }
 }

@@ -190,7 +190,7 @@ final class HostFiles {
     }
 
     void handOver(ReturningHost host) throws SetupException, IOException, InterruptedException {
-        handOver(host.answeringDisks().stream().map(Path::of).toList());
+        handOver(host.usableDisks().stream().map(Path::of).toList());
     }
 
     /** Makes the host's next dataserver the node that its disks name. */

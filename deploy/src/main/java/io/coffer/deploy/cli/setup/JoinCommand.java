@@ -12,7 +12,6 @@ import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.recovery.ReturningHost;
-import io.coffer.deploy.recovery.ServingCheck;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -113,7 +112,7 @@ public final class JoinCommand extends HostCommand {
         if (!confirm(dialogue)) {
             return false;
         }
-        new HostDisks(machine, dialogue).prepare(plan);
+        plan = new HostDisks(machine, dialogue).prepare(plan);
         if (cluster.back().recovering()) {
             dialogue.change("Writing " + files.configuration());
             files.writeConfiguration(plan, cluster.metaservers(), Optional.empty(), settings, dialogue);
@@ -147,10 +146,10 @@ public final class JoinCommand extends HostCommand {
     private Optional<HostCheck.Return> formerHost(JoinLine line, String name, FoundDisks found, Dialogue dialogue)
             throws InterruptedException {
         try {
-            return found.isEmpty()
+            return found.isEmpty() && !line.token().isOfRecovery()
                     ? Optional.empty()
                     : Optional.of(new RecoveryWait(new HostClient(line, name, found.past(), machine.clock()), dialogue)
-                            .check(false)
+                            .check(line.token().isOfRecovery())
                             .back());
         } catch (JoinException e) {
             // The check with the chosen name reports it.
@@ -182,13 +181,9 @@ public final class JoinCommand extends HostCommand {
         HostClient client = new HostClient(line, config.process().node().name(), host.past(), machine.clock());
         HostCheck cluster;
         try {
-            // A recovery does not wait for a host without disks and metadata.
-            cluster = new RecoveryWait(client, dialogue)
-                    .check(config.process().roles().equals(List.of(Node.Role.GATEWAY))
-                            && HostFiles.identity(config).isPresent()
-                            && !ServingCheck.isServing(config));
+            cluster = new RecoveryWait(client, dialogue).check(line.token().isOfRecovery());
         } catch (JoinException e) {
-            if (ownConfiguration().isPresent()) {
+            if (ownConfiguration().isPresent() || line.token().isOfRecovery()) {
                 throw e;
             }
             dialogue.warn("line", "it is not used: " + e.getMessage());
@@ -205,6 +200,14 @@ public final class JoinCommand extends HostCommand {
                         : cluster.back().forgotten() ? "has lost track of this host, as in a recovery" : "is running")
                 + ". This host keeps its disks"
                 + (config.process().roles().contains(Node.Role.METASERVER) ? ", and gets a new metaserver." : "."));
+        if (!cluster.back().recovering()
+                && cluster.back().forgotten()
+                && host.runs(Node.Role.METASERVER)
+                && !awaitsRecovery(config)) {
+            dialogue.warn(
+                    "former",
+                    "if this host has served clients since the recovery, their changes are not in the recovered cluster: repeat them, and run 'coffer admin verify'");
+        }
         if (!confirm(dialogue)) {
             return false;
         }
@@ -271,7 +274,12 @@ public final class JoinCommand extends HostCommand {
     }
 
     @Override
-    void conclude(CombinedConfig config, Answers answers, Optional<String> authority, Dialogue dialogue) {
+    void conclude(CombinedConfig config, Answers answers, Optional<String> authority, Dialogue dialogue)
+            throws IOException {
+        if (awaitsRecovery(config)) {
+            dialogue.say("\nGo on with the next host, or back to 'coffer recover'.");
+            return;
+        }
         dialogue.say(
                 config.process().roles().contains(Node.Role.METASERVER)
                         ? "\n" + MANAGING

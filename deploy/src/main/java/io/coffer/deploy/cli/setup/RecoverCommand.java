@@ -6,6 +6,7 @@ import io.coffer.common.backup.disk.RecoveryKey;
 import io.coffer.common.backup.disk.Seed;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.unit.Durations;
@@ -25,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -75,8 +77,6 @@ public final class RecoverCommand extends HostCommand {
 
     @Mixin
     private ReturnOptions returning = new ReturnOptions();
-
-    private String tokenId = "";
 
     public RecoverCommand() {
         this(Machine.local());
@@ -170,7 +170,7 @@ public final class RecoverCommand extends HostCommand {
             if (!confirm(dialogue)) {
                 return false;
             }
-            new HostDisks(machine, dialogue).prepare(plan);
+            plan = new HostDisks(machine, dialogue).prepare(plan);
             dialogue.change("Writing " + files.configuration());
             files.writeConfiguration(
                     plan, List.of(plan.reachedAt(plan.ports().rpc())), Optional.empty(), settings, dialogue);
@@ -191,7 +191,11 @@ public final class RecoverCommand extends HostCommand {
             Optional<Seed> seed = seed(recovery.seeds(), from != null || recovery.hasSurvivor());
             if (seed.isPresent()) {
                 ServingCheck.refuseIfServing(seed.get());
-            } else {
+            }
+            // Just after a recovery, the seed still names the former metaservers.
+            if (seed.isEmpty()
+                    || Collections.disjoint(
+                            seed.get().metaservers(), recovery.host().past().members())) {
                 ServingCheck.refuseIfServing(config);
             }
             dialogue.say(
@@ -233,7 +237,6 @@ public final class RecoverCommand extends HostCommand {
 
             @Override
             public void invite(JoinLine line) throws IOException {
-                tokenId = line.token().id();
                 dialogue.document().put("joinLine", line.text());
                 if (lineFile != null) {
                     HostFiles.write(Path.of(lineFile).toAbsolutePath(), line.text() + "\n", "rw-------");
@@ -282,9 +285,9 @@ public final class RecoverCommand extends HostCommand {
         adviseOnLine(dialogue);
     }
 
-    private void adviseOnLine(Dialogue dialogue) {
+    private static void adviseOnLine(Dialogue dialogue) {
         dialogue.say("\nThe other hosts start by themselves. One that is still missing can use the line for a day.");
-        dialogue.say("Watch 'coffer admin status', and withdraw the line with 'coffer admin token delete " + tokenId
-                + "' when all are back.");
+        dialogue.say("Watch 'coffer admin status', and withdraw the line with 'coffer admin token delete "
+                + Invitation.RECOVERY_ID + "' when all are back.");
     }
 }

@@ -19,7 +19,7 @@ record RecoveryWait(HostClient client, Dialogue dialogue) {
     /**
      * Asks the cluster about this host, and waits while the metadata are being restored.
      *
-     * @param mayBeStarting whether to wait after any failure, because the recovery may just have ended
+     * @param mayBeStarting whether to wait while nothing answers, because the recovery may just have ended
      */
     HostCheck check(boolean mayBeStarting) throws JoinException, InterruptedException {
         long untilNanos = System.nanoTime() + (mayBeStarting ? START.toNanos() : 0);
@@ -29,7 +29,7 @@ record RecoveryWait(HostClient client, Dialogue dialogue) {
             } catch (JoinException e) {
                 if (e.isDuringRestore()) {
                     untilNanos = System.nanoTime() + START.toNanos();
-                } else if (System.nanoTime() - untilNanos >= 0) {
+                } else if (e.isRefusal() || System.nanoTime() - untilNanos >= 0) {
                     throw e;
                 }
                 if (first) {
@@ -41,13 +41,17 @@ record RecoveryWait(HostClient client, Dialogue dialogue) {
     }
 
     /** Returns the answer of the recovered cluster. */
-    HostCheck awaitEnd() throws JoinException, InterruptedException {
-        while (true) {
+    HostCheck awaitEnd() throws SetupException, InterruptedException {
+        try {
             HostCheck cluster = check(true);
-            if (!cluster.back().recovering()) {
-                return cluster;
+            while (cluster.back().recovering()) {
+                Thread.sleep(PAUSE);
+                cluster = check(true);
             }
-            Thread.sleep(PAUSE);
+            return cluster;
+        } catch (JoinException e) {
+            throw new SetupException(
+                    "this host stays stopped until you run the newest line of the recovery here: " + e.getMessage());
         }
     }
 }

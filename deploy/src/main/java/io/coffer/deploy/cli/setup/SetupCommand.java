@@ -112,7 +112,7 @@ public final class SetupCommand extends HostCommand {
         if (!confirm(dialogue)) {
             return false;
         }
-        new HostDisks(machine, dialogue).prepare(plan);
+        plan = new HostDisks(machine, dialogue).prepare(plan);
         dialogue.change("Writing " + files.configuration());
         files.writeRootKey(rootKey);
         files.writeConfiguration(

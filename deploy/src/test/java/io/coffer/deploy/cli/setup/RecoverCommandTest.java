@@ -8,6 +8,7 @@ import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.backup.disk.RecoveryKey;
 import io.coffer.common.backup.disk.Seed;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.Reachability;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.recovery.DiskSeeds;
@@ -135,11 +136,13 @@ final class RecoverCommandTest {
         eventually(() -> assertThat(
                         ask("host", "show", "store-3").at("/host/state").asString())
                 .isEqualTo("DOWN"));
-        List<String> disks = ask("disk", "list").findValuesAsString("id");
+        List<String> disks = ask("disk", "list").findValuesAsString("diskId");
         hosts.set(2, reinstalled(lost, disk(lost, 2), disk(lost, 1)));
         assertThat(succeed(hosts.get(2).join("--yes", newLine())).out()).contains("adopt", "locks.longest-retention");
         awaitWhole(6);
-        assertThat(ask("disk", "list").findValuesAsString("id")).containsExactlyInAnyOrderElementsOf(disks);
+        assertThat(ask("disk", "list").findValuesAsString("diskId"))
+                .hasSize(6)
+                .containsExactlyInAnyOrderElementsOf(disks);
 
         // Two hosts are off, and the third recovers from its own metaserver. They return with their former ones.
         awaitBackup();
@@ -218,7 +221,7 @@ final class RecoverCommandTest {
         first.failing = line -> line.startsWith("systemctl restart");
         assertThat(attempt(first, List.of(fourth), "--yes", "--key-file", keyFile, "--wait", "20s")
                         .out())
-                .contains("The metadata are recovered")
+                .contains("The metadata are recovered", "Keep clients away")
                 .doesNotContain("The line has not run");
         majority.forEach(FakeHost::start);
         eventually(() -> assertThat(succeed(majority.getFirst().admin("host", "show", "store-4", "--json"))
@@ -233,9 +236,47 @@ final class RecoverCommandTest {
         eventually(() ->
                 assertThat(ask("host", "show", "store-4").at("/host/roles")).hasSize(2));
         for (FakeHost late : majority) {
+            eventually(() -> assertThat(Reachability.problems(List.of(HostPlan.loopback(late.ports.get("rpc"))))
+                            .join())
+                    .as("the former metaserver ends by itself")
+                    .isNotEmpty());
             succeed(late.join("--yes", "--line-file", directory.resolve("line").toString()));
         }
         awaitWhole(7);
+    }
+
+    @Test
+    void aDiskThatTakesNoWriteIsLeftOutAndLateHostsGetTheirSettingsAtOnce() throws Exception {
+        found();
+        awaitBackup();
+        List<FakeHost> former = List.copyOf(hosts);
+        former.forEach(FakeHost::close);
+        hosts.set(0, reinstalled(former.get(0), disk(former.get(0), 1), disk(former.get(1), 2)));
+        hosts.set(1, reinstalled(former.get(1), disk(former.get(1), 1), disk(former.get(0), 2)));
+        hosts.set(2, reinstalled(former.get(2), disk(former.get(2), 1), disk(former.get(2), 2)));
+        // Of the two disks, this one is not needed for the backup.
+        int spare = hasCopy(disk(hosts.get(1), 1)) ? 2 : 1;
+        Files.createDirectory(disk(hosts.get(1), spare).resolve("identity.tmp"));
+
+        assertThat(recover(hosts.get(0), List.of(hosts.get(1)), "--yes", "--key-file", keyFile, "--wait", "15s"))
+                .contains("2 of 3 hosts and 3 of 6 disks");
+
+        assertThat(ask("host", "show", "store-3").at("/host/state").asString()).isEqualTo("DOWN");
+        assertThat(hosts.get(0)
+                        .recover("--yes", "--key-file", keyFile, "--dry-run")
+                        .err())
+                .contains("needs no recovery");
+        String line = Files.readString(directory.resolve("line"));
+        succeed(hosts.get(2).join("--yes", line));
+        FakeHost gateway = machine("store-4");
+        eventually(() -> succeed(gateway.join("--yes", "--roles", "gateway", line)));
+        assertThat(gateway.root.resolve("etc/coffer/node.yaml")).content().contains("longest-retention: \"400");
+        eventually(() -> check(gateway));
+    }
+
+    private static boolean hasCopy(Path disk) throws IOException {
+        return Files.exists(
+                disk.resolve("backup/" + DiskSeeds.read(RealFileSystem.at(disk)).lastKey() + "/repository"));
     }
 
     private String newLine() {
