@@ -78,7 +78,7 @@ public final class HostSurvey {
             }
         }
         if (!hosts.keySet().containsAll(before.byLocation().keySet()) && awaitsHosts()) {
-            before.byLocation().forEach(hosts::putIfAbsent);
+            before.byLocation().forEach((location, known) -> hosts.putIfAbsent(location, known));
         }
         values.storeHosts(new HostConfigurations(hosts, rootKeys()));
         complete = all;
