@@ -58,12 +58,7 @@ final class RepositoryKey {
 
     byte[] seal(String name, byte[] content) {
         if (encrypting) {
-            ByteBuffer sealed = sealer.seal(name, content);
-            return ByteBuffer.allocate(HEAD_BYTES + sealed.remaining())
-                    .put(VERSION)
-                    .put(ENCRYPTED)
-                    .put(sealed)
-                    .array();
+            return sealer.sealAfter(new byte[] {VERSION, ENCRYPTED}, name, content);
         }
         return ByteBuffer.allocate(HEAD_BYTES + MAC_BYTES + content.length)
                 .put(VERSION)

@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.HexFormat;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
@@ -35,15 +34,23 @@ public final class Sealer {
 
     /** @param of the name of the secret's owner, which is needed again to open it */
     public ByteBuffer seal(String of, byte[] secret) {
+        return ByteBuffer.wrap(sealAfter(new byte[0], of, secret));
+    }
+
+    /** Returns a head followed by the sealed secret. It allocates once, because backups seal megabytes at a time, also on a small heap. */
+    public byte[] sealAfter(byte[] head, String of, byte[] secret) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
+        byte[] out = new byte[head.length + MIN_BYTES + secret.length];
+        int written = ByteBuffer.wrap(out).put(head).put(VERSION).put(nonce).position();
         try {
-            byte[] sealed = run(cipher(Cipher.ENCRYPT_MODE, nonce, of), secret);
-            return ByteBuffer.allocate(1 + NONCE_BYTES + sealed.length)
-                    .put(VERSION)
-                    .put(nonce)
-                    .put(sealed)
-                    .flip();
+            Cipher cipher = cipher(Cipher.ENCRYPT_MODE, nonce, of);
+            // The JDK takes fifty times as long for megabytes in one call, until it has compiled that call.
+            for (int from = 0; from < secret.length; from += SLICE_BYTES) {
+                written += cipher.update(secret, from, Math.min(SLICE_BYTES, secret.length - from), out, written);
+            }
+            cipher.doFinal(out, written);
+            return out;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("sealing can't fail", e);
         }
@@ -57,9 +64,10 @@ public final class Sealer {
         }
         byte[] nonce = new byte[NONCE_BYTES];
         in.get(nonce);
-        byte[] rest = new byte[in.remaining()];
-        in.get(rest);
-        return run(cipher(Cipher.DECRYPT_MODE, nonce, of), rest);
+        // Slices would only be gathered in a growing buffer, because the tag is checked first.
+        byte[] secret = new byte[sealed.remaining() - MIN_BYTES];
+        cipher(Cipher.DECRYPT_MODE, nonce, of).doFinal(in, ByteBuffer.wrap(secret));
+        return secret;
     }
 
     /** A short text that differs between clusters and reveals nothing about the key. */
@@ -70,17 +78,6 @@ public final class Sealer {
     /** Returns 32 secret bytes that are the same on every node, and that reveal nothing about the key or about those of another purpose. */
     public byte[] derive(String purpose) {
         return Hmacs.sign(Hmacs.SHA_256, clusterKey.getEncoded(), purpose.getBytes(StandardCharsets.US_ASCII));
-    }
-
-    /** In slices: the JDK takes fifty times as long for a few megabytes in one call, until it has compiled what that call does. */
-    private static byte[] run(Cipher cipher, byte[] in) throws GeneralSecurityException {
-        byte[] out = new byte[cipher.getOutputSize(in.length)];
-        int written = 0;
-        for (int from = 0; from < in.length; from += SLICE_BYTES) {
-            written += cipher.update(in, from, Math.min(SLICE_BYTES, in.length - from), out, written);
-        }
-        written += cipher.doFinal(out, written);
-        return written == out.length ? out : Arrays.copyOf(out, written);
     }
 
     private Cipher cipher(int mode, byte[] nonce, String of) throws GeneralSecurityException {
