@@ -86,7 +86,6 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
 
     private final List<DiskRound> rounds = new ArrayList<>();
     private long generation;
-    private long begunNanos = System.nanoTime() - INTERVAL.toNanos();
     private String problem = "";
     private boolean hasWork;
 
@@ -148,7 +147,8 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         }
         List<DiskCopy> reachable = place(keys.get(), map);
         List<DiskCopy> outdated = outdated(reachable);
-        if (!outdated.isEmpty() && System.nanoTime() - begunNanos >= INTERVAL.toNanos()) {
+        // A copy that was still writing when the others began does not wait for their next round.
+        if (outdated.stream().anyMatch(copy -> !copy.wasAttemptedWithin(INTERVAL))) {
             begin(outdated, reachable);
         }
         publish(reachable, known.marks());
@@ -250,7 +250,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
 
     /** The attempt is stored first, so that the alarm does not depend on this process. */
     private void begin(List<DiskCopy> outdated, List<DiskCopy> reachable) throws BackupException {
-        begunNanos = System.nanoTime();
+        long begunNanos = System.nanoTime();
         long millis = parts.clock.millis();
         outdated.forEach(copy -> copy.noteAttempt(millis));
         publish(reachable, known.marks());

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class DiskCopy {
     private static final Logger LOG = LoggerFactory.getLogger(DiskCopy.class);
 
-    /** Several copies are written at once, also on a small heap. */
-    public static final int PIECE_BYTES = 2 << 20;
+    /** Several copies are written at once, also on a small heap. With its seal, a piece fits into two of the smallest regions of G1. */
+    public static final int PIECE_BYTES = (2 << 20) - 1024;
 
     private static final ImageCopy COPY = new ImageCopy(1, Duration.ofSeconds(5));
     private static final ExpiryRule NEWEST = new ExpiryRule(1, 0);
@@ -42,6 +42,7 @@ public final class DiskCopy {
 
     private volatile @Nullable Thread thread;
     private volatile DiskRound.@Nullable Moment written;
+    private volatile @Nullable Long attemptNanos;
     private volatile long behindSinceMillis;
     private volatile long absentSinceMillis;
     private volatile boolean damaged;
@@ -89,7 +90,13 @@ public final class DiskCopy {
         return thread != null;
     }
 
+    boolean wasAttemptedWithin(Duration time) {
+        Long nanos = attemptNanos;
+        return nanos != null && System.nanoTime() - nanos < time.toNanos();
+    }
+
     void noteAttempt(long millis) {
+        attemptNanos = System.nanoTime();
         if (behindSinceMillis == 0) {
             behindSinceMillis = millis;
         }
