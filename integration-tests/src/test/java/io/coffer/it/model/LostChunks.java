@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +95,22 @@ final class LostChunks {
         scene.journal.count("rollback over lost chunks", true);
     }
 
+    /** Compaction moves chunks meanwhile, so the search is repeated until it finds no whole one in unchanged segments. */
     private int destroyChunks() throws IOException {
+        int count = 0;
+        while (true) {
+            int before = count;
+            List<Path> segments = segments();
+            for (Path segment : segments) {
+                count += destroyChunks(segment);
+            }
+            if (count == before && segments.stream().allMatch(Files::exists)) {
+                return count;
+            }
+        }
+    }
+
+    private List<Path> segments() throws IOException {
         List<Path> segments = new ArrayList<>();
         for (Host host : store.hosts) {
             for (LoopFileSystem disk : host.disks) {
@@ -108,11 +124,7 @@ final class LostChunks {
                 }
             }
         }
-        int count = 0;
-        for (Path segment : segments) {
-            count += destroyChunks(segment);
-        }
-        return count;
+        return segments;
     }
 
     /** Encryption makes a chunk a little longer than its object. */
@@ -123,11 +135,17 @@ final class LostChunks {
             for (long at = 0; file.read(header.clear(), at) == header.capacity(); at += PAGE) {
                 long surplus = header.getLong(DATA_LENGTH) - LOST_BYTES;
                 if (header.slice(0, MAGIC.remaining()).equals(MAGIC) && surplus >= 0 && surplus < PAGE) {
-                    file.write(ByteBuffer.allocate(PAGE), at + header.getInt(DATA_OFFSET));
-                    file.force(false);
-                    count++;
+                    ByteBuffer page = ByteBuffer.allocate(PAGE);
+                    long data = at + header.getInt(DATA_OFFSET);
+                    if (file.read(page, data) == PAGE && !page.flip().equals(ByteBuffer.allocate(PAGE))) {
+                        file.write(ByteBuffer.allocate(PAGE), data);
+                        file.force(false);
+                        count++;
+                    }
                 }
             }
+        } catch (NoSuchFileException _) {
+            // Compaction has removed the segment, and the next search finds its chunks.
         }
         return count;
     }

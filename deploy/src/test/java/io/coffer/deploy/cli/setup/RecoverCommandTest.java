@@ -254,7 +254,7 @@ final class RecoverCommandTest {
         hosts.set(0, reinstalled(former.get(0), disk(former.get(0), 1), disk(former.get(1), 2)));
         hosts.set(1, reinstalled(former.get(1), disk(former.get(1), 1), disk(former.get(0), 2)));
         hosts.set(2, reinstalled(former.get(2), disk(former.get(2), 1), disk(former.get(2), 2)));
-        // Of the two disks, this one is not needed for the backup.
+        // The backup does not need this one of the two disks.
         int spare = hasCopy(disk(hosts.get(1), 1)) ? 2 : 1;
         Files.createDirectory(disk(hosts.get(1), spare).resolve("identity.tmp"));
 
