@@ -168,6 +168,15 @@ final class PackagedHost implements AutoCloseable {
                 .contains("|-- " + shared + "\n");
     }
 
+    /** All threads of the node, with the virtual ones, which explain a start that hangs. */
+    String threads() throws IOException {
+        return node == null || !node.isAlive()
+                ? ""
+                : attempt("%s/bin/jcmd %d Thread.dump_to_file -overwrite /run/threads && cat /run/threads"
+                                .formatted(System.getProperty("java.home"), node.pid()))
+                        .output();
+    }
+
     String log() throws IOException {
         return Files.readString(log);
     }

@@ -66,7 +66,7 @@ class SharedAddressIT {
                 someHostHoldsItWithoutAMajority(killed);
             } catch (Exception | AssertionError e) {
                 for (PackagedHost host : hosts()) {
-                    System.err.println("The log of " + host.name + ":\n" + host.log());
+                    System.err.println("The log of " + host.name + ":\n" + host.log() + host.threads());
                 }
                 throw e;
             } finally {
