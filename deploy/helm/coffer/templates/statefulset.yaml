@@ -103,7 +103,10 @@ spec:
             - {name: data, mountPath: /data}
             - {name: run, mountPath: /run/coffer}
             - {name: tmp, mountPath: /tmp}
+            {{- /* It shows the value recovery. Other pods go without it, so that a newer chart alone does not restart them. */}}
+            {{- if or $disks .Values.recovery }}
             - {name: config, mountPath: /config, readOnly: true}
+            {{- end }}
             # Only this container reaches the Kubernetes API.
             - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
       containers:
