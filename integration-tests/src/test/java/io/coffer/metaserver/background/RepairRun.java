@@ -298,13 +298,13 @@ final class RepairRun implements AutoCloseable {
 
     /**
      * Added disks are enough for every member to catch up, although the full ones stay full. Only where three members of a volume are moving at
-     * once, none of them may be able to give up its chunks.
+     * once, or its only one, none of them may be able to give up its chunks.
      */
     private void outgrowShortage() {
         Predicate<Volume> canMove = volume -> volume.members().stream()
                         .filter(member -> member.previous() != null)
                         .count()
-                < 3;
+                < (volume.members().size() == 1 ? 1 : 3);
         repairUntil(() -> invariants.firstUnsettledMember(canMove), () -> {
             shortages.addDisks();
             repairRound();

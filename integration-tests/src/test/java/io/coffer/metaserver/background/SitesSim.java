@@ -106,7 +106,7 @@ final class SitesSim {
     @Test
     void dataThatWereWrittenWithoutASiteSurviveAndReachIt() {
         Tally all = new Tally();
-        Seeds.simulate("SitesSim", SEEDS / 2, new long[] {1798724991853000018L}, seed -> {
+        Seeds.simulate("SitesSim", SEEDS / 2, new long[] {1798724991853000018L, 1798908641353000004L}, seed -> {
             try (RepairRun run = run(seed, continuing(POLICIES.get(Math.floorMod(seed, 5))), Flaw.NONE)) {
                 run.live();
                 all.add(run.network.tally);
