@@ -16,9 +16,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -85,7 +85,7 @@ class HangingDiskIT {
             Path config = Files.writeString(
                     temp.resolve("node.yaml"),
                     "{node: {name: one, directory: %s, metaservers: ['127.0.0.1:%d']}, disks: [%s]}"
-                            .formatted(temp.resolve("state"), LoopbackPorts.free(Set.of()), files.root()));
+                            .formatted(temp.resolve("state"), LoopbackPorts.free(new HashSet<>()), files.root()));
             Path output = temp.resolve("output");
             Process recovery = CofferCommand.process(List.of(
                             CofferCommand.program().toString(), "recover", "--dry-run", "--config", config.toString()))
