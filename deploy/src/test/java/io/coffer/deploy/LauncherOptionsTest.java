@@ -3,12 +3,16 @@ package io.coffer.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.checksum.KernelProbe;
+import io.coffer.common.seal.Sealer;
 import io.coffer.common.suite.Suite;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import jdk.incubator.vector.IntVector;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,6 +22,20 @@ class LauncherOptionsTest {
     @ParameterizedTest
     @CsvSource({"-Dcoffer.vectors=true, true", "-Dcoffer.vectors=False, false", "-XX:TieredStopAtLevel=1, false"})
     void aServerLoadsTheVectorModuleWhereItIsOfUse(String flag, boolean used) throws Exception {
+        assertThat(run(Probing.class, flag)).contains("in use: " + used).doesNotContain("CompileCommand", "WARNING");
+    }
+
+    /** The flags name methods of the JDK, which another release may rename. */
+    @Test
+    void aFewLongMessagesGetTheCipherOptimized() throws Exception {
+        assertThat(run(Sealing.class, "-XX:+PrintCompilation")
+                        .lines()
+                        .filter(line -> line.matches(".* 4 +com.sun.crypto.*")))
+                .anyMatch(line -> line.contains("GHASH::update "))
+                .anyMatch(line -> line.contains("CounterMode::crypt "));
+    }
+
+    private static String run(Class<?> program, String flag) throws Exception {
         Process process = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
                         "@src/main/launcher/jvm.options",
@@ -25,13 +43,24 @@ class LauncherOptionsTest {
                         flag,
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Probing.class.getName())
+                        program.getName())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(output).isZero();
-        assertThat(output).contains("in use: " + used).doesNotContain("CompileCommand", "WARNING");
+        return output;
+    }
+
+    static final class Sealing {
+        private Sealing() {}
+
+        public static void main(String[] args) throws GeneralSecurityException {
+            Sealer sealer = new Sealer(new byte[32], new SecureRandom());
+            for (int i = 0; i < 4; i++) {
+                var _ = sealer.open("piece", sealer.seal("piece", new byte[2 << 20]));
+            }
+        }
     }
 
     /** Probes a kernel that wins as soon as it can run at all. */

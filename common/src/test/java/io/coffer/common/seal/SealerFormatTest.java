@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -47,6 +49,22 @@ final class SealerFormatTest {
         assertThat(sealer.open("AKIAEXAMPLE", ByteBuffer.wrap(HEX.parseHex(golden))))
                 .asString(UTF_8)
                 .isEqualTo("sesame");
+    }
+
+    @Test
+    void aLongSecretIsAllocatedOnceInEachDirection() throws Exception {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        byte[] secret = new byte[(2 << 20) + 5];
+        new Counting().nextBytes(secret);
+        assertThat(sealer.open("A", sealer.seal("A", secret))).isEqualTo(secret);
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        byte[] sealed = sealer.sealAfter(new byte[] {4, 2}, "A", secret);
+        byte[] opened = sealer.open("A", ByteBuffer.wrap(sealed).position(2));
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(3L * secret.length);
+        assertThat(sealed).startsWith(4, 2);
+        assertThat(opened).isEqualTo(secret);
     }
 
     @Test

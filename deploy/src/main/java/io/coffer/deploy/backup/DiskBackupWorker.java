@@ -263,7 +263,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                     parts.source.meta().takeImages(), new DiskRound.Moment(millis, begunNanos, marks), outdated.size());
             rounds.add(round);
             problem = "";
-            outdated.forEach(copy -> copy.start(round, bytes -> {
+            outdated.forEach(copy -> copy.start(round, reachable.size(), bytes -> {
                 writtenBytes.add(bytes);
                 ended.raise();
             }));

@@ -23,14 +23,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The copy of the metadata backup on one data disk. It is a whole repository, and has its own thread, so that no disk depends on another. Thread-safe. */
+/** The copy of the metadata backup on one data disk. It is a whole repository, and has its own threads, so that no disk depends on another. Thread-safe. */
 public final class DiskCopy {
     private static final Logger LOG = LoggerFactory.getLogger(DiskCopy.class);
 
     /** Several copies are written at once, also on a small heap. With its seal, a piece fits into two of the smallest regions of G1. */
     public static final int PIECE_BYTES = (2 << 20) - 1024;
 
-    private static final ImageCopy COPY = new ImageCopy(1, Duration.ofSeconds(5));
+    /** A single thread spends most of its time waiting for the answers of a busy dataserver. */
+    private static final int MAX_THREADS = 4;
+
+    /** A thread holds up to three copies of a piece, which is a quarter of this. */
+    private static final long HEAP_PER_THREAD = 12L * PIECE_BYTES;
+
+    private static final Duration LONGEST_PACING = Duration.ofSeconds(5);
     private static final ExpiryRule NEWEST = new ExpiryRule(1, 0);
 
     private final RemoteBackupDisk disk;
@@ -132,12 +138,16 @@ public final class DiskCopy {
         return written != null && !damaged;
     }
 
-    /** @param ended is told the number of new bytes */
-    void start(DiskRound round, LongConsumer ended) {
+    /**
+     * @param copies the number of copies that share the heap
+     * @param ended is told the number of new bytes
+     */
+    void start(DiskRound round, int copies, LongConsumer ended) {
+        int threads = Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_PER_THREAD / copies, 1, MAX_THREADS);
         Thread started = Thread.ofPlatform().daemon().name("disk-backup").unstarted(() -> {
             long bytes = 0;
             try {
-                bytes = write(round);
+                bytes = write(round, threads);
             } catch (IOException | RuntimeException e) {
                 fail(e);
             } finally {
@@ -151,7 +161,7 @@ public final class DiskCopy {
     }
 
     /** A damaged copy is of no use to a recovery, so it begins again. */
-    private long write(DiskRound round) throws IOException {
+    private long write(DiskRound round, int threads) throws IOException {
         if (damaged) {
             disk.clear();
             damaged = false;
@@ -160,10 +170,10 @@ public final class DiskCopy {
             BackupRepository repository = open(disk, keys, source.identity().cluster(), round.moment.millis());
             BackupSummary made;
             try (BackupWriter writer = repository.write()) {
-                COPY.add(round.images, writer, _ -> {});
+                new ImageCopy(threads, LONGEST_PACING).add(round.images, writer, _ -> {});
                 made = source.finish(writer, round.images);
             }
-            expire(repository, made.id());
+            expire(repository, made.id(), threads);
             written = round.moment;
             behindSinceMillis = 0;
             problem = "";
@@ -175,11 +185,11 @@ public final class DiskCopy {
     }
 
     /** An expiry reads the new pieces back before it deletes the older backup. */
-    private void expire(BackupRepository repository, String made) throws IOException {
+    private void expire(BackupRepository repository, String made, int threads) throws IOException {
         if (keeping.tryLock()) {
             try {
                 BackupListing listing = readableBackups(repository);
-                var _ = repository.expire(NEWEST);
+                var _ = repository.expire(NEWEST, threads);
                 if (repository.markedAsDamaged(listing).contains(made)) {
                     throw new DamagedException(disk + " has not returned the bytes that were written");
                 }
