@@ -166,6 +166,7 @@ export const de: typeof en = {
     "factor-policies": "Richtlinien, die einen zweiten Faktor verlangen",
     approvals: "Freigabe zerstörender Änderungen",
     "rescue-key": "Kein Rettungsschlüssel",
+    "trusted-networks": "Verschlüsselung zwischen den Hosts",
     pair: "Der zweite Standort",
   },
   andMore: (more: number) => `und ${more} weitere`,

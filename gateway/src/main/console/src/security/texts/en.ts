@@ -154,6 +154,7 @@ export const en = {
     "factor-policies": "Policies that demand a second factor",
     approvals: "Approval of destructive acts",
     "rescue-key": "No rescue key",
+    "trusted-networks": "Encryption between the hosts",
     pair: "The other site of the pair",
   },
   andMore: (more: number) => `and ${more} more`,

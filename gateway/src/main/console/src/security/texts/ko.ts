@@ -155,6 +155,7 @@ export const ko: typeof en = {
     "factor-policies": "2단계 인증을 요구하는 정책",
     approvals: "파괴적 작업의 승인",
     "rescue-key": "비상 키 없음",
+    "trusted-networks": "호스트 간 암호화",
     pair: "연결된 다른 사이트",
   },
   andMore: (more: number) => `외 ${more}개`,

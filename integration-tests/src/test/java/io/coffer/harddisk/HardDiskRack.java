@@ -153,7 +153,9 @@ public final class HardDiskRack implements AutoCloseable {
                                     CLUSTER,
                                     caller,
                                     host.id,
-                                    () -> SimulatedSocket.connect(simulation, host.transport::accept)));
+                                    () -> SimulatedSocket.connect(
+                                            simulation, channel -> host.transport.accept(caller, channel)),
+                                    lane -> host.transport.accept(caller, lane)));
         }
         return node -> Optional.ofNullable(stores.get(node));
     }

@@ -54,6 +54,15 @@ public interface ChunkStore {
     }
 
     /**
+     * Asks for a long range that the caller will read in order and to its end. It never waits.
+     *
+     * @return null if the bytes are better read piece by piece now
+     */
+    default @Nullable ChunkRun openRun(ChunkAddress chunk, long offset, int length) {
+        return null;
+    }
+
+    /**
      * Reads like {@link #read}, but only if that waits for neither the network nor a disk.
      *
      * @return false if it would have to wait, or if anything is wrong; the target's position is then where it was

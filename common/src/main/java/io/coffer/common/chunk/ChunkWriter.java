@@ -1,7 +1,9 @@
 package io.coffer.common.chunk;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Writes one chunk. Closing it without a completed {@link #commit} frees the space and leaves nothing readable. Used by one thread
@@ -15,6 +17,9 @@ public interface ChunkWriter extends AutoCloseable {
     default CompletableFuture<Void> opened() {
         return CompletableFuture.completedFuture(null);
     }
+
+    /** Lets a write to another node fail before its timeout, once the node has taken no bytes for the given time. */
+    default void limitStalls(Supplier<Duration> patience) {}
 
     /**
      * Appends the buffer's remaining bytes; the buffer is consumed and may be used again at once.

@@ -39,6 +39,18 @@ public record Striping(long extentLength, int data) {
         return (int) (chunkLength() * data - extentLength);
     }
 
+    /** The number of a chunk's bytes that belong before a position of the extent. */
+    public long bytesBefore(int index, long position) {
+        if (position == 0) {
+            return 0;
+        }
+        Place last = locate(position - 1);
+        if (index == last.index()) {
+            return last.chunkOffset() + 1;
+        }
+        return index < last.index() ? last.chunkOffset() + last.left() : last.chunkOffset() - last.cellOffset();
+    }
+
     /** Finds a byte of the extent, or of the padding behind it. */
     public Place locate(long position) {
         if (position < 0 || position >= chunkLength() * data) {

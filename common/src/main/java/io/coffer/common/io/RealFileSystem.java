@@ -42,6 +42,10 @@ public final class RealFileSystem implements FileSystem {
     private static final int PROBE_BYTES = 4096;
 
     private final Path root;
+
+    /** Finding it reads the table of all mounts. It measures by the path, so it follows a later mount. */
+    private volatile @Nullable FileStore measured;
+
     private final Optional<Libc> libc;
 
     /** Whether this disk punches holes; unknown until the first file was opened for writing. */
@@ -406,7 +410,11 @@ public final class RealFileSystem implements FileSystem {
     @Override
     public Space space() throws IOException {
         return translated(() -> {
-            FileStore store = Files.getFileStore(root);
+            FileStore store = measured;
+            if (store == null) {
+                store = Files.getFileStore(root);
+                measured = store;
+            }
             long total = store.getTotalSpace();
             int parts = sharers.getAsInt();
             long usable = Math.max(0, Math.min(total, store.getUsableSpace()) - keptBytes.applyAsLong(total));

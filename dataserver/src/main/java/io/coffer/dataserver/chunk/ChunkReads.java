@@ -138,8 +138,17 @@ final class ChunkReads {
         return new ChunkException(ChunkError.DISK_FAILED, "the index of disk " + path + " can't be read", e);
     }
 
-    /** @param pieces receives the checksums of the bytes read, split at block boundaries; null if not needed */
-    void read(ChunkAddress address, long offset, ByteBuffer target, ReadHint hint, int @Nullable [] pieces)
+    long length(ChunkKey key) throws ChunkException {
+        health.requireReadable();
+        HotChunks.Hot located = locate(key);
+        if (located == null) {
+            throw notHere(key);
+        }
+        return located.entry().length();
+    }
+
+    /** See {@link LocalChunkStore#read(ChunkAddress, long, ByteBuffer, ReadHint, int[])}. */
+    int @Nullable [] read(ChunkAddress address, long offset, ByteBuffer target, ReadHint hint, int @Nullable [] pieces)
             throws ChunkException {
         health.requireReadable();
         ChunkKey key = ChunkKey.of(address);
@@ -161,7 +170,7 @@ final class ChunkReads {
                 keepTable(key, located, outcome.table(), stamp);
                 counters.reads.increment();
                 counters.readBytes.add(target.position() - start);
-                return;
+                return outcome.table();
             }
             target.position(start);
             hot.remove(key);

@@ -201,13 +201,20 @@ public final class LocalChunkStore implements OwnChunks {
     }
 
     /**
-     * Reads bytes and returns their checksums, so that the receiver can verify them again. A piece ends at each block boundary, so
-     * there are {@link BlockChecksums#piecesIn} pieces.
+     * Reads bytes with their checksums, so that the receiver can verify them again.
+     *
+     * @param pieces if not null, receives a checksum for each of the {@link BlockChecksums#piecesIn} parts between block boundaries
+     * @return the stored checksums of all blocks of the chunk, which must not be changed; null only for an empty target
      */
-    public void read(ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint, int @Nullable [] pieces)
+    public int @Nullable [] read(
+            ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint, int @Nullable [] pieces)
             throws ChunkException {
         count(target.remaining());
-        diskOf(chunk).reads().read(chunk, offset, target, hint, pieces);
+        return diskOf(chunk).reads().read(chunk, offset, target, hint, pieces);
+    }
+
+    public long length(ChunkAddress chunk) throws ChunkException {
+        return diskOf(chunk).reads().length(ChunkKey.of(chunk));
     }
 
     /**

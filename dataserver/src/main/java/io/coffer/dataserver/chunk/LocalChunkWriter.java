@@ -18,7 +18,9 @@ import io.coffer.dataserver.format.RecordLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one record on the caller's thread and hands it to the committer. It computes checksums as the bytes pass, and compares them
@@ -73,9 +75,28 @@ public final class LocalChunkWriter implements ChunkWriter {
             checksums.update(data.duplicate());
             sink.write(data);
         } catch (IOException e) {
-            ChunkException failure = failure(e);
-            abandon();
-            throw failure;
+            throw abandon(e);
+        }
+    }
+
+    /** Lends the memory from which the next bytes go to the disk, or returns null if they must be given to {@link #write}. */
+    public @Nullable ByteBuffer room() throws ChunkException {
+        requireOpen();
+        ByteBuffer room = sink.room();
+        return room == null
+                ? null
+                : room.slice(room.position(), (int) Math.min(room.remaining(), length() - checksums.bytes()));
+    }
+
+    /** Appends so many bytes from the start of the {@link #room}. */
+    public void filled(int bytes) throws ChunkException {
+        ByteBuffer room = Objects.requireNonNull(sink.room());
+        checksums.update(room.slice(room.position(), bytes));
+        room.position(room.position() + bytes);
+        try {
+            sink.filled();
+        } catch (IOException e) {
+            throw abandon(e);
         }
     }
 
@@ -204,6 +225,12 @@ public final class LocalChunkWriter implements ChunkWriter {
             ending.gone();
             future.completeExceptionally(why);
         }
+    }
+
+    private ChunkException abandon(IOException cause) {
+        ChunkException failure = failure(cause);
+        abandon();
+        return failure;
     }
 
     private void abandon() {

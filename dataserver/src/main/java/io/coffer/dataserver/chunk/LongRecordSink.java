@@ -44,10 +44,20 @@ final class LongRecordSink extends RecordSink {
             int count = Math.min(data.remaining(), piece.remaining());
             piece.put(data.slice(data.position(), count));
             data.position(data.position() + count);
-            if (!piece.hasRemaining()) {
-                beginWrite(piece);
-                takeNextPiece();
-            }
+            filled();
+        }
+    }
+
+    @Override
+    ByteBuffer room() {
+        return filling.buffer();
+    }
+
+    @Override
+    void filled() throws IOException {
+        if (!room().hasRemaining()) {
+            beginWrite(room());
+            takeNextPiece();
         }
     }
 

@@ -58,6 +58,14 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, W
     /** Takes all that remains in the buffer. */
     abstract void write(ByteBuffer data) throws IOException;
 
+    /** The buffer that goes to the disk next, or null if there is none. Bytes may be put into it, followed by a call of {@link #filled}. */
+    @Nullable
+    ByteBuffer room() {
+        return null;
+    }
+
+    void filled() throws IOException {}
+
     /** Whether {@link #write} would take so many bytes without waiting for the disk. */
     boolean takesWithoutWaiting(int bytes) {
         return false;

@@ -30,6 +30,11 @@ final class WholeRecordSink extends RecordSink {
     }
 
     @Override
+    ByteBuffer room() {
+        return record.buffer();
+    }
+
+    @Override
     void finish(RecordHeader header, int[] blockChecksums) throws IOException {
         region.writeUncached(complete(record.buffer(), record.buffer().position(), header, blockChecksums), 0);
     }

@@ -1,7 +1,9 @@
 package io.coffer.dataserver.rpc;
 
 import io.coffer.common.unit.MemoryBudget;
+import java.net.InetAddress;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /**
  * Limits the chunk server's concurrent work.
@@ -15,6 +17,8 @@ import java.time.Duration;
  * @param maxStreams requests of all callers
  * @param threadsPerDisk that read, and as many that write: as many calls as a disk gets at a time
  * @param silence after which a connection is closed
+ * @param maxLanes the lanes of all callers. Each may hold one piece of a read, beside {@code readBytes}
+ * @param trusted whether lanes from an address may be left unencrypted
  */
 public record ChunkServerOptions(
         int windowBytes,
@@ -25,7 +29,9 @@ public record ChunkServerOptions(
         int maxStreamsPerConnection,
         int maxStreams,
         int threadsPerDisk,
-        Duration silence) {
+        Duration silence,
+        int maxLanes,
+        Predicate<InetAddress> trusted) {
 
     public static final ChunkServerOptions DEFAULT = new ChunkServerOptions(
             1 << 20,
@@ -36,5 +42,22 @@ public record ChunkServerOptions(
             4096,
             16_384,
             8,
-            Duration.ofSeconds(10));
+            Duration.ofSeconds(10),
+            (int) MemoryBudget.PROCESS.buffers(256),
+            _ -> false);
+
+    public ChunkServerOptions trusting(Predicate<InetAddress> addresses) {
+        return new ChunkServerOptions(
+                windowBytes,
+                writeBytes,
+                readBytes,
+                readBytesPerConnection,
+                maxConnections,
+                maxStreamsPerConnection,
+                maxStreams,
+                threadsPerDisk,
+                silence,
+                maxLanes,
+                addresses);
+    }
 }

@@ -30,6 +30,7 @@ record ChunkService(
         DiskBudget writing,
         DiskBudget reading,
         DiskBudget streams,
+        ServerLanes lanes,
         LongAdder requests,
         LongAdder turnedAway,
         MetricSet metrics) {
@@ -48,6 +49,7 @@ record ChunkService(
                 new DiskBudget(options.writeBytes(), severalDisks),
                 new DiskBudget(options.readBytes(), severalDisks),
                 new DiskBudget(options.maxStreams(), severalDisks),
+                new ServerLanes(options.maxLanes(), metrics),
                 metrics.counter("coffer.chunks.requests", "Requests accepted"),
                 metrics.counter("coffer.chunks.turned.away", "Requests refused during overload or shutdown"),
                 metrics);

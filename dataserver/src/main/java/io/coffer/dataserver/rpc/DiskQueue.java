@@ -73,6 +73,11 @@ final class DiskQueue {
         return removed;
     }
 
+    /** Whether a task waits for a thread. A long task then gives way. */
+    synchronized boolean isCrowded() {
+        return hasWaiting && running == maxRunning;
+    }
+
     /** Somebody gave memory back: what waits may be able to begin. */
     void memoryFreed() {
         if (hasWaiting) {

@@ -9,24 +9,20 @@ import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
-import io.coffer.common.chunk.ChunkPage;
-import io.coffer.common.chunk.ChunkStore;
-import io.coffer.common.chunk.LocatedChunk;
-import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.chunk.wire.ChunkCodec;
 import io.coffer.common.chunk.wire.ChunkTransport;
 import io.coffer.common.chunk.wire.FrameReceiver;
 import io.coffer.common.chunk.wire.FrameType;
+import io.coffer.common.chunk.wire.Lane;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.chunk.wire.ProtocolException;
+import io.coffer.common.chunk.wire.SocketLane;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.PendingCalls;
 import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.common.rpc.Removal;
@@ -35,6 +31,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -60,6 +58,7 @@ final class ServerConnection implements FrameReceiver {
     private final Predicate<NodeId> dismissed;
     private final DiskBudget outbound;
     private final DiskBudget open;
+    private final ShortCalls calls;
     private final Reminder reminder;
     private final Duration paceInterval;
     private final Map<Integer, ServerStream> streams = new ConcurrentHashMap<>();
@@ -67,7 +66,12 @@ final class ServerConnection implements FrameReceiver {
     /** The fields from here to the volatile ones belong to the event loop. */
     private boolean greeted;
 
-    private boolean refused;
+    /** Whether it was refused, or has become a lane. */
+    private boolean deaf;
+
+    /** The number by which its lanes name it. */
+    private long number;
+
     private @Nullable WriteStream receiving;
 
     /** The writes that the current read has opened. The commits of short ones follow in the same read. */
@@ -84,6 +88,7 @@ final class ServerConnection implements FrameReceiver {
         this.channel = channel;
         this.service = service;
         this.dismissed = dismissed;
+        this.calls = new ShortCalls(this, service);
         this.reminder = new Reminder(channel.eventLoop(), this::checkTime);
         this.paceInterval = service.options().silence().dividedBy(CHECKS_PER_SILENCE);
         this.outbound = new DiskBudget(service.options().readBytesPerConnection(), service.severalDisks());
@@ -102,6 +107,10 @@ final class ServerConnection implements FrameReceiver {
     /** Where the caller is, for people. */
     Object caller() {
         return channel.remoteAddress();
+    }
+
+    long number() {
+        return number;
     }
 
     /** Takes no new requests. */
@@ -144,7 +153,7 @@ final class ServerConnection implements FrameReceiver {
     @Override
     public void frame(FrameType type, int stream, ByteBuffer head, int bodyBytes)
             throws ProtocolException, InvalidProtocolBufferException {
-        if (refused) {
+        if (deaf) {
             return;
         }
         heardNanos = System.nanoTime();
@@ -181,13 +190,13 @@ final class ServerConnection implements FrameReceiver {
                 }
             }
             case READ -> read(stream, ChunkMessages.Read.parseFrom(head));
-            case DELETE -> delete(stream, ChunkMessages.Delete.parseFrom(head));
-            case LIST -> list(stream, ChunkMessages.List.parseFrom(head));
-            case HAS -> has(stream, ChunkMessages.Has.parseFrom(head));
-            case DISKS -> disks(stream, ChunkMessages.Disks.parseFrom(head));
-            case LOCATE -> locate(stream, ChunkMessages.Locate.parseFrom(head));
-            case REPAIR -> repair(stream, ChunkMessages.Repair.parseFrom(head));
-            case FENCE -> fence(stream, ChunkMessages.Fence.parseFrom(head));
+            case DELETE -> calls.delete(stream, ChunkMessages.Delete.parseFrom(head));
+            case LIST -> calls.list(stream, ChunkMessages.List.parseFrom(head));
+            case HAS -> calls.has(stream, ChunkMessages.Has.parseFrom(head));
+            case DISKS -> calls.disks(stream, ChunkMessages.Disks.parseFrom(head));
+            case LOCATE -> calls.locate(stream, ChunkMessages.Locate.parseFrom(head));
+            case REPAIR -> calls.repair(stream, ChunkMessages.Repair.parseFrom(head));
+            case FENCE -> calls.fence(stream, ChunkMessages.Fence.parseFrom(head));
             case BACKUP -> backup(stream, new BackupCall(service.store(), ChunkMessages.Backup.parseFrom(head)));
             default -> throw new ProtocolException("a second " + type);
         }
@@ -209,28 +218,54 @@ final class ServerConnection implements FrameReceiver {
             why = Removal.text(node);
         }
         if (why != null) {
-            refused = true;
             LOG.warn("a caller at {} is refused: {}", channel.remoteAddress(), why);
-            OutboundFrame answer = OutboundFrame.of(
-                    ChunkTransport.ALLOCATOR,
-                    FrameType.FAILED,
+            refuseCaller(why);
+        } else if (hello.getLaneOf() != 0 && SocketLane.suits(channel)) {
+            becomeLane(hello, node);
+        } else {
+            greeted = true;
+            number = service.lanes().addOwner(node);
+            send(
                     0,
-                    ChunkCodec.encode(new ChunkException(ChunkError.UNAVAILABLE, why)));
-            channel.writeAndFlush(answer).addListener(written -> endOutput());
-            return;
+                    FrameType.WELCOME,
+                    welcome().setNumber(SocketLane.suits(channel) ? number : 0).build());
         }
-        greeted = true;
-        send(
-                0,
-                FrameType.WELCOME,
-                ChunkMessages.Welcome.newBuilder()
-                        .setVersion(VERSION)
-                        .setNode(IdCodec.encode(service.node().value()))
-                        .setWindowBytes(service.options().windowBytes())
-                        .setMaxStreams(service.options().maxStreamsPerConnection())
-                        .setLocates(true)
-                        .setRepairs(true)
-                        .build());
+    }
+
+    private ChunkMessages.Welcome.Builder welcome() {
+        return ChunkMessages.Welcome.newBuilder()
+                .setVersion(VERSION)
+                .setNode(IdCodec.encode(service.node().value()))
+                .setWindowBytes(service.options().windowBytes())
+                .setMaxStreams(service.options().maxStreamsPerConnection())
+                .setLocates(true)
+                .setRepairs(true);
+    }
+
+    private void becomeLane(ChunkMessages.Hello hello, NodeId caller) {
+        boolean plain = hello.getPlain()
+                && channel.remoteAddress() instanceof InetSocketAddress there
+                && service.options().trusted().test(there.getAddress());
+        try {
+            long lane =
+                    service.lanes().add(hello.getLaneOf(), caller, plain, () -> SocketLane.takeOver(channel, plain));
+            sendLast(
+                    FrameType.WELCOME,
+                    welcome().setNumber(lane).setPlain(plain).build(),
+                    () -> SocketLane.retire(channel));
+        } catch (IOException e) {
+            LOG.debug("a lane from {} is refused", channel.remoteAddress(), e);
+            refuseCaller(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void refuseCaller(String why) {
+        sendLast(FrameType.FAILED, ChunkCodec.encode(new ChunkException(ChunkError.UNAVAILABLE, why)), this::endOutput);
+    }
+
+    private void sendLast(FrameType type, MessageLite head, Runnable afterwards) {
+        deaf = true;
+        send(OutboundFrame.of(ChunkTransport.ALLOCATOR, type, 0, head), true, afterwards);
     }
 
     /**
@@ -305,10 +340,23 @@ final class ServerConnection implements FrameReceiver {
         service.streams().giveBack(disk, 1);
     }
 
+    /** The lane that a request names, if any. The request is refused if that lane has ended. */
+    private @Nullable Lane lane(int stream, long named) {
+        if (named == 0) {
+            return null;
+        }
+        Lane lane = service.lanes().use(number, named);
+        if (lane == null) {
+            refuse(stream, ChunkError.UNAVAILABLE, "the connection has no lane " + named);
+        }
+        return lane;
+    }
+
     private void create(int stream, ChunkMessages.Create create) throws ProtocolException {
         ChunkDescriptor descriptor = ChunkCodec.decode(create.getInfo());
         DiskId disk = descriptor.address().disk();
-        if (!admits(stream, disk, WRITE)) {
+        Lane lane = lane(stream, create.getLane());
+        if (lane == null && create.getLane() != 0 || !admits(stream, disk, WRITE)) {
             return;
         }
         int window = service.options().windowBytes();
@@ -318,7 +366,7 @@ final class ServerConnection implements FrameReceiver {
             refuse(stream, ChunkError.OVERLOADED, "too many chunks are being written");
             return;
         }
-        WriteStream write = new WriteStream(this, stream, create, descriptor, window, reserved);
+        WriteStream write = new WriteStream(this, stream, create, descriptor, lane, reserved);
         add(write);
         reminder.within(paceInterval);
         if (write.begin()) {
@@ -333,6 +381,19 @@ final class ServerConnection implements FrameReceiver {
                 || read.getOffset() > ChunkDescriptor.MAX_LENGTH - read.getLength()) {
             throw new ProtocolException("a read outside of any chunk");
         }
+        if (read.getLane() == 0) {
+            readFrames(stream, chunk, read);
+            return;
+        }
+        Lane lane = lane(stream, read.getLane());
+        if (lane != null && admits(stream, chunk.disk(), READ)) {
+            RunStream begun = new RunStream(this, stream, chunk, read, lane);
+            add(begun);
+            begun.enqueue();
+        }
+    }
+
+    private void readFrames(int stream, ChunkAddress chunk, ChunkMessages.Read read) throws ProtocolException {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls != null && read.getLength() > ChunkTransport.MAX_SMALL_BYTES) {
             ChunkTransport.encryptBodiesWhole(tls);
@@ -344,7 +405,7 @@ final class ServerConnection implements FrameReceiver {
         }
     }
 
-    private void call(
+    void call(
             int stream,
             @Nullable DiskId disk,
             PendingCalls.Kind kind,
@@ -359,120 +420,6 @@ final class ServerConnection implements FrameReceiver {
         }
     }
 
-    private void delete(int stream, ChunkMessages.Delete delete) throws ProtocolException {
-        List<ChunkAddress> chunks =
-                delete.getChunksList().stream().map(ChunkCodec::decode).toList();
-        DiskId disk = onlyDiskOf(chunks);
-        ChunkStore store = disk == null ? service.dispatching() : service.store();
-        call(
-                stream,
-                disk,
-                WRITE,
-                delete.getRequest(),
-                delete.getTimeoutMillis(),
-                () -> ChunkCodec.encodeDeletions(store.deleteAll(chunks)));
-    }
-
-    private static @Nullable DiskId onlyDiskOf(List<ChunkAddress> chunks) {
-        DiskId first = chunks.isEmpty() ? null : chunks.getFirst().disk();
-        return chunks.stream().allMatch(chunk -> chunk.disk().equals(first)) ? first : null;
-    }
-
-    private void list(int stream, ChunkMessages.List list) throws ProtocolException {
-        DiskId disk = new DiskId(IdCodec.uuid(list.getDisk()));
-        ExtentId after = list.hasAfter() ? IdCodec.extent(list.getAfter()) : null;
-        VolumeId volume = list.hasVolume() ? new VolumeId(list.getVolume()) : null;
-        call(
-                stream,
-                disk,
-                WRITE,
-                list.getRequest(),
-                list.getTimeoutMillis(),
-                () -> ChunkCodec.encode(
-                        volume == null
-                                ? new ChunkPage(
-                                        service.store().list(disk, after, list.getBornBeforeMillis(), list.getLimit()),
-                                        null)
-                                : service.store().listVolume(disk, volume, after, list.getLimit())));
-    }
-
-    private void has(int stream, ChunkMessages.Has has) throws ProtocolException {
-        ChunkAddress chunk = ChunkCodec.decode(has.getChunk());
-        List<ChunkAddress> all = new ArrayList<>(List.of(chunk));
-        for (ChunkMessages.Chunk more : has.getMoreList()) {
-            all.add(ChunkCodec.decode(more));
-        }
-        call(stream, chunk.disk(), READ, has.getRequest(), has.getTimeoutMillis(), () -> presence(all));
-    }
-
-    private ChunkMessages.HasAnswer presence(List<ChunkAddress> chunks) throws ChunkException {
-        ChunkMessages.HasAnswer.Builder answer = ChunkMessages.HasAnswer.newBuilder();
-        if (chunks.size() == 1) {
-            return answer.setPresent(service.store().has(chunks.getFirst())).build();
-        }
-        List<ChunkAddress> absent = service.store().absent(chunks);
-        chunks.stream().skip(1).forEach(chunk -> answer.addMore(!absent.contains(chunk)));
-        return answer.setPresent(!absent.contains(chunks.getFirst())).build();
-    }
-
-    private void locate(int stream, ChunkMessages.Locate locate) throws ProtocolException {
-        ChunkAddress chunk = ChunkCodec.decode(locate.getChunk());
-        call(stream, chunk.disk(), READ, locate.getRequest(), locate.getTimeoutMillis(), () -> {
-            LocatedChunk located = service.store()
-                    .locate(
-                            chunk,
-                            service.threads().reading(chunk.disk()).fair(new ReadHint(locate.getAhead(), false)));
-            LOG.debug("told where extent {} is on disk {}", chunk.extent(), chunk.disk());
-            return ChunkCodec.encode(located);
-        });
-    }
-
-    private void repair(int stream, ChunkMessages.Repair repair) throws ProtocolException {
-        ChunkAddress chunk = ChunkCodec.decode(repair.getChunk());
-        call(stream, chunk.disk(), READ, repair.getRequest(), repair.getTimeoutMillis(), () -> {
-            service.store().reportMissing(chunk);
-            return ChunkMessages.Repairing.getDefaultInstance();
-        });
-    }
-
-    private void disks(int stream, ChunkMessages.Disks disks) throws ProtocolException {
-        call(
-                stream,
-                null,
-                READ,
-                disks.getRequest(),
-                disks.getTimeoutMillis(),
-                () -> disks.getHardware()
-                        ? hardware(disks)
-                        : ChunkCodec.encodeStatuses(service.store().disks()).toBuilder()
-                                .setClientBytes(service.store().clientBytes())
-                                .addAllCrowded(service.store().crowdedDisks().stream()
-                                        .map(disk -> IdCodec.encode(disk.value()))
-                                        .toList())
-                                .build());
-    }
-
-    private ChunkMessages.DiskList hardware(ChunkMessages.Disks request) throws ChunkException {
-        if (request.hasLocateLed()) {
-            service.store()
-                    .setLocateLed(
-                            request.getLocateLed().getSerial(),
-                            request.getLocateLed().getOn());
-        }
-        return ChunkMessages.DiskList.newBuilder()
-                .setHardware(service.store().hardware().toMessage())
-                .build();
-    }
-
-    private void fence(int stream, ChunkMessages.Fence fence) throws ProtocolException {
-        DiskId disk = new DiskId(IdCodec.uuid(fence.getDisk()));
-        VolumeId volume = new VolumeId(fence.getVolume());
-        call(stream, disk, WRITE, fence.getRequest(), fence.getTimeoutMillis(), () -> {
-            service.store().fence(disk, volume, fence.getEpoch());
-            return ChunkMessages.Fenced.getDefaultInstance();
-        });
-    }
-
     private void backup(int stream, BackupCall backup) throws ProtocolException {
         if (!isCaller(peer -> peer.role() == Node.Role.METASERVER)) {
             throw new ProtocolException("only metaservers may touch the backup");
@@ -482,7 +429,7 @@ final class ServerConnection implements FrameReceiver {
 
     @Override
     public void body(ByteBuf piece, boolean last) {
-        if (refused) {
+        if (deaf) {
             return;
         }
         heardNanos = System.nanoTime();
@@ -502,6 +449,7 @@ final class ServerConnection implements FrameReceiver {
     public void closed(String why) {
         closed = true;
         streams.values().forEach(ServerStream::cancel);
+        service.lanes().removeOwner(number);
     }
 
     /** @param head null for none */

@@ -11,13 +11,14 @@ import io.coffer.common.trace.Span;
 import io.coffer.common.trace.TraceParent;
 import io.coffer.common.trace.Tracing;
 import io.coffer.common.trace.Work;
+import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One request of a caller. */
-abstract sealed class ServerStream permits ReadStream, WriteStream, CallStream {
+abstract sealed class ServerStream permits ReadStream, RunStream, WriteStream, CallStream {
     private static final Logger LOG = LoggerFactory.getLogger(ServerStream.class);
 
     final ServerConnection connection;
@@ -86,6 +87,12 @@ abstract sealed class ServerStream permits ReadStream, WriteStream, CallStream {
         span.end();
         switch (why) {
             case ChunkException known -> connection.send(id, FrameType.FAILED, ChunkCodec.encode(known));
+            case IOException broken ->
+                connection.send(
+                        id,
+                        FrameType.FAILED,
+                        ChunkCodec.encode(new ChunkException(
+                                ChunkError.UNAVAILABLE, "a lane has broken: " + broken.getMessage())));
             case IllegalArgumentException bug ->
                 connection.send(id, FrameType.FAILED, ChunkCodec.badRequest(String.valueOf(bug.getMessage())));
             case RejectedExecutionException closing ->

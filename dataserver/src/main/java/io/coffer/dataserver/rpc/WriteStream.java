@@ -5,11 +5,13 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.wire.FrameType;
+import io.coffer.common.chunk.wire.Lane;
 import io.coffer.common.chunk.wire.ProtocolException;
 import io.coffer.common.trace.Work;
 import io.coffer.dataserver.chunk.LocalChunkWriter;
 import io.coffer.proto.rpc.ChunkMessages;
 import io.netty.buffer.ByteBuf;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves one write. Steps arrive on the event loop, which performs those that need only memory. The others run in order on one disk
- * thread at a time, and an idle stream holds no thread.
+ * thread at a time, and an idle stream holds no thread. The bytes come in frames, or that thread takes them from a lane.
  * The stream's reserved window is released when it has ended and holds no more bytes.
  *
  * <p>A slow write releases its window early, and then acquires memory for each piece as it arrives. Otherwise a few hundred slow S3
@@ -30,6 +32,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     private final int timeoutMillis;
     private final int window;
     private final DiskQueue queue;
+    private final @Nullable LaneIntake intake;
 
     /** The event loop's. */
     private long received;
@@ -63,12 +66,17 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
 
     private int uncredited;
 
+    /** A commit that has overtaken the bytes on the lane. */
+    private Step.@Nullable Commit early;
+
     /** One step of the write. */
     private sealed interface Step {
         record Open() implements Step {}
 
         /** Owns the bytes. */
         record Write(ByteBuf bytes) implements Step {}
+
+        record Receive(LaneIntake intake) implements Step {}
 
         record Commit(ChunkMessages.Commit commit, long arrivedNanos) implements Step {}
 
@@ -87,14 +95,15 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
             int id,
             ChunkMessages.Create create,
             ChunkDescriptor descriptor,
-            int window,
+            @Nullable Lane lane,
             long reserved) {
         super(connection, id, descriptor.address().disk(), create.getRequest(), span("write chunk", create.getTrace()));
         this.descriptor = descriptor;
         this.timeoutMillis = create.getTimeoutMillis();
-        this.window = window;
+        this.window = connection.service().options().windowBytes();
+        this.intake = lane == null ? null : new LaneIntake(lane, descriptor.length());
         this.reserved = reserved;
-        this.allowed = new AtomicLong(window);
+        this.allowed = new AtomicLong(lane == null ? window : 0);
         this.queue = connection.service().threads().writing(descriptor.address().disk());
     }
 
@@ -106,11 +115,14 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
             abort(e);
             return false;
         }
-        if (writer != null) {
-            return true;
+        boolean opened = writer != null;
+        if (!opened) {
+            enqueue(new Step.Open());
         }
-        enqueue(new Step.Open());
-        return false;
+        if (intake != null) {
+            enqueue(new Step.Receive(intake));
+        }
+        return opened;
     }
 
     /** Sends OPENED, unless the answer to the commit will say the same. */
@@ -133,8 +145,9 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
 
     /** Gives the window back if the write waits for its caller, and has used little of it since the last call. On the event loop. */
     synchronized void checkPace() {
-        boolean little = receivedAtCheck >= 0 && received - receivedAtCheck < window / CREDITS_PER_WINDOW;
-        receivedAtCheck = received;
+        long now = intake == null ? received : intake.received();
+        boolean little = receivedAtCheck >= 0 && now - receivedAtCheck < window / CREDITS_PER_WINDOW;
+        receivedAtCheck = now;
         if (little && !slow && !scheduled && !commitArrived) {
             slow = true;
             releaseAll();
@@ -204,6 +217,13 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     /** While a thread is at a step, it ends behind that; else at once, without waiting for the disk. */
     @Override
     void cancel() {
+        drop();
+        if (intake != null) {
+            intake.closeLane();
+        }
+    }
+
+    private void drop() {
         ArrayDeque<Step> dropped;
         synchronized (this) {
             if (over) {
@@ -246,7 +266,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
             steps.add(step);
             start = !scheduled;
             scheduled = true;
-            committing = start && step instanceof Step.Commit ? writer : null;
+            committing = start && intake == null && step instanceof Step.Commit ? writer : null;
         }
         if (start && (committing == null || !committing.tryOnCommitter(this::run))) {
             queue.add(this);
@@ -280,11 +300,21 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
             for (Step step = next(); step != null; step = next()) {
                 try {
                     perform(step);
-                } catch (ChunkException | RuntimeException e) {
+                } catch (IOException | RuntimeException e) {
                     abort(e);
+                }
+                if (step instanceof Step.Receive && queue.isCrowded() && giveWay()) {
+                    queue.add(this);
+                    return;
                 }
             }
         }
+    }
+
+    /** A fast lane would keep the thread until the end of its chunk. Returns false if the next step should not wait. */
+    private synchronized boolean giveWay() {
+        performing = steps.size() != 1 || !(steps.peek() instanceof Step.Receive);
+        return !performing;
     }
 
     private synchronized @Nullable Step next() {
@@ -294,7 +324,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
         return step;
     }
 
-    private void perform(Step step) throws ChunkException {
+    private void perform(Step step) throws IOException {
         switch (step) {
             case Step.Open open -> open();
             case Step.Write(ByteBuf bytes) -> {
@@ -305,6 +335,8 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
                     bytes.release();
                 }
             }
+            case Step.Receive(LaneIntake from) -> receive(from);
+            case Step.Commit commit when intake != null && !intake.isComplete() -> early = commit;
             case Step.Commit(ChunkMessages.Commit commit, long arrivedNanos) -> {
                 requireTime(arrivedNanos, commit.getTimeoutMillis());
                 commitNow(commit);
@@ -324,8 +356,22 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
         confirmOpened();
     }
 
-    private ChunkWriter writer() throws ChunkException {
-        ChunkWriter open = writer;
+    /** Moves one piece, and schedules the next step. */
+    private void receive(LaneIntake from) throws IOException {
+        boolean more = from.moveTo(writer());
+        if (from.isComplete()) {
+            if (early != null) {
+                perform(early);
+            }
+        } else if (more) {
+            enqueue(new Step.Receive(from));
+        } else {
+            from.whenMoreArrives(() -> enqueue(new Step.Receive(from)));
+        }
+    }
+
+    private LocalChunkWriter writer() throws ChunkException {
+        LocalChunkWriter open = writer;
         if (open == null) {
             throw new ChunkException(ChunkError.UNAVAILABLE, "the chunk isn't open");
         }

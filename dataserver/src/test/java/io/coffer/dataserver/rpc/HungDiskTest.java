@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A dataserver with two disks, one of which hangs: the other one is read and written as if nothing were wrong. */
-final class HungDiskTest {
+class HungDiskTest {
     private static final int CHUNK_BYTES = 256 << 10;
     private static final int CHUNKS = 4;
 
@@ -52,6 +52,14 @@ final class HungDiskTest {
             hung.put(hung.address(i), OpenStore.bytes(i, CHUNK_BYTES));
             healthy.put(healthy.address(i), OpenStore.bytes(i, CHUNK_BYTES));
         }
+    }
+
+    int lanes() {
+        return 0;
+    }
+
+    private Wire connect(ChunkClientOptions client, ChunkServerOptions server) throws Exception {
+        return Wire.withLanes(lanes(), both, null, client, server);
     }
 
     @AfterEach
@@ -122,7 +130,7 @@ final class HungDiskTest {
     @Test
     void readsThatWaitForItTakeNothingFromTheOther() throws Exception {
         hang(Attempt.Operation.READ);
-        try (Wire wire = Wire.to(both, null)) {
+        try (Wire wire = connect(ChunkClientOptions.DEFAULT, ChunkServerOptions.DEFAULT)) {
             ChunkStore chunks = wire.chunks();
             int readers = 100;
             callAtOnce(readers, i -> chunks.read(hung.address(i % CHUNKS), 0, ByteBuffer.allocate(CHUNK_BYTES)));
@@ -145,8 +153,18 @@ final class HungDiskTest {
         hang(Attempt.Operation.WRITE);
         int windows = 16;
         ChunkServerOptions options = new ChunkServerOptions(
-                CHUNK_BYTES, (long) windows * CHUNK_BYTES, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofSeconds(10));
-        try (Wire wire = Wire.to(both, null, Wire.IMPATIENT, options)) {
+                CHUNK_BYTES,
+                (long) windows * CHUNK_BYTES,
+                4 << 20,
+                1 << 20,
+                10,
+                100,
+                100,
+                2,
+                Duration.ofSeconds(10),
+                256,
+                _ -> false);
+        try (Wire wire = connect(Wire.IMPATIENT, options)) {
             ChunkStore chunks = wire.chunks();
             callAtOnce(2 * windows, i -> write(chunks, hung, 1000 + i));
             await().until(() -> !errors.isEmpty());
@@ -165,9 +183,9 @@ final class HungDiskTest {
     @ParameterizedTest
     @ValueSource(ints = {5_000, 70_000, 100_000, 3 * OpenStore.LONG_WRITE_BYTES})
     void theEventLoopWaitsForNoKindOfWrite(int length) throws Exception {
-        ChunkServerOptions oneLoop =
-                new ChunkServerOptions(1 << 20, 8 << 20, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofSeconds(10));
-        try (Wire wire = Wire.to(both, null, ChunkClientOptions.DEFAULT, oneLoop)) {
+        ChunkServerOptions oneLoop = new ChunkServerOptions(
+                1 << 20, 8 << 20, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofSeconds(10), 256, _ -> false);
+        try (Wire wire = connect(ChunkClientOptions.DEFAULT, oneLoop)) {
             ChunkStore chunks = wire.chunks();
             FaultRule hangs = hang(Attempt.Operation.WRITE);
             callAtOnce(1, _ -> write(chunks, hung, 1000, length));
@@ -188,8 +206,8 @@ final class HungDiskTest {
         hang(Attempt.Operation.READ);
         int streams = 20;
         ChunkServerOptions options = new ChunkServerOptions(
-                CHUNK_BYTES, 4 << 20, 4 << 20, 1 << 20, 10, streams, 100, 2, Duration.ofSeconds(10));
-        try (Wire wire = Wire.to(both, null, Wire.IMPATIENT, options)) {
+                CHUNK_BYTES, 4 << 20, 4 << 20, 1 << 20, 10, streams, 100, 2, Duration.ofSeconds(10), 256, _ -> false);
+        try (Wire wire = connect(Wire.IMPATIENT, options)) {
             ChunkStore chunks = wire.chunks();
             callAtOnce(streams, i -> chunks.read(hung.address(i % CHUNKS), 0, ByteBuffer.allocate(CHUNK_BYTES)));
             await().until(() -> errors.size() >= streams / 2);

@@ -1,6 +1,7 @@
 package io.coffer.dataserver.rpc;
 
 import io.coffer.common.chunk.ChunkStore;
+import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.dataserver.chunk.ChunkStoreContract;
@@ -16,6 +17,10 @@ class RemoteChunksTest extends ChunkStoreContract {
         return new CrashableFileSystem();
     }
 
+    int lanes() {
+        return 0;
+    }
+
     @Nullable
     TestTls tls() {
         return null;
@@ -23,7 +28,7 @@ class RemoteChunksTest extends ChunkStoreContract {
 
     @Override
     protected ChunkStore connect(OpenStore opened) throws Exception {
-        wire = Wire.to(opened.store, tls());
+        wire = Wire.withLanes(lanes(), opened.store, tls(), ChunkClientOptions.DEFAULT, ChunkServerOptions.DEFAULT);
         return wire.chunks();
     }
 

@@ -14,6 +14,7 @@ import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
+import io.coffer.common.io.fault.FaultRule;
 import io.coffer.common.io.fault.FaultyFileSystem;
 import io.coffer.common.suite.Suite;
 import io.coffer.dataserver.chunk.OpenStore;
@@ -39,10 +40,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the errors that callers see when server, network or disk fail, and the state left behind. */
 @Tag(Suite.CLUSTER)
-final class RemoteFaultTest {
+class RemoteFaultTest {
     private static final int PING = 3;
-    private static final int DATA = 7;
-    private static final int READ_DATA = 12;
 
     private final FaultyFileSystem files = new FaultyFileSystem(new CrashableFileSystem());
     private OpenStore store;
@@ -50,6 +49,14 @@ final class RemoteFaultTest {
     @BeforeEach
     void open() throws Exception {
         store = OpenStore.on(files);
+    }
+
+    int lanes() {
+        return 0;
+    }
+
+    private Wire connect(ChunkClientOptions client, ChunkServerOptions server) throws Exception {
+        return Wire.withLanes(lanes(), store.store, null, client, server);
     }
 
     @AfterEach
@@ -85,7 +92,7 @@ final class RemoteFaultTest {
     @Tag(Suite.CI)
     void aCallerThatWasRemovedFromTheClusterLosesItsConnectionAndGetsNoOther() throws Exception {
         byte[] bytes = OpenStore.bytes(1, 1000);
-        try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, ChunkServerOptions.DEFAULT)) {
+        try (Wire wire = connect(Wire.IMPATIENT, ChunkServerOptions.DEFAULT)) {
             ChunkStore chunks = wire.chunks();
             wire.server.dismiss(Set.of(OpenStore.NODE));
             put(chunks, store.address(1), bytes);
@@ -102,7 +109,7 @@ final class RemoteFaultTest {
     @Test
     void aServerThatDiesTakesItsWritesWithIt() throws Exception {
         byte[] bytes = OpenStore.bytes(1, 3 << 20);
-        try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, ChunkServerOptions.DEFAULT)) {
+        try (Wire wire = connect(Wire.IMPATIENT, ChunkServerOptions.DEFAULT)) {
             ChunkStore chunks = wire.chunks();
             ChunkWriter writing = chunks.create(OpenStore.descriptor(store.address(1), bytes.length));
             writing.write(ByteBuffer.wrap(bytes, 0, 1 << 20));
@@ -136,8 +143,8 @@ final class RemoteFaultTest {
         AtomicBoolean frozen = new AtomicBoolean();
         put(store.store, store.address(1), OpenStore.bytes(1, 1000));
         Duration minute = Duration.ofMinutes(1);
-        ChunkClientOptions patient = new ChunkClientOptions(minute, minute, minute, 1, false);
-        try (Wire wire = Wire.to(store.store, null, patient, ChunkServerOptions.DEFAULT);
+        ChunkClientOptions patient = new ChunkClientOptions(minute, minute, minute, 0, false, _ -> false);
+        try (Wire wire = connect(patient, ChunkServerOptions.DEFAULT);
                 Relay relay = new Relay(wire.server.address(), (number, toServer, frame) -> {
                     if (frozen.get()) {
                         awaitLatch(thaw);
@@ -173,7 +180,7 @@ final class RemoteFaultTest {
     @Test
     void aPeerThatIsBackIsReachedBeforeAnybodyAsks() throws Exception {
         put(store.store, store.address(1), OpenStore.bytes(1, 1000));
-        try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, ChunkServerOptions.DEFAULT)) {
+        try (Wire wire = connect(Wire.IMPATIENT, ChunkServerOptions.DEFAULT)) {
             ChunkStore chunks = wire.chunks();
             assertThat(read(chunks, store.address(1), 1000)).isEqualTo(OpenStore.bytes(1, 1000));
             int port = wire.server.address().getPort();
@@ -194,8 +201,8 @@ final class RemoteFaultTest {
         AtomicBoolean frozen = new AtomicBoolean();
         List<Long> pings = new CopyOnWriteArrayList<>();
         Duration minute = Duration.ofMinutes(1);
-        ChunkClientOptions patient = new ChunkClientOptions(minute, minute, minute, 1, false);
-        try (Wire wire = Wire.to(store.store, null, patient, ChunkServerOptions.DEFAULT);
+        ChunkClientOptions patient = new ChunkClientOptions(minute, minute, minute, 0, false, _ -> false);
+        try (Wire wire = connect(patient, ChunkServerOptions.DEFAULT);
                 Relay relay = new Relay(wire.server.address(), (number, toServer, frame) -> {
                     if (frame[3] == PING) {
                         pings.add(System.nanoTime());
@@ -223,8 +230,8 @@ final class RemoteFaultTest {
 
     @Test
     void aSilentCallerIsDropped() throws Exception {
-        ChunkServerOptions strict =
-                new ChunkServerOptions(1 << 20, 1 << 20, 4 << 20, 1 << 20, 10, 10, 20, 2, Duration.ofMillis(200));
+        ChunkServerOptions strict = new ChunkServerOptions(
+                1 << 20, 1 << 20, 4 << 20, 1 << 20, 10, 10, 20, 2, Duration.ofMillis(200), 256, _ -> false);
         try (ChunkServer server = Wire.serve(store.store, null, strict, 0);
                 Socket caller = new Socket(
                         server.address().getAddress(), server.address().getPort())) {
@@ -246,12 +253,14 @@ final class RemoteFaultTest {
         byte[] bytes = OpenStore.bytes(1, 700_000);
         int frames = Integer.MAX_VALUE;
         for (int cut = -1; cut < frames; cut++) {
-            int here = cut;
+            AtomicInteger here = new AtomicInteger(-1);
             ChunkAddress chunk = store.address(100 + cut);
-            try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, ChunkServerOptions.DEFAULT);
-                    Relay relay = new Relay(wire.server.address(), (number, toServer, frame) -> number != here)) {
+            try (Wire wire = connect(Wire.IMPATIENT, ChunkServerOptions.DEFAULT);
+                    Relay relay = new Relay(wire.server.address(), (number, toServer, frame) -> number != here.get())) {
                 wire.callAt(relay.address());
                 ChunkStore chunks = wire.chunks();
+                int greetings = relay.frames();
+                here.set(greetings + cut);
                 List<ChunkError> errors = new ArrayList<>();
                 if (tries(errors, () -> put(chunks, chunk, bytes))) {
                     assertThat(read(store.store, chunk, bytes.length)).isEqualTo(bytes);
@@ -267,7 +276,7 @@ final class RemoteFaultTest {
                 assertThat(errors.size()).isLessThanOrEqualTo(2);
                 if (cut < 0) {
                     assertThat(errors).isEmpty();
-                    frames = relay.frames();
+                    frames = relay.frames() - greetings;
                     assertThat(frames).isGreaterThan(12);
                 }
                 if (deleted) {
@@ -296,7 +305,7 @@ final class RemoteFaultTest {
     void bytesDamagedOnTheWayAreNoticed() throws Exception {
         byte[] bytes = OpenStore.bytes(1, 300_000);
         AtomicInteger damaged = new AtomicInteger();
-        try (Wire wire = Wire.to(store.store, null);
+        try (Wire wire = connect(ChunkClientOptions.DEFAULT, ChunkServerOptions.DEFAULT);
                 Relay relay = new Relay(wire.server.address(), (number, toServer, frame) -> {
                     if (frame[3] == damaged.get()) {
                         frame[frame.length - 5] ^= 4;
@@ -305,11 +314,13 @@ final class RemoteFaultTest {
                 })) {
             wire.callAt(relay.address());
             ChunkStore chunks = wire.chunks();
-            damaged.set(DATA);
+            damaged.set(Relay.DATA);
             assertThat(failureOf(() -> put(chunks, store.address(1), bytes))).isEqualTo(ChunkError.CHECKSUM_MISMATCH);
-            damaged.set(READ_DATA);
+            damaged.set(Relay.READ_DATA);
             put(chunks, store.address(2), bytes);
             assertThat(failureOf(() -> read(chunks, store.address(2), 100))).isEqualTo(ChunkError.UNAVAILABLE);
+            assertThat(failureOf(() -> read(chunks, store.address(2), bytes.length)))
+                    .isEqualTo(ChunkError.UNAVAILABLE);
             damaged.set(0);
             assertThat(read(chunks, store.address(2), bytes.length)).isEqualTo(bytes);
         }
@@ -320,11 +331,11 @@ final class RemoteFaultTest {
         put(store.store, store.address(1), OpenStore.bytes(1, 200_000));
         CountDownLatch fast = new CountDownLatch(1);
         int window = 128 << 10;
-        ChunkServerOptions options =
-                new ChunkServerOptions(window, 1 << 20, 4 << 20, 1 << 20, 10, 10, 20, 2, Duration.ofSeconds(10));
-        try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, options)) {
+        ChunkServerOptions options = new ChunkServerOptions(
+                window, 1 << 20, 4 << 20, 1 << 20, 10, 10, 20, 2, Duration.ofSeconds(10), 256, _ -> false);
+        try (Wire wire = connect(Wire.IMPATIENT, options)) {
             ChunkStore chunks = wire.chunks();
-            byte[] bytes = OpenStore.bytes(2, 900_000);
+            byte[] bytes = OpenStore.bytes(2, 8 << 20);
             ChunkWriter slow = chunks.create(OpenStore.descriptor(store.address(2), bytes.length));
             OpenStore.await(slow.opened());
             files.inject(Attempt.Operation.WRITE, new Fault.Before(() -> awaitLatch(fast)))
@@ -332,7 +343,7 @@ final class RemoteFaultTest {
             assertThat(failureOf(() -> slow.write(ByteBuffer.wrap(bytes)))).isEqualTo(ChunkError.UNAVAILABLE);
             assertThat(wire.server.metrics().value("coffer.chunks.write.budget.used.bytes"))
                     .isEqualTo(window);
-            // The same connection, as there is one for bulk only.
+
             assertThat(read(chunks, store.address(1), 200_000)).isEqualTo(OpenStore.bytes(1, 200_000));
             fast.countDown();
             wire.awaitNothingHeld();
@@ -345,9 +356,9 @@ final class RemoteFaultTest {
     void aSlowWriteLeavesItsWindowToOthersAndGoesOn() throws Exception {
         int window = 128 << 10;
         byte[] bytes = OpenStore.bytes(1, 500_000);
-        ChunkServerOptions options =
-                new ChunkServerOptions(window, window, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofSeconds(10));
-        try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, options);
+        ChunkServerOptions options = new ChunkServerOptions(
+                window, window, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofSeconds(10), 256, _ -> false);
+        try (Wire wire = connect(Wire.IMPATIENT, options);
                 ChunkWriter slow = wire.chunks().create(OpenStore.descriptor(store.address(1), bytes.length))) {
             slow.write(ByteBuffer.wrap(bytes, 0, 100));
             OpenStore.await(slow.opened());
@@ -365,9 +376,9 @@ final class RemoteFaultTest {
     @Test
     void aFullServerRefusesAndHoldsNoMoreThanItMay() throws Exception {
         int window = 128 << 10;
-        ChunkServerOptions options =
-                new ChunkServerOptions(window, 3L * window, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofHours(1));
-        try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, options)) {
+        ChunkServerOptions options = new ChunkServerOptions(
+                window, 3L * window, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofHours(1), 256, _ -> false);
+        try (Wire wire = connect(Wire.IMPATIENT, options)) {
             ChunkStore chunks = wire.chunks();
             List<ChunkWriter> writers = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
@@ -391,29 +402,41 @@ final class RemoteFaultTest {
         CountDownLatch taking = new CountDownLatch(1);
         int perConnection = 512 << 10;
         ChunkServerOptions options = new ChunkServerOptions(
-                1 << 20, 4 << 20, 2L * perConnection, perConnection, 10, 100, 100, 2, Duration.ofSeconds(10));
-        try (Wire slow = Wire.to(store.store, null, Wire.IMPATIENT, options);
+                1 << 20,
+                4 << 20,
+                2L * perConnection,
+                perConnection,
+                10,
+                100,
+                100,
+                2,
+                Duration.ofSeconds(10),
+                256,
+                _ -> false);
+        try (Wire slow = connect(Wire.IMPATIENT, options);
                 Relay relay = new Relay(slow.server.address(), (number, toServer, frame) -> {
-                    if (frame[3] == READ_DATA) {
+                    if (frame[3] == Relay.READ_DATA) {
                         awaitLatch(taking);
                     }
                     return true;
                 });
                 Wire other = Wire.clientOf(slow.server.address())) {
             slow.callAt(relay.address());
+            ChunkStore stalled = slow.chunks();
             List<Thread> readers = new ArrayList<>();
             AtomicInteger failed = new AtomicInteger();
             for (int i = 0; i < 10; i++) {
                 readers.add(Thread.ofVirtual().start(() -> {
                     try {
-                        read(slow.chunks(), store.address(1), bytes.length);
+                        read(stalled, store.address(1), bytes.length);
                     } catch (ChunkException e) {
                         failed.incrementAndGet();
                     }
                 }));
             }
-            await().until(() ->
-                    slow.server.metrics().value("coffer.chunks.read.budget.used.bytes") >= perConnection - (256 << 10));
+            await().until(() -> lanes() > 0
+                    ? slow.metric("lanes.requests") == readers.size()
+                    : slow.metric("read.budget.used.bytes") >= perConnection - (256 << 10));
             assertThat(read(other.chunks(), store.address(1), bytes.length)).isEqualTo(bytes);
             // The other caller may have its last bytes before the server hears that they have left.
             await().untilAsserted(() -> assertThat(slow.server.metrics().value("coffer.chunks.read.budget.used.bytes"))
@@ -432,13 +455,13 @@ final class RemoteFaultTest {
         byte[] bytes = OpenStore.bytes(1, 100_000);
         put(store.store, store.address(1), bytes);
         CountDownLatch fast = new CountDownLatch(1);
-        try (Wire wire = Wire.to(store.store, null)) {
-            files.inject(Attempt.Operation.READ, new Fault.Before(() -> awaitLatch(fast)))
+        try (Wire wire = connect(ChunkClientOptions.DEFAULT, ChunkServerOptions.DEFAULT)) {
+            FaultRule hangs = files.inject(Attempt.Operation.READ, new Fault.Before(() -> awaitLatch(fast)))
                     .times(1);
             AtomicReference<@Nullable ChunkError> error = new AtomicReference<>();
             Thread reader = Thread.ofVirtual()
                     .start(() -> error.set(failureOf(() -> read(wire.chunks(), store.address(1), bytes.length))));
-            await().until(() -> wire.server.metrics().value("coffer.chunks.read.budget.used.bytes") > 0);
+            await().until(() -> hangs.fired() > 0);
             reader.interrupt();
             reader.join();
             assertThat(error.get()).isEqualTo(ChunkError.UNAVAILABLE);

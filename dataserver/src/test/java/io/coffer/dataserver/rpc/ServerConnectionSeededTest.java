@@ -191,7 +191,9 @@ final class ServerConnectionSeededTest {
                 usual.maxStreamsPerConnection(),
                 usual.maxStreams(),
                 usual.threadsPerDisk(),
-                Duration.ofHours(1));
+                Duration.ofHours(1),
+                256,
+                _ -> false);
         try (OpenStore store = OpenStore.on(new CrashableFileSystem());
                 Wire wire = Wire.to(store.store, null, ChunkClientOptions.DEFAULT, patient);
                 Socket socket = new Socket("127.0.0.1", wire.server.address().getPort())) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.remote.ChunkClientOptions;
+import io.coffer.common.chunk.remote.IdleLanes;
 import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
@@ -26,8 +27,8 @@ final class Wire implements AutoCloseable {
     static final NodeId CALLER = NodeId.parse("33333333-3333-4333-8333-333333333333");
 
     /** Short, where tests wait for what doesn't come. */
-    static final ChunkClientOptions IMPATIENT =
-            new ChunkClientOptions(Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(4), 1, false);
+    static final ChunkClientOptions IMPATIENT = new ChunkClientOptions(
+            Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(4), 0, false, _ -> false);
 
     private static final Queue<String> LEAKS = new ConcurrentLinkedQueue<>();
 
@@ -40,6 +41,9 @@ final class Wire implements AutoCloseable {
 
     final RemoteChunkStores stores;
     private final AtomicReference<ClusterMap> map = new AtomicReference<>();
+
+    private int lanes;
+    private @Nullable ChunkStore prepared;
 
     private Wire(@Nullable ChunkServer server, @Nullable TestTls tls, ChunkClientOptions options, InetSocketAddress at)
             throws Exception {
@@ -63,6 +67,29 @@ final class Wire implements AutoCloseable {
             throws Exception {
         ChunkServer server = serve(store, tls, serverOptions, 0);
         return new Wire(server, tls, clientOptions, server.address());
+    }
+
+    /** Its client has exactly so many lanes before the first request. With none, it behaves like that of an earlier release. */
+    static Wire withLanes(
+            int lanes,
+            LocalChunkStore store,
+            @Nullable TestTls tls,
+            ChunkClientOptions client,
+            ChunkServerOptions server)
+            throws Exception {
+        Wire wire = to(
+                store,
+                tls,
+                new ChunkClientOptions(
+                        client.readTimeout(),
+                        client.writeTimeout(),
+                        client.commitTimeout(),
+                        lanes,
+                        false,
+                        client.trusted()),
+                server);
+        wire.lanes = lanes;
+        return wire;
     }
 
     /** Whose client reads the server's files. */
@@ -96,7 +123,16 @@ final class Wire implements AutoCloseable {
     }
 
     ChunkStore chunks() {
-        return stores.of(OpenStore.NODE).orElseThrow();
+        ChunkStore store = stores.of(OpenStore.NODE).orElseThrow();
+        if (lanes > 0 && !store.equals(prepared)) {
+            prepared = store;
+            IdleLanes.open(store, lanes);
+        }
+        return store;
+    }
+
+    double metric(String name) {
+        return server.metrics().value("coffer.chunks." + name);
     }
 
     /** Waits until the server has released its streams and their budgets. */

@@ -5,8 +5,11 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.gateway.core.policy.IpRange;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -18,17 +21,27 @@ import java.util.regex.Pattern;
  * @param metaservers the addresses of some of the cluster's metaservers
  * @param token the one-time token with which the node joins at its first start. See docs/reference/setup.md#join-tokens
  * @param tokenFile a file with the token, instead of {@code token}
+ * @param trustedNetworks the addresses and ranges of nodes with which large object data are exchanged without encryption, if these trust this node's address too.
+ *     See docs/deploy/ports.md#a-trusted-storage-network
  */
 public record NodeConfig(
-        String name, String location, String directory, List<HostPort> metaservers, String token, String tokenFile) {
+        String name,
+        String location,
+        String directory,
+        List<HostPort> metaservers,
+        String token,
+        String tokenFile,
+        List<String> trustedNetworks) {
     private static final Pattern LOCATION = Pattern.compile("[A-Za-z0-9._-]{1,63}(/[A-Za-z0-9._-]{1,63}){2}");
 
     public NodeConfig() {
-        this("node", "site/rack/host", "data", List.of(new HostPort("127.0.0.1", 9100)), "", "");
+        this("node", "site/rack/host", "data", List.of(new HostPort("127.0.0.1", 9100)), "", "", List.of());
     }
 
     public NodeConfig {
         metaservers = List.copyOf(metaservers);
+        trustedNetworks = List.copyOf(trustedNetworks);
+        OutboundConfig.ranges("trusted-networks", trustedNetworks);
         checkName("name", name);
         if (!LOCATION.matcher(location).matches()) {
             throw new IllegalArgumentException("location must be site/rack/host: '" + location + "'");
@@ -46,6 +59,12 @@ public record NodeConfig(
             throw new IllegalArgumentException(key + " must have 1 to 63 letters, digits, '.' or '-': '" + name + "'");
         }
         return name;
+    }
+
+    /** Tells whether an address is in one of the trusted networks. */
+    public Predicate<InetAddress> trusted() {
+        List<IpRange> ranges = OutboundConfig.ranges("trusted-networks", trustedNetworks);
+        return address -> ranges.stream().anyMatch(range -> range.contains(address));
     }
 
     /** The process' directory, whether it exists or not. */

@@ -30,7 +30,7 @@ public record OutboundConfig(List<String> forbidden, List<String> allowedForTena
                 ranges("forbidden", forbidden), ranges("allowed-for-tenants", allowedForTenants), proxy.open());
     }
 
-    private static List<IpRange> ranges(String key, List<String> texts) {
+    static List<IpRange> ranges(String key, List<String> texts) {
         return texts.stream()
                 .map(text -> IpRange.parse(text.strip())
                         .orElseThrow(() -> new IllegalArgumentException(

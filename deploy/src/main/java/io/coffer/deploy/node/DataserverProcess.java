@@ -111,7 +111,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
                             config.chunks().address().host(),
                             config.chunks().address().port()),
                     node.tls().chunkServer(),
-                    ChunkServerOptions.DEFAULT));
+                    ChunkServerOptions.DEFAULT.trusting(config.node().trusted())));
             metadata.watch().listen(next -> server.dismiss(next.removed().keySet()));
             server.dismiss(metadata.watch().current().removed().keySet());
             resources.add(() -> server.drain(DRAIN_TIMEOUT));

@@ -277,7 +277,7 @@ public final class JoinedNode implements AutoCloseable {
         return new RemoteChunkStores(
                 map,
                 new RemoteChunkStores.Caller(identity().cluster(), identity().node(), local, tls.chunkClient()),
-                options);
+                options.trusting(config.trusted()));
     }
 
     /** The dependencies of a gateway on this node. */

@@ -70,6 +70,7 @@ final class SmallCluster implements AutoCloseable {
     private final HostPort dataserverAdmin = free();
     private final HostPort gatewayAdmin = free();
     private boolean readFiles;
+    private List<String> trustedNetworks = List.of();
     private AlarmsConfig alarms = new AlarmsConfig();
     private SftpConfig sftp = new SftpConfig();
     private Map<String, String> environment = ENVIRONMENT;
@@ -216,6 +217,11 @@ final class SmallCluster implements AutoCloseable {
     /** Gateways that start from now on read the dataserver's files; the others ask it for bytes. */
     void readFiles() {
         readFiles = true;
+    }
+
+    /** Applies to the nodes that are started from now on. */
+    void trust(String network) {
+        trustedNetworks = List.of(network);
     }
 
     /** Gateways that start from now on apply this file. */
@@ -374,7 +380,14 @@ final class SmallCluster implements AutoCloseable {
     }
 
     private NodeConfig node(String name, String token) {
-        return new NodeConfig(name, "site/rack/" + name, directory.resolve(name).toString(), List.of(rpc), token, "");
+        return new NodeConfig(
+                name,
+                "site/rack/" + name,
+                directory.resolve(name).toString(),
+                List.of(rpc),
+                token,
+                "",
+                trustedNetworks);
     }
 
     String token(String role) throws Exception {

@@ -44,9 +44,10 @@ final class BenchRows {
         return turn -> transfer.measure(turn, "", turn.window);
     }
 
-    /** A row of GETs or PUTs with a fixed window. */
-    static Row tenSeconds(String name, String when) {
-        return turn -> Transfer.of(name).measure(turn, " " + when, Duration.ofSeconds(10));
+    /** A row of GETs or PUTs with a window of 20 seconds. */
+    static Row inNewStore(String name) {
+        Transfer transfer = Transfer.of(name);
+        return turn -> transfer.measure(turn, " in a new store", Duration.ofSeconds(20));
     }
 
     static Row warmUp(Duration length) {

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The program of a checkout: {@code coffer server} on one host, or {@code coffer node} on each of several. */
-record CofferNodes(Path checkout) implements Product {
+record CofferNodes(Path checkout, boolean trustsNetwork) implements Product {
     private static final List<Integer> METASERVERS = List.of(1, 2, 3);
 
     /** The system group and three bucket groups. */
@@ -34,7 +34,8 @@ record CofferNodes(Path checkout) implements Product {
                 + (options.isEmpty() ? "" : " with the JVM options `" + options + "`")
                 + (testbed.hosts().size() == 1
                         ? ", with one directory"
-                        : ", as four nodes with `ec-2+2` and TLS between them");
+                        : ", as four nodes with `ec-2+2` and TLS between them"
+                                + (trustsNetwork ? " except for the bodies on lanes" : ""));
     }
 
     private String program() {
@@ -55,6 +56,11 @@ record CofferNodes(Path checkout) implements Product {
             String address = turn.endpoint(1).getAuthority();
             turn.launch(variables, List.of(program(), "server", turn.home() + "/data", "--s3", address));
         } else {
+            if (trustsNetwork) {
+                variables.put(
+                        "COFFER_NODE_TRUSTED_NETWORKS",
+                        hosts.stream().map(turn.testbed::address).collect(Collectors.joining(",")));
+            }
             for (int host : hosts) {
                 configure(turn, host);
                 turn.launch(variables, List.of(program(), "node", "--config", turn.home() + "/config.yaml"));

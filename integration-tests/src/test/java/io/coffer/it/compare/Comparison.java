@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -34,9 +35,6 @@ public final class Comparison implements Callable<Integer> {
     private static final String SINGLE_ROWS = "idle,first,get-4k-1,get-4k-32,get-1m-32,get-16m-1,get-16m-32,"
             + "put-4k-1,put-4k-32,put-1m-1,put-1m-32,put-16m-1,list,delete-1,delete-32";
 
-    /** The load of the row {@code first}. */
-    private static final String FIRST_LOAD = "put-4k-32";
-
     @Option(names = "--single", description = "Compare single nodes with one directory instead of clusters.")
     private boolean single;
 
@@ -44,8 +42,9 @@ public final class Comparison implements Callable<Integer> {
             names = "--stores",
             showDefaultValue = CommandLine.Help.Visibility.NEVER,
             paramLabel = "LIST",
-            description = "The columns: coffer, coffer-tls, minio, minio-tls, or the path of another built checkout of"
-                    + " Coffer. By default the first four, or coffer,minio with --single.")
+            description =
+                    "The columns: coffer-trusted, minio, coffer-tls, minio-tls, coffer, or the path of another built checkout of"
+                            + " Coffer. By default the first four, or coffer,minio with --single.")
     private Optional<String> stores = Optional.empty();
 
     @Option(
@@ -58,6 +57,12 @@ public final class Comparison implements Callable<Integer> {
                 "Default with --single: " + SINGLE_ROWS
             })
     private Optional<String> rows = Optional.empty();
+
+    @Option(
+            names = "--first",
+            paramLabel = "LIST",
+            description = "The rows that the row 'first' measures before the warm-up.")
+    private String first = "put-1m-32,get-1m-32";
 
     @Option(names = "--rounds", paramLabel = "N", description = "How often each store is started and measured.")
     private int rounds = 3;
@@ -96,8 +101,10 @@ public final class Comparison implements Callable<Integer> {
                     "--rounds, --window and --scale must be positive, and --warm-up and --delay not negative");
         }
         List<String> names = words(rows.orElse(single ? SINGLE_ROWS : CLUSTER_ROWS));
-        List<String> columns = words(stores.orElse(single ? "coffer,minio" : "coffer,minio,coffer-tls,minio-tls"));
+        List<String> columns =
+                words(stores.orElse(single ? "coffer,minio" : "coffer-trusted,minio,coffer-tls,minio-tls"));
         List<Row> loads = loads(names);
+        words(first).forEach(BenchRows::inNewStore);
         List<Product> products = new ArrayList<>();
         for (String column : columns) {
             products.add(product(column));
@@ -143,14 +150,14 @@ public final class Comparison implements Callable<Integer> {
         if (name.equals("minio") || name.equals("minio-tls")) {
             return new MinioServers();
         }
-        if (name.equals("coffer") || name.equals("coffer-tls")) {
-            return new CofferNodes(Checkout.directory());
+        if (Set.of("coffer", "coffer-tls", "coffer-trusted").contains(name)) {
+            return new CofferNodes(Checkout.directory(), name.equals("coffer-trusted"));
         }
         if (!Files.exists(Path.of(name, "deploy/target/built"))) {
             throw new IllegalArgumentException(name + " is neither a store that --help lists nor a built checkout;"
                     + " running its ./coffer once builds a checkout");
         }
-        return new CofferNodes(Path.of(name).toAbsolutePath());
+        return new CofferNodes(Path.of(name).toAbsolutePath(), false);
     }
 
     private void take(Turn turn, Product product, List<String> names, List<Row> loads) throws IOException {
@@ -161,16 +168,15 @@ public final class Comparison implements Callable<Integer> {
             turn.attempt(Turn::measureIdle);
         }
         if (names.contains("first")) {
-            turn.attempt(BenchRows.tenSeconds(FIRST_LOAD, "in the first ten seconds of load"));
+            for (String row : words(first)) {
+                turn.attempt(BenchRows.inNewStore(row));
+            }
         }
-        if (product.needsWarmUp() && warmUp > 0 && (!loads.isEmpty() || names.contains("first"))) {
+        if (product.needsWarmUp() && warmUp > 0 && !loads.isEmpty()) {
             turn.attempt(BenchRows.warmUp(Duration.ofSeconds(warmUp)));
         }
         for (Row row : loads) {
             turn.attempt(row);
-        }
-        if (names.contains("first")) {
-            turn.attempt(BenchRows.tenSeconds(FIRST_LOAD, "in ten seconds at the end of the turn"));
         }
     }
 
@@ -189,7 +195,7 @@ public final class Comparison implements Callable<Integer> {
             table.note("`%s` is %s. Its clients use %s."
                     .formatted(columns.get(i), products.get(i).describe(testbed, tls), tls ? "HTTPS" : "plain HTTP"));
         }
-        if (!single && columns.contains("minio-tls")) {
+        if (!single && columns.containsAll(List.of("coffer", "minio-tls"))) {
             table.note("MinIO cannot encrypt between its servers without encrypting for its clients too. So `minio-tls`"
                     + " does more work than `coffer`, and its equal is `coffer-tls`.");
         }

@@ -47,10 +47,15 @@ enum Deployment {
     CLUSTER(47) {
         @Override
         void start(Site site, Path directory, Map<String, String> common) throws IOException, InterruptedException {
-            Map<String, String> environment = with(common, "COFFER_PACK_AFTER", PACK_AFTER);
+            Map<String, String> usual = with(common, "COFFER_PACK_AFTER", PACK_AFTER);
+            // All nodes begin by reading from unencrypted lanes, and half of them drop these settings at their first
+            // restart.
+            Map<String, String> environment =
+                    with(with(usual, "COFFER_READ_FILES", "false"), "COFFER_NODE_TRUSTED_NETWORKS", "127.0.0.0/8");
             int port = ClusterProcesses.freeRow(2 * DISKS);
             for (int i = 0; i < DISKS; i++) {
-                Host host = new Host(directory.resolve("node-" + (i + 1)), port + 2 * i, environment);
+                Host host =
+                        new Host(directory.resolve("node-" + (i + 1)), port + 2 * i, i % 2 == 0 ? environment : usual);
                 site.hosts.add(host);
                 Path disk = host.addDisk();
                 for (String name : List.of("data", "disk-1")) {

@@ -8,6 +8,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the state that all chunk connections of a process share. */
@@ -19,6 +20,8 @@ final class ChunkClient implements AutoCloseable {
 
     /** The channels to all dataservers. One that connects during the shutdown is closed too. */
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+
+    private final Semaphore lanes = new Semaphore(ChunkClientLimits.MAX_LANES);
 
     /** @param tls null for none */
     ChunkClient(ClusterId cluster, NodeId self, @Nullable SslContext tls, ChunkClientOptions options) {
@@ -43,6 +46,11 @@ final class ChunkClient implements AutoCloseable {
 
     ChunkClientOptions options() {
         return options;
+    }
+
+    /** A permit for each further lane. */
+    Semaphore lanes() {
+        return lanes;
     }
 
     /** To be closed at the end. */

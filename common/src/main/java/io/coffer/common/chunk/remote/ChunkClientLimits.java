@@ -1,5 +1,6 @@
 package io.coffer.common.chunk.remote;
 
+import io.coffer.common.unit.MemoryBudget;
 import java.time.Duration;
 
 /** The limits of the chunk client. */
@@ -9,6 +10,15 @@ final class ChunkClientLimits {
 
     /** A write flushes after so many bytes. Each flush wakes a thread here and one on the dataserver. */
     static final int FLUSH_BYTES = 512 << 10;
+
+    /** The most lanes of a client to all nodes. One that is in use holds about one piece in memory. */
+    static final int MAX_LANES = (int) MemoryBudget.PROCESS.buffers(512);
+
+    /** An unused lane is closed after this time, before a firewall could forget it. */
+    static final Duration IDLE_LANE = Duration.ofMinutes(2);
+
+    /** The pause after a lane could not be opened, or was lost with a failed write. */
+    static final Duration LANE_RETRY = Duration.ofSeconds(5);
 
     /** How often a connection pings its peer and checks its streams for timeouts. */
     static final Duration TICK = Duration.ofMillis(500);

@@ -1,11 +1,18 @@
 package io.coffer.common.chunk.remote;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.ProtocolException;
+import io.coffer.common.concurrent.CoarseWait;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /** One request on a connection. Its callbacks run on the connection's event loop. */
 abstract class ClientStream {
@@ -44,4 +51,20 @@ abstract class ClientStream {
 
     /** The server says that the caller has a bug. */
     abstract void refuse(String badRequest);
+
+    /** Returns whether the event has ended within a limit, which may grow meanwhile. It runs on the caller's thread. */
+    static boolean await(CompletableFuture<?> event, long sinceNanos, Supplier<Duration> limit) throws ChunkException {
+        for (long left = 1; left > 0 && !event.isDone(); ) {
+            left = limit.get().toNanos() - (System.nanoTime() - sinceNanos);
+            try {
+                CoarseWait.get(event, left);
+            } catch (ExecutionException | TimeoutException _) {
+                // The loop's condition tells these apart.
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);
+            }
+        }
+        return event.isDone();
+    }
 }

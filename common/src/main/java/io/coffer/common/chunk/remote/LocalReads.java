@@ -52,6 +52,11 @@ final class LocalReads implements AutoCloseable {
         return bytes.sum();
     }
 
+    /** False for a while after a file could not be opened. */
+    boolean isWorthTrying() {
+        return triedAgainNanos - System.nanoTime() <= 0;
+    }
+
     /** How a read from a file ended. */
     enum Result {
         DONE,
@@ -68,7 +73,7 @@ final class LocalReads implements AutoCloseable {
      * @throws ChunkException if the dataserver fails to locate the chunk
      */
     boolean read(ChunkAddress chunk, long offset, ByteBuffer target, Locator locator) throws ChunkException {
-        if (triedAgainNanos - System.nanoTime() > 0) {
+        if (!isWorthTrying()) {
             return false;
         }
         LocatedChunk known = known(chunk);

@@ -9,6 +9,7 @@ import io.coffer.common.chunk.wire.FrameReceiver;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.chunk.wire.ProtocolException;
+import io.coffer.common.chunk.wire.SocketLane;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.id.NodeId;
@@ -23,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +40,9 @@ final class PeerConnection implements FrameReceiver {
 
     private final Channel channel;
     private final NodeId peer;
-    private final CompletableFuture<PeerConnection> welcomed = new CompletableFuture<>();
+    private final ChunkClient client;
+    private final LanePool lanes;
+    private final CompletableFuture<PeerConnection> welcomed;
     private final Map<Integer, ClientStream> streams = new ConcurrentHashMap<>();
     private final AtomicInteger lastId = new AtomicInteger();
     private final Semaphore outbound = new Semaphore(ChunkClientLimits.MAX_OUTBOUND_BYTES, true);
@@ -55,28 +57,60 @@ final class PeerConnection implements FrameReceiver {
     private volatile boolean resting;
 
     private volatile long usedNanos = System.nanoTime() - ChunkClientLimits.IN_USE.toNanos();
-    private volatile int window;
-    private volatile int maxStreams;
+    private volatile ChunkMessages.Welcome welcome = ChunkMessages.Welcome.getDefaultInstance();
     private volatile boolean reachesFiles;
-    private volatile boolean repairs;
+
     private volatile @Nullable String closed;
     private volatile boolean silent;
 
-    /** @param peer the node that is expected at the other end */
-    PeerConnection(Channel channel, NodeId peer) {
+    /** @param welcomed is completed when requests can be sent */
+    PeerConnection(Channel channel, PeerDialer dialer, CompletableFuture<PeerConnection> welcomed) {
         this.channel = channel;
-        this.peer = peer;
+        this.client = dialer.client();
+        this.peer = dialer.peer().node();
+        this.lanes = new LanePool(dialer);
+        this.welcomed = welcomed;
         this.reminder = new Reminder(channel.eventLoop(), this::tick);
     }
 
-    /** Completes when requests can be sent. */
-    CompletableFuture<PeerConnection> welcomed() {
-        return welcomed;
+    Channel channel() {
+        return channel;
     }
 
-    /** The connection (with its TLS) stands. On the event loop. */
-    void begin(ChunkClient client) {
-        expectFrames();
+    LanePool lanes() {
+        return lanes;
+    }
+
+    /** The server's name for this connection. */
+    long number() {
+        return welcome.getNumber();
+    }
+
+    /** Whether both sides have agreed to leave this lane unencrypted. */
+    boolean isPlain() {
+        return welcome.getPlain() && trustsNetwork();
+    }
+
+    private boolean trustsNetwork() {
+        return channel.remoteAddress() instanceof InetSocketAddress there
+                && client.options().trusted().test(there.getAddress());
+    }
+
+    void requireWelcome() {
+        if (!welcomed.isDone()) {
+            close("no welcome in time");
+        }
+    }
+
+    /**
+     * Greets the server once the connection stands with its TLS. On the event loop.
+     *
+     * @param laneOf the number of the connection whose lane this one becomes, or 0. A lane is never pinged
+     */
+    void begin(long laneOf) {
+        if (laneOf == 0) {
+            expectFrames();
+        }
         send(
                 OutboundFrame.of(
                         ChunkTransport.ALLOCATOR,
@@ -84,6 +118,8 @@ final class PeerConnection implements FrameReceiver {
                         0,
                         ChunkMessages.Hello.newBuilder()
                                 .setVersion(1)
+                                .setLaneOf(laneOf)
+                                .setPlain(laneOf != 0 && trustsNetwork())
                                 .setCluster(IdCodec.encode(client.cluster().value()))
                                 .setNode(IdCodec.encode(client.self().value()))
                                 .build()),
@@ -101,11 +137,11 @@ final class PeerConnection implements FrameReceiver {
 
     /** How many bytes of a write may be sent before the peer said that it took some. */
     int window() {
-        return window;
+        return welcome.getWindowBytes();
     }
 
     void open(ClientStream stream) throws ChunkException {
-        if (streams.size() >= maxStreams) {
+        if (streams.size() >= welcome.getMaxStreams()) {
             throw new ChunkException(ChunkError.OVERLOADED, "too many requests to node " + peer);
         }
         stream.id(lastId.incrementAndGet());
@@ -160,7 +196,7 @@ final class PeerConnection implements FrameReceiver {
 
     /** Whether the peer can be told what it lacks: one of an older release would close the connection. */
     boolean repairs() {
-        return repairs;
+        return welcome.getRepairs();
     }
 
     /** A host talks to itself from the address it talks to. */
@@ -182,20 +218,21 @@ final class PeerConnection implements FrameReceiver {
         channel.flush();
     }
 
-    /**
-     * Queues a body once there is room for it. It leaves with the next flush.
-     *
-     * @param body gives the {@code bytes} of the frame; asked only then
-     */
-    void sendBody(ClientStream stream, int bytes, Supplier<ByteBuf> body, long timeoutNanos)
-            throws ChunkException, InterruptedException {
+    /** Queues a copy of a body once there is room for it. It leaves with the next flush. */
+    void sendBody(ClientStream stream, ByteBuffer body, long timeoutNanos) throws ChunkException, InterruptedException {
+        int bytes = body.remaining();
         if (!outbound.tryAcquire(bytes)) {
             flush();
             if (!outbound.tryAcquire(bytes, timeoutNanos, TimeUnit.NANOSECONDS)) {
                 throw new ChunkException(ChunkError.UNAVAILABLE, "node " + peer + " takes no more bytes");
             }
         }
-        OutboundFrame frame = OutboundFrame.of(ChunkTransport.ALLOCATOR, FrameType.DATA, stream.id(), null, body.get());
+        OutboundFrame frame = OutboundFrame.of(
+                ChunkTransport.ALLOCATOR,
+                FrameType.DATA,
+                stream.id(),
+                null,
+                ChunkTransport.ALLOCATOR.directBuffer(bytes).writeBytes(body));
         channel.write(frame).addListener(done -> outbound.release(bytes));
     }
 
@@ -204,6 +241,11 @@ final class PeerConnection implements FrameReceiver {
         if (streams.remove(stream.id(), stream) && closed == null) {
             send(OutboundFrame.of(ChunkTransport.ALLOCATOR, FrameType.CANCEL, stream.id()), true);
         }
+    }
+
+    /** Drops a stream that has ended on its lane. */
+    void forget(ClientStream stream) {
+        streams.remove(stream.id(), stream);
     }
 
     private void tick() {
@@ -217,6 +259,7 @@ final class PeerConnection implements FrameReceiver {
         }
         reminder.within(ChunkClientLimits.TICK);
         send(OutboundFrame.of(ChunkTransport.ALLOCATOR, FrameType.PING, 0), true);
+        lanes.closeUnused(now);
         for (ClientStream stream : streams.values()) {
             if (stream.isLate(now)) {
                 cancel(stream);
@@ -285,10 +328,11 @@ final class PeerConnection implements FrameReceiver {
         if (welcome.getVersion() != 1 || welcome.getWindowBytes() <= 0 || welcome.getMaxStreams() <= 0) {
             throw new ProtocolException("a welcome that can't be used");
         }
-        window = welcome.getWindowBytes();
-        maxStreams = welcome.getMaxStreams();
+        this.welcome = welcome;
         reachesFiles = welcome.getLocates() && isSameHost();
-        repairs = welcome.getRepairs();
+        if (SocketLane.suits(channel)) {
+            lanes.enable(welcome.getNumber());
+        }
         welcomed.complete(this);
     }
 
@@ -317,6 +361,7 @@ final class PeerConnection implements FrameReceiver {
             stream.fail(lost(why));
         }
         streams.clear();
+        lanes.close();
     }
 
     /** Ends it, and all streams with it. */

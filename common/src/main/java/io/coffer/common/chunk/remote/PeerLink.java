@@ -3,21 +3,8 @@ package io.coffer.common.chunk.remote;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.wire.ChunkTransport;
-import io.coffer.common.chunk.wire.FrameDecoder;
-import io.coffer.common.chunk.wire.FrameEncoder;
-import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.net.EventLoops;
-import io.coffer.common.rpc.PeerIdentity;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.handler.flush.FlushConsolidationHandler;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
-import java.net.InetSocketAddress;
-import java.security.cert.CertificateException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -36,9 +23,8 @@ import org.slf4j.LoggerFactory;
 final class PeerLink {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
     private static final int MAX_DOUBLINGS = 10;
-    private static final int FLUSHES_TOGETHER = 64;
 
-    private final ChunkClient client;
+    private final PeerDialer dialer;
     private final DataserverAddress peer;
     private final boolean bulk;
     private final ReentrantLock lock = new ReentrantLock();
@@ -56,20 +42,21 @@ final class PeerLink {
     /** @param bulk whether it carries long bodies */
     PeerLink(ChunkClient client, DataserverAddress peer, boolean bulk) {
         this.bulk = bulk;
-        this.client = client;
+        this.dialer = new PeerDialer(client, peer);
         this.peer = peer;
     }
 
-    /** Whether a connection stands right now. */
-    boolean isConnected() {
+    /** The connection, if it stands right now. */
+    @Nullable
+    PeerConnection ifConnected() {
         PeerConnection open = current;
-        return open != null && open.isOpen();
+        return open != null && open.isOpen() ? open : null;
     }
 
     /** A connection that is open; waits for it unless the peer is known to be unreachable. */
     PeerConnection get() throws ChunkException {
-        PeerConnection open = current;
-        if (open != null && open.isOpen()) {
+        PeerConnection open = ifConnected();
+        if (open != null) {
             return open;
         }
         CompletableFuture<PeerConnection> awaited;
@@ -122,8 +109,7 @@ final class PeerLink {
         }
         CompletableFuture<PeerConnection> begun = new CompletableFuture<>();
         attempt = begun;
-        // Looking up a name blocks.
-        Thread.ofVirtual().name("chunk-connect").start(() -> connect(begun));
+        dialer.dial(0, (connection, why) -> settle(begun, connection, why));
         return begun;
     }
 
@@ -151,95 +137,12 @@ final class PeerLink {
         }
     }
 
-    private void connect(CompletableFuture<PeerConnection> begun) {
-        InetSocketAddress address = new InetSocketAddress(peer.host(), peer.port());
-        if (address.isUnresolved()) {
-            settle(begun, null, "no address is known for " + peer.host());
-            return;
-        }
-        ChannelFuture connecting = new Bootstrap()
-                .group(EventLoops.CHUNKS.group())
-                .channel(EventLoops.CHUNKS.transport().client())
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ChunkClientLimits.CONNECT_TIMEOUT.toMillis())
-                .option(ChannelOption.ALLOCATOR, ChunkTransport.ALLOCATOR)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, ChunkTransport.readSizes())
-                .handler(new Setup())
-                .connect(address);
-        connecting.addListener(done -> {
-            if (done.isSuccess()) {
-                Channel channel = connecting.channel();
-                PeerConnection connection = channel.attr(Setup.CONNECTION).get();
-                connection.welcomed().whenComplete((welcomed, failure) -> {
-                    if (failure == null) {
-                        settle(begun, welcomed, "");
-                    } else {
-                        settle(begun, null, String.valueOf(failure.getMessage()));
-                    }
-                });
-                channel.eventLoop()
-                        .schedule(
-                                () -> {
-                                    if (!connection.welcomed().isDone()) {
-                                        connection.close("no welcome in time");
-                                    }
-                                },
-                                ChunkClientLimits.CONNECT_TIMEOUT.toMillis(),
-                                TimeUnit.MILLISECONDS);
-            } else {
-                settle(begun, null, String.valueOf(done.cause().getMessage()));
-            }
-        });
-    }
-
-    /** The trust of the context goes as far as the cluster and the role: any dataserver could answer. */
-    private boolean isPeer(SslHandler handler) {
-        try {
-            return PeerIdentity.of(handler.engine().getSession()).node().equals(peer.node());
-        } catch (CertificateException e) {
-            return false;
-        }
-    }
-
-    private final class Setup extends ChannelInitializer<Channel> {
-        static final io.netty.util.AttributeKey<PeerConnection> CONNECTION =
-                io.netty.util.AttributeKey.valueOf(PeerLink.class, "connection");
-
-        @Override
-        protected void initChannel(Channel channel) {
-            PeerConnection connection = new PeerConnection(channel, peer.node());
-            channel.attr(CONNECTION).set(connection);
-            client.add(channel);
-            SslContext tls = client.tls();
-            if (tls != null) {
-                SslHandler handler = tls.newHandler(channel.alloc(), peer.host(), peer.port());
-                handler.setHandshakeTimeoutMillis(ChunkClientLimits.CONNECT_TIMEOUT.toMillis());
-                if (bulk) {
-                    ChunkTransport.encryptBodiesWhole(handler);
-                }
-                channel.pipeline().addLast(handler);
-                handler.handshakeFuture().addListener(done -> {
-                    if (!done.isSuccess()) {
-                        connection.close("no TLS: " + done.cause().getMessage());
-                    } else if (isPeer(handler)) {
-                        connection.begin(client);
-                    } else {
-                        connection.close("it shows another node's certificate");
-                    }
-                });
-            }
-            channel.pipeline()
-                    .addLast(
-                            new FlushConsolidationHandler(FLUSHES_TOGETHER, true),
-                            FrameEncoder.INSTANCE,
-                            new FrameDecoder(FrameType.Sender.SERVER, connection));
-            if (tls == null) {
-                channel.pipeline().addLast(new BeginWhenActive(connection, client));
-            }
-        }
-    }
-
     private void settle(CompletableFuture<PeerConnection> begun, @Nullable PeerConnection connection, String why) {
+        SslHandler tls =
+                connection == null ? null : connection.channel().pipeline().get(SslHandler.class);
+        if (bulk && tls != null) {
+            ChunkTransport.encryptBodiesWhole(tls);
+        }
         boolean unwanted;
         lock.lock();
         try {

@@ -6,6 +6,7 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkPage;
+import io.coffer.common.chunk.ChunkRun;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.Deletion;
@@ -31,29 +32,27 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Accesses the chunks of another node. Calls block their virtual thread for at most their timeout. Thread-safe. */
 final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     private final ChunkClient client;
     private final DataserverAddress peer;
-    private final PeerLink small;
-    private final List<PeerLink> bulk;
+    final PeerLink shared;
+
+    /** Carries the long requests that find no lane. */
+    final PeerLink bulk;
+
     private final LocalReads local;
-    private final AtomicInteger turns = new AtomicInteger();
 
     RemoteChunkStore(ChunkClient client, DataserverAddress peer) {
         this.client = client;
         this.peer = peer;
-        this.small = new PeerLink(client, peer, false);
-        this.bulk = Stream.generate(() -> new PeerLink(client, peer, true))
-                .limit(client.options().bulkConnections())
-                .toList();
+        this.shared = new PeerLink(client, peer, false);
+        this.bulk = new PeerLink(client, peer, true);
         this.local = new LocalReads(peer);
     }
 
@@ -66,22 +65,28 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
         return peer;
     }
 
-    private PeerConnection connection(long bytes) throws ChunkException {
+    private static @Nullable LaneLease lane(PeerConnection connection, long bytes) {
         return bytes <= ChunkTransport.MAX_SMALL_BYTES
-                ? small.get()
-                : bulk.get(Math.floorMod(turns.getAndIncrement(), bulk.size())).get();
+                ? null
+                : connection.lanes().tryLease();
+    }
+
+    /** The connection for a body that travels in frames. */
+    private PeerConnection forFrames(long bytes) throws ChunkException {
+        return bytes <= ChunkTransport.MAX_SMALL_BYTES ? shared.get() : bulk.get();
     }
 
     @Override
     public ChunkWriter create(ChunkDescriptor descriptor) throws ChunkException {
-        PeerConnection connection = connection(descriptor.length());
+        PeerConnection first = shared.get();
+        LaneLease lane = lane(first, descriptor.length());
+        PeerConnection connection = lane != null ? first : forFrames(descriptor.length());
         CallTag tag = CallTag.of("write chunk", peer, descriptor.address(), descriptor.length());
-        RemoteChunkWriter writer = new RemoteChunkWriter(connection, client.options(), descriptor.length(), tag);
+        RemoteChunkWriter writer = new RemoteChunkWriter(connection, lane, client.options(), descriptor.length(), tag);
         try {
             writer.create(descriptor);
         } catch (ChunkException e) {
-            tag.span().fail(e.error().name());
-            tag.span().end();
+            writer.fail(e);
             throw e;
         }
         return writer;
@@ -97,7 +102,7 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
         if (offset < 0 || offset + target.remaining() > ChunkDescriptor.MAX_LENGTH) {
             throw new IllegalArgumentException("%d bytes at %d".formatted(target.remaining(), offset));
         }
-        PeerConnection connection = connection(target.remaining());
+        PeerConnection connection = shared.get();
         CallTag tag = CallTag.of("read chunk", peer, chunk, target.remaining());
         try {
             int fromStart = offset == 0 && hint.ahead() > 0 ? target.remaining() + hint.ahead() : 0;
@@ -118,7 +123,7 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     public boolean readCached(ChunkAddress chunk, long offset, ByteBuffer target) {
         // The files of a dataserver that has ended are left alone, so that they are closed and its disks can be taken
         // away.
-        if (!client.options().readsFiles() || !small.isConnected()) {
+        if (!client.options().readsFiles() || shared.ifConnected() == null) {
             return false;
         }
         CallTag tag = CallTag.of("read chunk", peer, chunk, target.remaining());
@@ -128,6 +133,21 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
         tag.span().put("coffer.from", "file");
         tag.span().end();
         return true;
+    }
+
+    @Override
+    public @Nullable ChunkRun openRun(ChunkAddress chunk, long offset, int length) {
+        PeerConnection connection = shared.ifConnected();
+        if (connection == null || readsFiles(connection) && local.isWorthTrying()) {
+            return null;
+        }
+        LaneLease lane = lane(connection, length);
+        if (lane == null) {
+            return null;
+        }
+        CallTag tag = CallTag.of("read chunk", peer, chunk, length);
+        tag.span().put("coffer.from", "network");
+        return new RemoteChunkRun(connection, lane, tag, reading(tag, chunk, offset, length));
     }
 
     private boolean readsFiles(PeerConnection connection) {
@@ -150,24 +170,35 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     private void read(
             PeerConnection connection, CallTag tag, ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint)
             throws ChunkException {
-        Duration timeout = client.options().readTimeout();
-        ReadStream stream = new ReadStream(offset, target);
-        ask(
-                connection,
-                stream,
-                FrameType.READ,
-                ChunkMessages.Read.newBuilder()
-                        .setTimeoutMillis((int) timeout.toMillis())
-                        .setChunk(ChunkCodec.encode(chunk))
-                        .setOffset(offset)
-                        .setLength(target.remaining())
-                        .setAhead(hint.ahead())
-                        .setRepair(hint.repair())
-                        .setRequest(tag.request())
-                        .setTrace(tag.trace())
-                        .build());
+        ChunkMessages.Read.Builder read = reading(tag, chunk, offset, target.remaining())
+                .setAhead(hint.ahead())
+                .setRepair(hint.repair());
+        LaneLease lane = lane(connection, target.remaining());
+        if (lane == null) {
+            readFrames(forFrames(target.remaining()), read.build(), target);
+            return;
+        }
+        try (ChunkRun run = new RemoteChunkRun(connection, lane, tag, read)) {
+            run.read(offset, target, client.options()::readTimeout);
+        }
+    }
+
+    private ChunkMessages.Read.Builder reading(CallTag tag, ChunkAddress chunk, long offset, int length) {
+        return ChunkMessages.Read.newBuilder()
+                .setTimeoutMillis(readMillis())
+                .setChunk(ChunkCodec.encode(chunk))
+                .setOffset(offset)
+                .setLength(length)
+                .setRequest(tag.request())
+                .setTrace(tag.trace());
+    }
+
+    private void readFrames(PeerConnection connection, ChunkMessages.Read read, ByteBuffer target)
+            throws ChunkException {
+        ReadStream stream = new ReadStream(read.getOffset(), target);
+        ask(connection, stream, FrameType.READ, read);
         try {
-            await(connection, stream, stream.outcome(), timeout);
+            await(connection, stream, stream.outcome(), client.options().readTimeout());
         } finally {
             stream.abandon();
         }
@@ -206,7 +237,7 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
 
     private <T> T call(FrameType type, MessageLite head, CallStream.Answer<T> answer, Duration timeout)
             throws ChunkException {
-        return call(small.get(), type, head, answer, timeout);
+        return call(shared.get(), type, head, answer, timeout);
     }
 
     private <T> T call(
@@ -310,7 +341,7 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
 
     @Override
     public void reportMissing(ChunkAddress chunk) throws ChunkException {
-        if (!small.get().repairs()) {
+        if (!shared.get().repairs()) {
             return;
         }
         call(
@@ -432,7 +463,7 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
 
     ChunkMessages.BackupAnswer backup(ChunkMessages.Backup.Builder request) throws ChunkException {
         return call(
-                bulk.getFirst().get(),
+                bulk.get(),
                 FrameType.BACKUP,
                 request.setTimeoutMillis(syncMillis()).build(),
                 ChunkMessages.BackupAnswer::parseFrom,
@@ -443,7 +474,7 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     @Override
     public void close() {
         local.close();
-        small.close();
-        bulk.forEach(PeerLink::close);
+        shared.close();
+        bulk.close();
     }
 }

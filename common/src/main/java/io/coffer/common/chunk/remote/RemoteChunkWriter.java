@@ -8,49 +8,65 @@ import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.wire.ChunkCodec;
 import io.coffer.common.chunk.wire.ChunkTransport;
 import io.coffer.common.chunk.wire.FrameType;
+import io.coffer.common.chunk.wire.HeldBuffer;
+import io.coffer.common.chunk.wire.Lane;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.chunk.wire.ProtocolException;
 import io.coffer.proto.rpc.ChunkMessages;
-import io.netty.buffer.ByteBuf;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a chunk to another node. Bytes are sent as they arrive, within the peer's flow-control credit. The last bytes are held until
- * the commit, so that a short chunk leaves in one flush.
+ * Writes a chunk to another node. The caller's thread sends the bytes on a lane if the write has one, and otherwise queues frames within the peer's
+ * credit. The last frames are held until the commit, so that a short chunk needs one flush.
  */
 final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
+    /** Shorter pieces are collected, because each write to a lane is a system call. */
+    private static final int MIN_LANE_BYTES = 64 << 10;
+
     private final PeerConnection connection;
+    private final @Nullable LaneLease lease;
     private final ChunkClientOptions options;
     private final long length;
     private final CallTag tag;
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private final CompletableFuture<Void> committed = new CompletableFuture<>();
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final AtomicLong credit;
+    private final AtomicReference<@Nullable ChunkException> failure = new AtomicReference<>();
 
-    /** Guarded by the lock, as is the next. */
-    private long credit;
+    /** Completed by a credit or a failure, and replaced before each wait. */
+    private volatile CompletableFuture<Void> changed = new CompletableFuture<>();
 
-    private @Nullable ChunkException failure;
+    /** The fields from here on are the caller's. */
+    private final HeldBuffer collected = new HeldBuffer(2 * MIN_LANE_BYTES);
 
-    /** The caller's. */
+    private Supplier<Duration> patience;
     private long written;
-
     private long flushed;
-
     private boolean over;
 
-    RemoteChunkWriter(PeerConnection connection, ChunkClientOptions options, long length, CallTag tag) {
+    RemoteChunkWriter(
+            PeerConnection connection,
+            @Nullable LaneLease lease,
+            ChunkClientOptions options,
+            long length,
+            CallTag tag) {
+        this.lease = lease;
+        this.patience = options::writeTimeout;
         this.connection = connection;
         this.options = options;
         this.length = length;
         this.tag = tag;
-        this.credit = connection.window();
+        this.credit = new AtomicLong(connection.window());
     }
 
     void create(ChunkDescriptor descriptor) throws ChunkException {
@@ -63,6 +79,7 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
                         ChunkMessages.Create.newBuilder()
                                 .setTimeoutMillis((int) options.writeTimeout().toMillis())
                                 .setInfo(ChunkCodec.encode(descriptor))
+                                .setLane(lease == null ? 0 : lease.number())
                                 .setRequest(tag.request())
                                 .setTrace(tag.trace())
                                 .build()),
@@ -71,54 +88,32 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
 
     @Override
     public CompletableFuture<Void> opened() {
-        connection.flush();
+        flush();
         return opened.copy();
     }
 
     @Override
+    public void limitStalls(Supplier<Duration> limit) {
+        patience = () -> Collections.min(List.of(limit.get(), options.writeTimeout()));
+    }
+
+    @Override
     public void write(ByteBuffer data) throws ChunkException {
-        write(
-                data.remaining(),
-                (offset, bytes) -> ChunkTransport.ALLOCATOR
-                        .directBuffer(bytes)
-                        .writeBytes(data.slice(data.position() + offset, bytes)));
-        data.position(data.limit());
-    }
-
-    /** Gives a part of the bytes of one write as the body of a frame, which then owns the buffer. */
-    @FunctionalInterface
-    interface Bodies {
-        ByteBuf part(int offset, int bytes);
-    }
-
-    /** Appends so many bytes. Each part is asked for only when there is room to send it. */
-    void write(int count, Bodies bodies) throws ChunkException {
-        requireOpen();
-        if (written + count > length) {
-            abandon();
-            throw new ChunkException(ChunkError.CHECKSUM_MISMATCH, "more than the announced " + length + " bytes");
-        }
         boolean done = false;
         try {
-            for (int sent = 0; sent < count; ) {
-                int offset = sent;
-                int bytes = takeCredit(Math.min(count - sent, FrameType.MAX_BODY_BYTES));
-                connection.sendBody(
-                        this,
-                        bytes,
-                        () -> bodies.part(offset, bytes),
-                        options.writeTimeout().toNanos());
-                sent += bytes;
+            requireOpen();
+            if (written + data.remaining() > length) {
+                throw new ChunkException(ChunkError.CHECKSUM_MISMATCH, "more than the announced " + length + " bytes");
+            }
+            while (data.hasRemaining()) {
+                int bytes = lease == null ? sendFrame(data.slice()) : sendOrCollect(lease.lane(), data.slice());
+                data.position(data.position() + bytes);
                 written += bytes;
                 if (written - flushed >= ChunkClientLimits.FLUSH_BYTES && written < length) {
-                    flushed = written;
-                    connection.flush();
+                    flush();
                 }
             }
             done = true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);
         } finally {
             if (!done) {
                 abandon();
@@ -126,46 +121,86 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
         }
     }
 
-    private void requireOpen() throws ChunkException {
-        if (over) {
-            throw new ChunkException(ChunkError.UNAVAILABLE, "the chunk's writer is closed");
-        }
-        lock.lock();
-        try {
-            requireNoFailure();
-        } finally {
-            lock.unlock();
+    /** With a lane, only the first flush has a frame to send. */
+    private void flush() {
+        if (flushed < length) {
+            flushed = lease == null ? written : length;
+            connection.flush();
         }
     }
 
-    private void requireNoFailure() throws ChunkException {
-        ChunkException why = failure;
+    /** Returns the number of bytes that it has taken. */
+    private int sendOrCollect(Lane lane, ByteBuffer data) throws ChunkException {
+        if (data.isDirect() && data.remaining() >= MIN_LANE_BYTES) {
+            sendCollected(lane);
+            send(lane, data);
+        } else {
+            ByteBuffer room = collected.get();
+            room.put(data.limit(Math.min(data.remaining(), room.remaining())));
+            if (!room.hasRemaining() || written + data.limit() == length) {
+                sendCollected(lane);
+            }
+        }
+        return data.limit();
+    }
+
+    private void sendCollected(Lane lane) throws ChunkException {
+        if (collected.isHeld()) {
+            send(lane, collected.get().flip());
+            collected.close();
+        }
+    }
+
+    private void send(Lane lane, ByteBuffer bytes) throws ChunkException {
+        try {
+            while (!lane.write(bytes)) {
+                awaitRoom(lane.writable());
+            }
+        } catch (ChunkException e) {
+            throw e;
+        } catch (IOException e) {
+            requireOpen();
+            throw new ChunkException(ChunkError.UNAVAILABLE, "a lane has broken: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the number of bytes that it has taken. The peer grants credit in large pieces, so no frame is tiny. */
+    private int sendFrame(ByteBuffer data) throws ChunkException {
+        while (credit.get() == 0) {
+            changed = new CompletableFuture<>();
+            requireOpen();
+            if (credit.get() == 0) {
+                awaitRoom(changed);
+            }
+        }
+        int bytes = (int) Math.min(Math.min(data.remaining(), FrameType.MAX_BODY_BYTES), credit.get());
+        credit.addAndGet(-bytes);
+        try {
+            connection.sendBody(this, data.limit(bytes), options.writeTimeout().toNanos());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);
+        }
+        return bytes;
+    }
+
+    /** A stall that ends before the timeout says nothing about the node's other disks. */
+    private void awaitRoom(CompletableFuture<Void> room) throws ChunkException {
+        flush();
+        if (!await(room, System.nanoTime(), patience)) {
+            throw new ChunkException(
+                    patience.get().equals(options.writeTimeout()) ? ChunkError.UNAVAILABLE : ChunkError.OVERLOADED,
+                    "the disk takes no more bytes");
+        }
+    }
+
+    private void requireOpen() throws ChunkException {
+        ChunkException why = failure.get();
         if (why != null) {
             throw new ChunkException(why.error(), String.valueOf(why.getMessage()), why);
         }
-    }
-
-    /** Waits for credit. The peer grants it in large pieces, so there is no danger of tiny ones. */
-    private int takeCredit(int wanted) throws ChunkException, InterruptedException {
-        long left = options.writeTimeout().toNanos();
-        lock.lock();
-        try {
-            requireNoFailure();
-            if (credit == 0) {
-                connection.flush();
-            }
-            while (credit == 0) {
-                if (left <= 0) {
-                    throw new ChunkException(ChunkError.UNAVAILABLE, "the disk takes no more bytes");
-                }
-                left = changed.awaitNanos(left);
-                requireNoFailure();
-            }
-            int taken = (int) Math.min(wanted, credit);
-            credit -= taken;
-            return taken;
-        } finally {
-            lock.unlock();
+        if (over) {
+            throw new ChunkException(ChunkError.UNAVAILABLE, "the chunk's writer is closed");
         }
     }
 
@@ -196,6 +231,10 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
         if (!over) {
             over = true;
             connection.cancel(this);
+            if (lease != null) {
+                lease.discard();
+            }
+            collected.close();
             tag.span().fail("given up");
             tag.span().end();
         }
@@ -214,6 +253,9 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
             case OPENED -> opened.complete(null);
             case CREDIT -> grant(ChunkMessages.Credit.parseFrom(head).getBytes());
             case ANSWER -> {
+                if (lease != null) {
+                    lease.giveBack();
+                }
                 opened.complete(null);
                 tag.span().end();
                 committed.complete(null);
@@ -225,28 +267,20 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
     }
 
     private void grant(int bytes) throws ProtocolException {
-        lock.lock();
-        try {
-            if (bytes <= 0 || credit + bytes > ChunkDescriptor.MAX_LENGTH) {
-                throw new ProtocolException("credit of " + bytes + " bytes");
-            }
-            credit += bytes;
-            changed.signal();
-        } finally {
-            lock.unlock();
+        if (bytes <= 0 || credit.addAndGet(bytes) > ChunkDescriptor.MAX_LENGTH) {
+            throw new ProtocolException("credit of " + bytes + " bytes");
         }
+        changed.complete(null);
     }
 
     @Override
     void fail(ChunkException why) {
-        lock.lock();
-        try {
-            if (failure == null) {
-                failure = why;
-            }
-            changed.signal();
-        } finally {
-            lock.unlock();
+        failure.compareAndSet(null, why);
+        changed.complete(null);
+        if (lease != null) {
+            // A node that refuses writes would get a handshake for each.
+            connection.lanes().pause();
+            lease.discard();
         }
         tag.span().fail(why.error().name());
         tag.span().end();

@@ -10,7 +10,7 @@ public final class ChunkTransport {
     private static final int FIRST_READ_BYTES = 16 << 10;
     private static final int MAX_READ_BYTES = 256 << 10;
 
-    /** Larger requests use the bulk connections, so that short ones need not queue behind them. */
+    /** Larger requests use a lane or the bulk connection, so that short ones need not queue behind them. */
     public static final long MAX_SMALL_BYTES = 64 << 10;
 
     /** The allocator of direct buffers for bodies and frames, shared by all connections of a process. */

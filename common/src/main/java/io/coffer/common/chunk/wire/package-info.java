@@ -1,5 +1,5 @@
 /**
- * The frames, limits and messages of the chunk transport.
+ * The frames, lanes, limits and messages of the chunk transport.
  *
  * <p>May use: Netty, protobuf.
  */

@@ -2,6 +2,7 @@ package io.coffer.gateway.store.extent;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ChunkRun;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ReadHint;
 import io.coffer.common.cluster.Member;
@@ -76,12 +77,65 @@ final class ChunkReads {
         ReadHint hint = range.hint();
         long begun = places.health().ticker().nanos();
         places.store(copy.place()).read(range.chunk(copy), range.position(), target, hint);
-        long now = places.health().ticker().nanos();
         if (hint.ahead() > 0) {
-            waits.merge(
-                    copy.place().disk(),
-                    new Wait(now - begun, now),
-                    (old, last) -> old.nanosAt(now) > last.nanos() ? old : last);
+            waited(copy, begun);
+        }
+    }
+
+    private void waited(ReadOrder.Copy copy, long begun) {
+        long now = places.health().ticker().nanos();
+        waits.merge(
+                copy.place().disk(),
+                new Wait(now - begun, now),
+                (old, last) -> old.nanosAt(now) > last.nanos() ? old : last);
+    }
+
+    /** Has a place send a range, or returns null if it is to be read piece by piece. */
+    @Nullable
+    Run openRun(ChunkRange range, ReadOrder.Copy copy) {
+        ChunkStore store = copy.answers() && copy.complete()
+                ? places.stores().of(copy.place().node()).orElse(null)
+                : null;
+        ChunkRun bytes = store == null ? null : store.openRun(range.chunk(copy), range.position(), range.length());
+        return bytes == null ? null : new Run(copy, bytes);
+    }
+
+    /** A run from one place. Used by one thread. */
+    final class Run {
+        /** Giving up a run costs a connection, so one piece may be so late. The next one then gets the patience of a single read. */
+        private static final Duration HICCUP = Duration.ofMillis(250);
+
+        private static final Duration LEAST_PATIENCE = Duration.ofMillis(100);
+
+        private final ReadOrder.Copy copy;
+        private final ChunkRun bytes;
+        private boolean wasLate;
+
+        private Run(ReadOrder.Copy copy, ChunkRun bytes) {
+            this.copy = copy;
+            this.bytes = bytes;
+        }
+
+        boolean has(ChunkRange range) {
+            return bytes.has(range.position(), range.length());
+        }
+
+        /** Returns whether it has filled the target. A failure is not noted, because the next read of the place will meet its cause. */
+        boolean read(ChunkRange range, ByteBuffer target) {
+            long begun = places.health().ticker().nanos();
+            try {
+                bytes.read(range.position(), target, () -> patience(range, copy, wasLate ? LEAST_PATIENCE : HICCUP));
+                wasLate = places.health().ticker().nanos() - begun > LEAST_PATIENCE.toNanos();
+                waited(copy, begun);
+                return true;
+            } catch (ChunkException | RuntimeException e) {
+                LOG.debug("a run of extent {} is given up", range.extent(), e);
+                return false;
+            }
+        }
+
+        void close() {
+            bytes.close();
         }
     }
 

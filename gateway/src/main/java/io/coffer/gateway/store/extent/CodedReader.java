@@ -66,13 +66,13 @@ final class CodedReader {
      *
      * @param order all places of the volume, the most promising first
      */
-    PooledBuffer read(ChunkRange range, List<ReadOrder.Copy> order, long extentLength)
+    PooledBuffer read(ChunkRange range, List<ReadOrder.Copy> order, long extentLength, @Nullable ExtentRuns runs)
             throws ChunkException, RequestException, InterruptedException {
         ProtectionScheme.ErasureCoded scheme =
                 (ProtectionScheme.ErasureCoded) range.volume().scheme().layout();
         Striping striping = new Striping(extentLength, scheme.data());
         Striping.Place first = striping.locate(range.position());
-        if (range.length() <= first.left()) {
+        if (runs == null && range.length() <= first.left()) {
             Cell cell = new Cell(scheme, range.part(first.chunkOffset(), range.length()), first.index(), order);
             PooledBuffer read = cell.readStraight(buffers, true);
             return read != null ? read : filled(range.length(), cell::readAround);
@@ -81,8 +81,13 @@ final class CodedReader {
             for (int done = 0; done < range.length(); ) {
                 Striping.Place place = striping.locate(range.position() + done);
                 int length = Math.min(place.left(), range.length() - done);
-                new Cell(scheme, range.part(place.chunkOffset(), length), place.index(), order)
-                        .read(target.slice(done, length));
+                ChunkRange cell = range.part(place.chunkOffset(), length);
+                ByteBuffer part = target.slice(done, length);
+                boolean atHand = runs != null
+                        && (runs.read(place.index(), cell, part) || readCachedCell(cell, place.index(), order, part));
+                if (!atHand) {
+                    new Cell(scheme, cell, place.index(), order).read(part);
+                }
                 done += length;
             }
         });
@@ -96,13 +101,21 @@ final class CodedReader {
             int length = Math.min(place.left(), range.length() - done);
             ChunkRange cell = range.part(place.chunkOffset(), length);
             ByteBuffer part = target.slice(done, length);
-            if (order.stream()
-                    .noneMatch(copy -> range.piece(copy) == place.index() && reads.readCached(cell, copy, part))) {
+            if (!readCachedCell(cell, place.index(), order, part)) {
                 return false;
             }
             done += length;
         }
         return true;
+    }
+
+    private boolean readCachedCell(ChunkRange cell, int index, List<ReadOrder.Copy> order, ByteBuffer target) {
+        for (ReadOrder.Copy copy : order) {
+            if (cell.piece(copy) == index && reads.readCached(cell, copy, target)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether one of the chunks with data has no place that is expected to have it and to answer. */

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads ranges of replicated extents from any intact replica. Remote reads are hedged: when one takes longer than most recent reads,
@@ -39,8 +40,15 @@ final class CopyReader {
      *
      * @param order all places of the volume, the most promising first
      */
-    PooledBuffer read(ChunkRange range, List<ReadOrder.Copy> order)
+    PooledBuffer read(ChunkRange range, List<ReadOrder.Copy> order, @Nullable ExtentRuns runs)
             throws ChunkException, RequestException, InterruptedException {
+        if (runs != null) {
+            PooledBuffer buffer = ChunkReads.acquire(buffers, 1).getFirst();
+            if (runs.read(0, range, buffer.buffer().limit(range.length()))) {
+                return buffer;
+            }
+            buffer.close();
+        }
         return order.size() > 1 && order.getFirst().remote() ? race(range, order) : oneByOne(range, order);
     }
 

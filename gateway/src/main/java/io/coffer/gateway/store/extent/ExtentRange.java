@@ -20,6 +20,11 @@ public record ExtentRange(ExtentSlice of, long position, int length, long wanted
         return wanted > BufferPool.DEFAULT_DATA_BYTES;
     }
 
+    /** Whether the reader takes a long slice up to its end. The tags behind a slice are no part of it. */
+    boolean beginsRun() {
+        return isOneOfMany() && wanted >= of.length() && position < of.offset() + of.length();
+    }
+
     /** The bytes of the slice behind this range, which the reader will want next. */
     int ahead() {
         return isOneOfMany() ? (int) Math.clamp(of.offset() + of.length() - position - length, 0, wanted) : 0;

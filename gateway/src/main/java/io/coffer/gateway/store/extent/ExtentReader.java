@@ -47,6 +47,11 @@ public final class ExtentReader {
      * @throws RequestException SlowDown when no buffer is free
      */
     public PooledBuffer read(ExtentRange range) throws ChunkException, RequestException {
+        return read(range, null);
+    }
+
+    /** @param runs if not null, they {@linkplain ExtentRuns#bring bring} bytes of the range */
+    public PooledBuffer read(ExtentRange range, @Nullable ExtentRuns runs) throws ChunkException, RequestException {
         if (range.of().volume().isTier()) {
             return readRemote(range);
         }
@@ -62,7 +67,10 @@ public final class ExtentReader {
         while (volume != null) {
             try {
                 return read(
-                        inVolume(volume, range), order(map, volume, slice, turn(volume, range)), slice.lengthOnDisks());
+                        inVolume(volume, range),
+                        order(map, volume, slice, turn(volume, range)),
+                        slice.lengthOnDisks(),
+                        runs);
             } catch (ChunkException e) {
                 // Whatever the reason: members may have moved since this map.
                 map = refreshed ? places.maps().get() : places.maps().refresh();
@@ -78,6 +86,17 @@ public final class ExtentReader {
             }
         }
         throw unknownVolume(slice);
+    }
+
+    /** Has the members send a slice from a range on, or returns null unless the reader is known to want the rest of a long slice. */
+    public @Nullable ExtentRuns openRuns(ExtentRange first) throws RequestException {
+        ClusterMap map = places.maps().get();
+        Volume volume = map.volumes().get(first.of().volume());
+        if (volume == null || !first.beginsRun()) {
+            return null;
+        }
+        return new ExtentRuns(
+                reads, first.of(), inVolume(volume, first), order(map, volume, first.of(), steadyTurn(volume, first)));
     }
 
     public RemoteExtents tiers() {
@@ -101,12 +120,13 @@ public final class ExtentReader {
         }
     }
 
-    private PooledBuffer read(ChunkRange range, List<ReadOrder.Copy> order, long extentLength)
+    private PooledBuffer read(
+            ChunkRange range, List<ReadOrder.Copy> order, long extentLength, @Nullable ExtentRuns runs)
             throws ChunkException, RequestException {
         try {
             return range.volume().scheme().layout() instanceof ProtectionScheme.Replicated
-                    ? copies.read(range, order)
-                    : codes.read(range, order, extentLength);
+                    ? copies.read(range, order, runs)
+                    : codes.read(range, order, extentLength, runs);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RequestException(RequestError.SERVICE_UNAVAILABLE);

@@ -7,7 +7,6 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkWriter;
-import io.coffer.common.chunk.remote.FanOutBytes;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -173,6 +172,7 @@ final class ExtentWriter implements AutoCloseable {
             ChunkWriter writer =
                     places.store(volume.members().get(index).location()).create(chunk);
             writers.set(index, writer);
+            writer.limitStalls(() -> stallLimit(index));
             if (chunk.extentLength() > RetryBudget.PER_EXTENT) {
                 openings.set(index, writer.opened());
             }
@@ -190,10 +190,8 @@ final class ExtentWriter implements AutoCloseable {
         noticeRefusals();
         if (encoder == null) {
             checksums.getFirst().update(data.duplicate());
-            try (FanOutBytes shared = new FanOutBytes(data)) {
-                for (int index = 0; index < writers.size(); index++) {
-                    append(index, shared::writeTo);
-                }
+            for (int index = 0; index < writers.size(); index++) {
+                append(index, data.duplicate());
             }
             data.position(data.limit());
         } else {
@@ -248,30 +246,36 @@ final class ExtentWriter implements AutoCloseable {
     }
 
     private void appendCell(int index, ByteBuffer bytes) {
-        long begun = System.nanoTime();
-        append(index, writer -> writer.write(bytes));
-        if (laggards.waited(index, System.nanoTime() - begun)
-                && writers.get(index) != null
-                && toGoOn().test(slot -> slot != index && isAlive(slot))
-                && canCatchUp(volume.members().get(index).location())) {
+        if (append(index, bytes) && writers.get(index) != null && isDispensable(index)) {
             fail(index, new ChunkException(ChunkError.OVERLOADED, "it holds up the other members"));
         }
     }
 
-    @FunctionalInterface
-    private interface Append {
-        void to(ChunkWriter writer) throws ChunkException;
+    private boolean isDispensable(int index) {
+        return toGoOn().test(slot -> slot != index && isAlive(slot))
+                && canCatchUp(volume.members().get(index).location());
     }
 
-    private void append(int index, Append bytes) {
+    /** The time for which a member may take no bytes. It is short only while the extent would count without the member. */
+    private Duration stallLimit(int index) {
+        return isDispensable(index) && volume.scheme().isWriteQuorum(slot -> slot != index && isAlive(slot))
+                ? Duration.ofNanos(Math.max(GRACE.toNanos(), laggards.allowedNanos(index)))
+                : COMMIT_TIMEOUT;
+    }
+
+    /** Returns whether the member has become a laggard. */
+    private boolean append(int index, ByteBuffer bytes) {
         ChunkWriter writer = writers.get(index);
-        if (writer != null) {
-            try {
-                bytes.to(writer);
-            } catch (ChunkException e) {
-                fail(index, e);
-            }
+        if (writer == null) {
+            return false;
         }
+        long begun = System.nanoTime();
+        try {
+            writer.write(bytes);
+        } catch (ChunkException e) {
+            fail(index, e);
+        }
+        return laggards.waited(index, System.nanoTime() - begun);
     }
 
     /** Asks every member to make its chunk durable; {@link #await} waits for it. */

@@ -23,7 +23,11 @@ final class SlowMemberDetector {
     boolean waited(int index, long nanos) {
         waitedNanos[index] += nanos;
         allNanos += nanos;
-        long own = waitedNanos[index];
-        return own > Math.max(LEAST_NANOS, patience.forStreamNanos()) && own > FACTOR * (allNanos - own);
+        return waitedNanos[index] > allowedNanos(index);
+    }
+
+    /** The wait for a member beyond which it is a laggard. */
+    long allowedNanos(int index) {
+        return Math.max(Math.max(LEAST_NANOS, patience.forStreamNanos()), FACTOR * (allNanos - waitedNanos[index]));
     }
 }

@@ -289,6 +289,6 @@ final class ObjectPieces implements AutoCloseable {
     /** Gives back what was read ahead. */
     @Override
     public void close() {
-        ahead.drop();
+        ahead.close();
     }
 }

@@ -9,6 +9,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.extent.ExtentRange;
 import io.coffer.gateway.store.extent.ExtentReader;
+import io.coffer.gateway.store.extent.ExtentRuns;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the ranges of one transfer, and asks for the next few early as long as they come from other processes. Local ranges are read
- * on the caller's thread.
+ * on the caller's thread, and so are those that members send as {@linkplain ExtentRuns runs}.
  *
  * <p>Nothing depends on a range that was asked for early. If its read fails, if it was dropped, or if the caller wants another one, the caller
  * reads for itself and meets any error there. One thread reads; any thread may call {@link #drop}.
@@ -49,6 +50,7 @@ final class ReadAhead {
     private volatile long lastReadNanos;
 
     private boolean waited;
+    private @Nullable ExtentRuns runs;
 
     /**
      * A range that was asked for early.
@@ -72,15 +74,57 @@ final class ReadAhead {
     PooledBuffer read(ExtentRange range, IntFunction<List<ExtentRange>> plan, boolean underWay)
             throws ChunkException, RequestException {
         long begun = share.nanos();
-        Early early = take(range);
-        PooledBuffer buffer = early == null ? extents.readNearby(range) : null;
-        if (buffer == null) {
-            buffer = fetch(range, early, plan, underWay);
+        PooledBuffer buffer = isBrought(range) || isQueued(range) ? null : extents.readNearby(range);
+        if (buffer != null) {
+            drop();
+        } else {
+            if (!(underWay && isStalled())) {
+                openRuns(range);
+            }
+            buffer = isBrought(range) ? extents.read(range, runs) : fetch(range, take(range), plan, underWay);
         }
         lastReadNanos = share.nanos();
         waited = lastReadNanos - begun > SEEK.toNanos();
         share.yieldIfShort();
         return buffer;
+    }
+
+    /** Runs are asked for once in each stretch. */
+    private void openRuns(ExtentRange range) throws RequestException {
+        if (runs == null || !runs.spans(range)) {
+            closeRuns();
+            runs = extents.openRuns(range);
+            if (runs != null && !runs.isEmpty()) {
+                drop();
+            }
+        }
+    }
+
+    private boolean isBrought(ExtentRange range) {
+        return runs != null && runs.bring(range);
+    }
+
+    /** Leaves out the ranges that runs bring, and those of the next stretch, which will have its own runs. */
+    private List<ExtentRange> withoutRuns(List<ExtentRange> ranges) {
+        return runs == null || runs.isEmpty()
+                ? ranges
+                : ranges.stream()
+                        .takeWhile(runs::spans)
+                        .filter(range -> !isBrought(range))
+                        .toList();
+    }
+
+    private void closeRuns() {
+        if (runs != null) {
+            runs.close();
+            runs = null;
+        }
+    }
+
+    /** Ends the transfer, on its own thread. */
+    void close() {
+        closeRuns();
+        drop();
     }
 
     /** Whether the last read was so slow that the disks should be told of the next ones. */
@@ -98,7 +142,7 @@ final class ReadAhead {
         Early early = asked;
         boolean planned = false;
         try {
-            List<ExtentRange> ranges = plan.apply(PLANNED);
+            List<ExtentRange> ranges = withoutRuns(plan.apply(PLANNED));
             // A reader that is short of buffers asks for less than was planned, and a slow one would only hold them.
             if (ranges.size() > 1 && ranges.getFirst().equals(range) && !(underWay && isStalled())) {
                 lastReadNanos = share.nanos();
@@ -211,7 +255,7 @@ final class ReadAhead {
 
     /** Takes the range off the head of the queue. If the queue begins with another one, the plan was wrong and is dropped. */
     private synchronized @Nullable Early take(ExtentRange range) {
-        if (queue.isEmpty() || !queue.getFirst().range().equals(range)) {
+        if (!isQueued(range)) {
             drop();
             return null;
         }
@@ -219,6 +263,10 @@ final class ReadAhead {
             share.leave(this);
         }
         return queue.remove();
+    }
+
+    private synchronized boolean isQueued(ExtentRange range) {
+        return !queue.isEmpty() && queue.getFirst().range().equals(range);
     }
 
     private synchronized int queued() {

@@ -360,6 +360,20 @@ class CodedDataTest extends ObjectDataFixture {
     }
 
     @Test
+    void aStalledMemberIsAwaitedOnlyIfTheQuorumNeedsIt() throws Exception {
+        List<Duration> limits = new ArrayList<>();
+        Runnable note =
+                () -> limits.add(store.stallLimits.get(members.get(1).disk()).get());
+
+        write(disturbed(bytes(3 * ROW), 2 * ROW, note), null);
+        fail(Fault.UNAVAILABLE, 0);
+        write(disturbed(bytes(3 * ROW), 2 * ROW, note), null);
+
+        assertThat(limits.getFirst().toSeconds()).isBetween(2L, 8L);
+        assertThat(limits.getLast()).hasSeconds(30);
+    }
+
+    @Test
     void aWriteThatLosesThreeMembersLateIsRefused() {
         ObjectBody body = disturbed(bytes(3 * ROW), 2 * ROW, () -> fail(Fault.UNAVAILABLE, 0, 1, 2));
 

@@ -6,6 +6,7 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkPage;
+import io.coffer.common.chunk.ChunkRun;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.Deletion;
@@ -17,6 +18,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Chunks in memory, on disks that a test can fail in chosen ways. */
@@ -86,6 +89,60 @@ final class MemoryChunkStore implements ChunkStore {
     /** The disks whose chunks lie in this host's page cache. */
     final Set<DiskId> cached = ConcurrentHashMap.newKeySet();
 
+    /** The disks that send runs. */
+    final Set<DiskId> sendRuns = ConcurrentHashMap.newKeySet();
+
+    final List<MemoryRun> runs = Collections.synchronizedList(new ArrayList<>());
+
+    /** The stall that each disk's last writer may suffer. */
+    final Map<DiskId, Supplier<Duration>> stallLimits = new ConcurrentHashMap<>();
+
+    /** A run that fails like any read of its disk, but is no entry of {@link #hints}. */
+    final class MemoryRun implements ChunkRun {
+        final ChunkAddress chunk;
+        private final long end;
+        private long position;
+        boolean closed;
+        Duration lastPatience = Duration.ZERO;
+
+        MemoryRun(ChunkAddress chunk, long offset, int length) {
+            this.chunk = chunk;
+            this.position = offset;
+            this.end = offset + length;
+        }
+
+        long unread() {
+            return end - position;
+        }
+
+        @Override
+        public boolean has(long offset, int length) {
+            return offset >= position && offset + length <= end;
+        }
+
+        @Override
+        public void read(long offset, ByteBuffer target, Supplier<Duration> patience) throws ChunkException {
+            position = offset + target.remaining();
+            lastPatience = patience.get();
+            MemoryChunkStore.this.read(chunk, offset, target);
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+        }
+    }
+
+    @Override
+    public @Nullable ChunkRun openRun(ChunkAddress chunk, long offset, int length) {
+        if (!sendRuns.contains(chunk.disk())) {
+            return null;
+        }
+        MemoryRun run = new MemoryRun(chunk, offset, length);
+        runs.add(run);
+        return run;
+    }
+
     int chunksOn(DiskId disk) {
         return (int) chunks.keySet().stream()
                 .filter(place -> place.disk().equals(disk))
@@ -120,6 +177,11 @@ final class MemoryChunkStore implements ChunkStore {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         BlockChecksums sums = new BlockChecksums();
         return new ChunkWriter() {
+            @Override
+            public void limitStalls(Supplier<Duration> patience) {
+                stallLimits.put(address.disk(), patience);
+            }
+
             @Override
             public CompletableFuture<Void> opened() {
                 try {

@@ -204,9 +204,11 @@ abstract class ObjectDataFixture {
     static ObjectReply found(List<ExtentSlice> slices, long offset, long length) {
         List<DataRun> runs = new ArrayList<>();
         long skip = offset;
+        long left = length;
         for (ExtentSlice slice : slices) {
-            if (skip < slice.length()) {
-                runs.add(new DataRun.ExtentRun(slice.cut(skip, slice.length() - skip)));
+            if (skip < slice.length() && left > 0) {
+                runs.add(new DataRun.ExtentRun(slice.cut(skip, Math.min(left, slice.length() - skip))));
+                left -= runs.getLast().length();
             }
             skip = Math.max(0, skip - slice.length());
         }

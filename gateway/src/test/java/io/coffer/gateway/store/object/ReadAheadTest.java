@@ -70,6 +70,7 @@ class ReadAheadTest extends ObjectDataFixture {
             each.close();
         }
         awaitThat(() -> pool.inUse() == 0);
+        assertThat(store.runs).allMatch(run -> run.closed);
     }
 
     private static void awaitThat(Callable<Boolean> condition) {
@@ -344,5 +345,73 @@ class ReadAheadTest extends ObjectDataFixture {
                         null)
                 .close();
         assertThat(store.hints.getFirst().ahead() / PIECE).isEqualTo(piecesAhead);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"replica-3,1,false", "replica-3,1,true", "ec-2+2,2,false", "ec-4+2,4,false", "ec-4+2,4,true"})
+    void eachChunkIsAskedOnceForExactlyTheWantedBytes(String scheme, int chunks, boolean sealed) throws Exception {
+        encrypted = sealed;
+        given(scheme, 21 * PIECE + 12_345, 12 * PIECE);
+        assertThat(slices).hasSize(2);
+        members.forEach(member -> store.sendRuns.add(member.disk()));
+
+        for (int round = 0; round < 20; round++) {
+            int offset = round == 0 ? 0 : random.nextInt(7 * PIECE);
+            int end = content.length - (round < 2 ? 0 : random.nextInt(7 * PIECE));
+            store.runs.clear();
+            store.hints.clear();
+            Client client = new Client();
+            try (S3Response.Body body =
+                    downloads.body(bucket(), "k", found(slices, offset, end - offset), sealed ? keys() : null)) {
+                body.writeTo(client);
+            }
+
+            assertThat(ByteBuffer.wrap(client.got.toByteArray()))
+                    .isEqualTo(ByteBuffer.wrap(content, offset, end - offset));
+            assertThat(store.runs).hasSize(2 * chunks).allMatch(run -> run.closed && run.unread() == 0);
+            assertThat(store.hints)
+                    .as("reads beside the runs, of which only the tags need any")
+                    .hasSizeLessThanOrEqualTo(sealed ? 2 * chunks : 0);
+        }
+    }
+
+    @Test
+    void theCellsWithoutARunAreReadOnce() throws Exception {
+        given("ec-4+2", 23 * PIECE + 12_345, 12 * PIECE);
+        store.sendRuns.addAll(List.of(members.get(1).disk(), members.get(2).disk()));
+        store.cached.add(members.get(3).disk());
+
+        assertDownloads(0, new Client());
+
+        assertThat(store.runs).hasSize(4).allMatch(run -> run.unread() == 0);
+        assertThat(store.bytesRead.sum()).isEqualTo(content.length);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"replica-3", "ec-4+2"})
+    void aRunThatBreaksIsReadAround(String scheme) throws Exception {
+        given(scheme, 20 * PIECE, 20 * PIECE);
+        members.forEach(member -> store.sendRuns.add(member.disk()));
+        SourceBody source = pausedAfter(5);
+
+        store.faults.put(store.runs.getFirst().chunk.disk(), Set.of(MemoryChunkStore.Fault.READ_CORRUPT));
+
+        for (int i = 5; i < 20; i++) {
+            assertThat(source.read()).isEqualTo(ByteBuffer.wrap(content, i * PIECE, PIECE));
+        }
+        assertThat(store.runs.getFirst().closed).isTrue();
+    }
+
+    @Test
+    void aRunMayBeLateOnceButNotTwiceInARow() throws Exception {
+        given("replica-3", 20 * PIECE, 20 * PIECE);
+        members.forEach(member -> store.sendRuns.add(member.disk()));
+        SourceBody source = pausedAfter(2);
+        store.beforeRead = () -> time.advance(Duration.ofMillis(200));
+
+        source.read();
+        assertThat(store.runs.getFirst().lastPatience).hasMillis(250);
+        source.read();
+        assertThat(store.runs.getFirst().lastPatience).hasMillis(100);
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 /** One line of the review of a store. */
 record HardeningCheck(
         @Meaning(
-                "alarms, audit-log, recovery-key, backups, recovery-windows, new-buckets, backup-targets, target-bounds, tls, operator-keys, key-rights, second-factor, factor-policies, approvals, rescue-key or pair.")
+                "alarms, audit-log, recovery-key, backups, recovery-windows, new-buckets, backup-targets, target-bounds, tls, operator-keys, key-rights, second-factor, factor-policies, approvals, rescue-key, trusted-networks or pair.")
         String id,
 
         String title,

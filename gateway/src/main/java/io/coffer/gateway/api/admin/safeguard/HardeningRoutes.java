@@ -94,6 +94,7 @@ public record HardeningRoutes(
         if (targets.areOffered()) {
             checks.addAll(checks.indexOf(newBuckets) + 1, TargetReview.of(targets));
         }
+        hosts.trustedNetworks().ifPresent(checks::add);
         if (pairs.isPaired()) {
             checks.add(new Item(
                             "pair", "The other site of the pair", "Run 'coffer admin harden' at the other site too.")

@@ -4,6 +4,7 @@ import io.coffer.gateway.api.admin.safeguard.HardeningCheck.Item;
 import io.coffer.gateway.feature.config.NodeSettings;
 import io.coffer.gateway.feature.config.SettingsSurvey;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -56,6 +57,20 @@ record SettingsReview(SettingsSurvey survey) {
                         "These hosts serve plain HTTP. A proxy in front of them was not checked.",
                         gap(),
                         "Every gateway serves HTTPS.");
+    }
+
+    /** Only a store that trusts a network has this line. */
+    Optional<HardeningCheck> trustedNetworks() {
+        List<String> hosts = hostsWhere(value -> !value.isEmpty(), "node.trusted-networks");
+        Item item = new Item(
+                "trusted-networks",
+                "Encryption between the hosts",
+                "Make sure that no other machine can reach that network, or remove node.trusted-networks from the configuration of each host and restart it.");
+        return hosts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(item.notChecked(
+                        "These hosts exchange large object data without encryption. An attacker on their network can read and change those data unnoticed, even of locked objects. Encrypted objects stay secret, but can be destroyed while they are written or moved.",
+                        hosts));
     }
 
     HardeningCheck rescueKey() {

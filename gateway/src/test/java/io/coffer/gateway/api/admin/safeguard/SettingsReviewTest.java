@@ -9,6 +9,7 @@ import io.coffer.gateway.feature.config.SettingsSurvey;
 import io.coffer.gateway.store.peer.Omission;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 final class SettingsReviewTest {
@@ -51,5 +52,24 @@ final class SettingsReviewTest {
                 .tls();
         assertThat(partial.state()).isEqualTo(Result.NOT_CHECKED);
         assertThat(partial.finding()).isEqualTo("No answer came from b.");
+    }
+
+    @Test
+    void hostsThatTrustANetworkAreNamed() {
+        Function<String, SettingsReview> review = networks -> new SettingsReview(new SettingsSurvey(
+                List.of(
+                        gateway("a", "true", ""),
+                        new SettingsSurvey.Report(
+                                "b",
+                                new NodeSettings(
+                                        "dataserver",
+                                        List.of(new NodeSettings.Value(
+                                                "node.trusted-networks", networks, GivenKeys.Source.FILE, "")),
+                                        List.of()))),
+                List.of()));
+
+        assertThat(review.apply("").trustedNetworks()).isEmpty();
+        assertThat(review.apply("10.1.0.0/24").trustedNetworks().orElseThrow().names())
+                .containsExactly("b");
     }
 }

@@ -1,0 +1,40 @@
+package io.coffer.common.chunk.remote;
+
+import io.coffer.common.chunk.wire.Lane;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** One request's use of a lane. It ends only once, so a late failure cannot close a lane that another request has by then. Thread-safe. */
+final class LaneLease {
+    private final LanePool pool;
+    private final long number;
+    private final Lane lane;
+    private final AtomicBoolean over = new AtomicBoolean();
+
+    LaneLease(LanePool pool, long number, Lane lane) {
+        this.pool = pool;
+        this.number = number;
+        this.lane = lane;
+    }
+
+    /** The server's name for the lane. */
+    long number() {
+        return number;
+    }
+
+    Lane lane() {
+        return lane;
+    }
+
+    /** Returns a lane in which no byte is left. */
+    void giveBack() {
+        if (!over.getAndSet(true)) {
+            pool.giveBack(number, lane);
+        }
+    }
+
+    void discard() {
+        if (!over.getAndSet(true)) {
+            lane.close();
+        }
+    }
+}
