@@ -273,7 +273,8 @@ class RemoteFaultTest {
                 assertThat(errors)
                         .as("cut at frame %d", cut)
                         .allMatch(error -> error == ChunkError.UNAVAILABLE || error == ChunkError.NOT_FOUND);
-                assertThat(errors.size()).isLessThanOrEqualTo(2);
+                // After a failed greeting of the shared connection, all requests are refused for a moment.
+                assertThat(errors.size()).isLessThanOrEqualTo(here.get() < 2 ? 4 : 2);
                 if (cut < 0) {
                     assertThat(errors).isEmpty();
                     frames = relay.frames() - greetings;

@@ -20,9 +20,14 @@ public record ExtentRange(ExtentSlice of, long position, int length, long wanted
         return wanted > BufferPool.DEFAULT_DATA_BYTES;
     }
 
-    /** Whether the reader takes a long slice up to its end. The tags behind a slice are no part of it. */
+    /** Whether the reader takes a long slice up to its end. */
     boolean beginsRun() {
-        return isOneOfMany() && wanted >= of.length() && position < of.offset() + of.length();
+        return isOneOfMany() && wanted >= of.length();
+    }
+
+    /** Whether it lies behind its slice, as the tags of encrypted bytes do. */
+    public boolean isBehindSlice() {
+        return position >= of.offset() + of.length();
     }
 
     /** The bytes of the slice behind this range, which the reader will want next. */

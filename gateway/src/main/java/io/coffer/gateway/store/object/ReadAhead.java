@@ -91,7 +91,7 @@ final class ReadAhead {
 
     /** Runs are asked for once in each stretch. */
     private void openRuns(ExtentRange range) throws RequestException {
-        if (runs == null || !runs.spans(range)) {
+        if (!range.isBehindSlice() && (runs == null || !runs.spans(range))) {
             closeRuns();
             runs = extents.openRuns(range);
             if (runs != null && !runs.isEmpty()) {
