@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param metaservers the addresses of some of the cluster's metaservers
  * @param token the one-time token with which the node joins at its first start. See docs/reference/setup.md#join-tokens
  * @param tokenFile a file with the token, instead of {@code token}
- * @param trustedNetworks the addresses and ranges of nodes with which large object data are exchanged without encryption, if these trust this node's address too.
+ * @param trustedNetworks the addresses and ranges of nodes with which large object data are exchanged without encryption. Both nodes must list each other.
  *     See docs/deploy/ports.md#a-trusted-storage-network
  */
 public record NodeConfig(

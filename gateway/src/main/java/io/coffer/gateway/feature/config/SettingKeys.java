@@ -41,7 +41,7 @@ public record SettingKeys(List<SettingKey> all) {
         String hint =
                 Nearest.hintIfClose(path, candidates(path).map(SettingKey::path).toList());
         return SettingsException.invalid("the cluster cannot store " + path + hint
-                + ". Other settings, and all that name a file or a program, belong in the hosts' files");
+                + ". All further settings, and those that name a file or a program, belong in the hosts' files");
     }
 
     /** The keys of one section. */

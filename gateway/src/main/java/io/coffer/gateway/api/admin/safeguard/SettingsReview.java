@@ -69,7 +69,7 @@ record SettingsReview(SettingsSurvey survey) {
         return hosts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(item.notChecked(
-                        "These hosts exchange large object data without encryption. An attacker on their network can read and change those data unnoticed, even of locked objects. Encrypted objects stay secret, but can be destroyed while they are written or moved.",
+                        "These hosts may exchange large object data without encryption, and the isolation of their network was not checked. An attacker there can read and change those data unnoticed, even of locked objects. Encrypted objects stay secret, but can be destroyed while they are written or moved.",
                         hosts));
     }
 
