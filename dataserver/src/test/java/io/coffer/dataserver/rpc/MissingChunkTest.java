@@ -143,9 +143,10 @@ final class MissingChunkTest {
         }
     }
 
-    /** The last field of a Welcome says whether REPAIR is known. */
+    /** The last two fields of a Welcome say whether REPAIR and lanes are known. */
     private static void takeBackTheRepairs(byte[] frame) {
-        assertThat(frame[frame.length - 2]).isEqualTo((byte) (6 << 3));
+        assertThat(frame[frame.length - 4]).isEqualTo((byte) (6 << 3));
+        frame[frame.length - 3] = 0;
         frame[frame.length - 1] = 0;
         ByteBuffer header = ByteBuffer.wrap(frame);
         header.putInt(16, crc(frame, Relay.HEADER_BYTES, frame.length - Relay.HEADER_BYTES));
