@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -88,10 +89,15 @@ class PackingTest extends RewriteFixture {
         assertThat(bytesOnDisksPerByte()).isBetween(1.5, 1.6);
         LongAdder reads = new LongAdder();
         store.beforeRead = reads::increment;
-        for (String key : objects.keySet()) {
-            assertHas(bucket, key, objects.get(key));
-        }
-        assertThat(reads.sum()).isEqualTo(300);
+        // After a pause of the machine, a member counts as slow and is read around until the test's time moves.
+        Awaitility.await().untilAsserted(() -> {
+            time.advance(Duration.ofMinutes(1));
+            reads.reset();
+            for (String key : objects.keySet()) {
+                assertHas(bucket, key, objects.get(key));
+            }
+            assertThat(reads.sum()).isEqualTo(300);
+        });
     }
 
     @Test
