@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.swift;
 
-import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -91,6 +90,9 @@ final class ContainerOperations {
     /** Clients take a short page for the last one, so this reads on until the page is full. */
     private void list(Bucket bucket, Listing listing) throws RequestException {
         String after = listing.rolledUp(listing.marker);
+        if (!after.equals(listing.marker) && listing.room() > 0 && hasObjectInRange(bucket, after, listing)) {
+            listing.addFolder(after);
+        }
         boolean more = true;
         while (more && listing.room() > 0) {
             BucketLister.Page<ObjectVersion> page = parts.objects()
@@ -101,17 +103,24 @@ final class ContainerOperations {
                     case Entry.Item<ObjectVersion>(ObjectVersion version) -> version.key();
                     case Entry.CommonPrefix<ObjectVersion>(String prefix) -> prefix;
                 };
-                if (!listing.endMarker.isEmpty() && KeyOrder.compare(after, listing.endMarker) >= 0) {
+                if (listing.endsBefore(after)) {
                     return;
                 }
                 if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)) {
                     listing.add("object", ObjectHeaders.listed(version));
-                } else {
+                } else if (!listing.endMarker.startsWith(after) || hasObjectInRange(bucket, after, listing)) {
                     listing.addFolder(after);
                 }
             }
             more = page.truncated();
         }
+    }
+
+    /** Swift applies both markers to the objects, so a folder that contains a marker is listed only for an object between them. */
+    private boolean hasObjectInRange(Bucket bucket, String folder, Listing listing) throws RequestException {
+        return parts.objects().list().objects(bucket, folder, "", listing.marker, 1).entries().stream()
+                .anyMatch(entry -> entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)
+                        && !listing.endsBefore(version.key()));
     }
 
     /** Answers a PUT, which creates a missing container, or a POST. */

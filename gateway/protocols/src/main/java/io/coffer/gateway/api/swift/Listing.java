@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.swift;
 
+import io.coffer.common.metadata.KeyOrder;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -83,6 +84,10 @@ final class Listing {
     String rolledUp(String name) {
         int at = delimiter.isEmpty() || !name.startsWith(prefix) ? -1 : name.indexOf(delimiter, prefix.length());
         return at < 0 ? name : name.substring(0, at + delimiter.length());
+    }
+
+    boolean endsBefore(String name) {
+        return !endMarker.isEmpty() && KeyOrder.compare(name, endMarker) >= 0;
     }
 
     int room() {

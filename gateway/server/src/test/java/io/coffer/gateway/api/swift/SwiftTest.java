@@ -155,6 +155,22 @@ class SwiftTest extends SwiftFixture {
     }
 
     @Test
+    void aFolderThatContainsAMarkerIsListedIfItHasAnObjectBetweenTheMarkers() {
+        team.put("/box", "");
+        Stream.of("a", "b/1", "b/2", "b/c/3", "d/1", "e").forEach(key -> team.put("/box/" + key, "x"));
+
+        assertThat(team.get("/box?delimiter=/&marker=b/1")).isEqualTo("b/\nd/\ne\n");
+        assertThat(team.get("/box?delimiter=/&marker=b/1&limit=1")).isEqualTo("b/\n");
+        assertThat(team.get("/box?delimiter=/&marker=b/c/3")).isEqualTo("d/\ne\n");
+        assertThat(team.get("/box?delimiter=/&marker=b/")).isEqualTo("d/\ne\n");
+        assertThat(team.get("/box?delimiter=/&prefix=b/&marker=b/c/0")).isEqualTo("b/c/\n");
+        assertThat(team.get("/box?delimiter=/&marker=b/1&end_marker=b/3")).isEqualTo("b/\n");
+        team.expect(204, "GET", "/box?delimiter=/&marker=b/1&end_marker=b/2", "");
+        assertThat(team.get("/box?delimiter=/&end_marker=d/1")).isEqualTo("a\nb/\n");
+        assertThat(team.get("/box?delimiter=/&end_marker=d/2")).isEqualTo("a\nb/\nd/\n");
+    }
+
+    @Test
     void metadataAreMergedForContainersAndReplacedForObjects() throws Exception {
         team.put("/box", "", "X-Container-Meta-A", "1", "X-Container-Meta-B", "2");
         team.expect(204, "POST", "/box", "", "X-Remove-Container-Meta-A", "x");
