@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.setup;
 
+import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.rpc.HostCheck;
 import java.io.IOException;
 import java.util.List;
@@ -45,6 +46,29 @@ final class HostQuestions {
                         .orElse(answers.ports()),
                 answers.roles().isEmpty() ? HostPlan.ALL_ROLES : answers.roles(),
                 List.of());
+    }
+
+    /** Clients keep the endpoint that they were given first, so the founder is asked before there are any. */
+    static SharedAddresses sharedAddress(HostPlan plan, Dialogue dialogue) throws SetupException, IOException {
+        if (dialogue.asks()) {
+            dialogue.say("\nA shared address moves to another host when its holder fails, so clients keep working.");
+        }
+        SharedAddresses address =
+                dialogue.ask("", "A free IPv4 address of this subnet, or Enter for none", "", reply -> {
+                    SharedAddresses wanted = reply.isEmpty()
+                            ? SharedAddresses.NONE
+                            : SharedAddresses.NONE.with(reply, Optional.empty(), 0);
+                    SharedAddressChecks.ofNew(wanted, plan, dialogue);
+                    return wanted;
+                });
+        if (address.addresses().isEmpty()) {
+            return address;
+        }
+        return dialogue.ask("", "Its name in DNS, such as s3.example.com, or Enter for none", "", reply -> {
+            SharedAddresses named = address.named(reply);
+            named.requireOutsideName(plan.address());
+            return named;
+        });
     }
 
     static String usualName(Machine machine, Answers answers) throws IOException {

@@ -66,6 +66,9 @@ public final class SetupCommand extends HostCommand {
     @Mixin
     private NewDisks newDisks = new NewDisks();
 
+    /** The addresses and the name that the operator has typed at the questions. */
+    private SharedAddresses replied = SharedAddresses.NONE;
+
     public SetupCommand() {
         this(Machine.local());
     }
@@ -104,8 +107,11 @@ public final class SetupCommand extends HostCommand {
                     return named;
                 });
         Forecast forecast = Forecast.of(count, disks, scheme);
+        if (count > 1 && shared.equals(SharedAddresses.NONE)) {
+            replied = HostQuestions.sharedAddress(plan, dialogue);
+        }
         show(plan, dialogue);
-        show(shared, dialogue);
+        show(shared(answers), dialogue);
         dialogue.fact("protection", "Protection", scheme.toString());
         dialogue.say(count == 1 ? "With this host alone" : "With " + count + " hosts like this one");
         forecast.show(dialogue);
@@ -129,7 +135,7 @@ public final class SetupCommand extends HostCommand {
         for (String address : sharedAddresses.isEmpty() ? answers.sharedAddresses() : sharedAddresses) {
             shared = shared.with(address, Optional.empty(), 0);
         }
-        return shared;
+        return shared.equals(SharedAddresses.NONE) ? replied : shared;
     }
 
     static void show(SharedAddresses shared, Dialogue dialogue) {
@@ -155,7 +161,7 @@ public final class SetupCommand extends HostCommand {
             }
         } catch (AdminFailure e) {
             throw new SetupException("the cluster is founded, but has not taken its shared address: " + e.getMessage()
-                    + ". Run this command again");
+                    + ". Run this command again, and give it the options --shared-address and --shared-name");
         }
     }
 
@@ -210,6 +216,10 @@ public final class SetupCommand extends HostCommand {
         dialogue.fact("rootKeyFile", "Root key", files.rootKey().toString());
         dialogue.say("\n" + MANAGING);
         dialogue.say("When all hosts have joined, 'coffer admin harden' protects the store against a stolen key.");
+        if (authority.isPresent() && shared(answers).addresses().isEmpty()) {
+            dialogue.say(
+                    "Clients of this host stop when it fails. 'coffer admin address add' gives a cluster an address that moves to another host.");
+        }
         if (authority.isEmpty()) {
             dialogue.say("\n'" + NEW_LINE + "' prints a line for further hosts.");
             return;

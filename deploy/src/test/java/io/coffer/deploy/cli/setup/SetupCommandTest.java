@@ -303,11 +303,11 @@ final class SetupCommandTest {
         assertRefused("several addresses (192.0.2.1, 198.51.100.1)", "--yes");
         assertRefused("localhost (127.0.0.1) is not a network address of this host", "--yes", "--address", "localhost");
 
-        host.replies.addAll(List.of("store-7", "", "198.51.100.1", "", "", "n"));
+        host.replies.addAll(List.of("store-7", "", "198.51.100.1", "", "", "", "n"));
         FakeHost.Run run = host.setupByHand(withPorts());
 
         assertThat(host.questions)
-                .hasSize(6)
+                .hasSize(7)
                 .anyMatch(question -> question.endsWith("(it has 192.0.2.1, 198.51.100.1): "));
         assertThat(run.out()).containsPattern("Address +198.51.100.1").contains("site-1/rack-1/store-7");
         assertThat(run.err()).contains("the plan was declined");
@@ -369,7 +369,8 @@ final class SetupCommandTest {
     void aMistypedReplyIsExplainedAndAskedForAgain() throws IOException {
         host.device("NEW");
         host.replies.addAll(List.of("Store 1", "store-1", "rack1", "", "no name", "127.0.0.2", ""));
-        host.replies.addAll(List.of("OLD", "NEW", "three", "3", "raid", "ec-8+3", ""));
+        host.replies.addAll(
+                List.of("OLD", "NEW", "three", "3", "raid", "ec-8+3", "", "192.0.2.100/24", "192.0.2.100", ""));
 
         FakeHost.Run run = host.setupByHand(withPorts("--dry-run"));
 
@@ -385,6 +386,8 @@ final class SetupCommandTest {
                         "not 'three'",
                         "raid",
                         "ec-8+3 needs 11 disks",
+                        "must be an IPv4 address",
+                        "shared address 192.0.2.100",
                         "replica-3");
     }
 
@@ -392,7 +395,7 @@ final class SetupCommandTest {
     void theQuestionForBlankDisksIsRepeatedAndAllTakesOnlyThose() {
         List.of("A", "B", "").forEach(host::device);
         host.device("USED").put("fstype", "ext4");
-        host.replies.addAll(List.of("store-1", "", "", "", "all", "", ""));
+        host.replies.addAll(List.of("store-1", "", "", "", "all", "", "", ""));
 
         FakeHost.Run run = host.setupByHand(withPorts("--dry-run"));
 
@@ -457,7 +460,7 @@ final class SetupCommandTest {
         assertThat(unattended.path("protection").asString()).isEqualTo("ec-4+2");
         assertThat(unattended.toString()).contains("--disk-class auto");
 
-        host.replies.addAll(List.of("yes", "all=flash", "H2=archive", ""));
+        host.replies.addAll(List.of("yes", "all=flash", "H2=archive", "", ""));
         String asked = host.setupByHand(withPorts(
                         "--dry-run",
                         "--format=all",
