@@ -43,12 +43,12 @@ def refused(wanted, call, **arguments):
 
 
 def with_root_key(call, **arguments):
-    """Makes a call that asks for encryption, which a cluster offers only if it was given a root key."""
+    """Makes a call that asks for encryption, which a cluster offers only if it was given an encryption key."""
     try:
         return call(**arguments)
     except ClientError as error:
-        if "has no root key" in error.response["Error"]["Message"]:
-            raise Elsewhere("a root key for encryption") from error
+        if "has no encryption key" in error.response["Error"]["Message"]:
+            raise Elsewhere("an encryption key") from error
         raise
 
 

@@ -49,7 +49,7 @@ public final class KnownObjects {
         contents.put(key, bytes);
     }
 
-    /** The store needs a root key for this. */
+    /** The store needs an encryption key for this. */
     void putEncrypted(String key, int length) {
         byte[] bytes = bytes(length);
         s3.putObject(

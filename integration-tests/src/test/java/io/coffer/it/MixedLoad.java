@@ -50,7 +50,7 @@ public final class MixedLoad implements AutoCloseable {
         this.running = CompletableFuture.runAsync(this::run, Thread.ofPlatform().name("load-" + bucket)::start);
     }
 
-    /** Writes the root key that a cluster needs for this load into a directory, and returns the environment that names it. */
+    /** Writes the encryption key that a cluster needs for this load into a directory, and returns the environment that names it. */
     public static Map<String, String> rootKey(Path directory) throws IOException {
         Path file = Files.createFile(
                 directory.resolve("root.key"),

@@ -132,7 +132,7 @@ public final class BackupReader {
                 "the backup " + summary.id() + " in " + target + " does not restore: " + problem + unmarked);
     }
 
-    /** Returns what to add to the report if the place can't be written. */
+    /** Returns what to add to the report if the location can't be written. */
     private String withdraw(Set<String> pieces) {
         try {
             withdrawals.add(pieces);

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The backups of one cluster in one place. Each content is there once, however many backups have it. One program at a time writes or deletes;
+ * The backups of one cluster in one location. Each content is there once, however many backups have it. One program at a time writes or deletes;
  * everybody may read meanwhile. Layout: {@code docs/internals/formats/backup.md}. Thread-safe; the target stays its owner's to close.
  */
 public final class BackupRepository {
@@ -33,7 +33,7 @@ public final class BackupRepository {
     }
 
     /**
-     * Opens a cluster's backups; a place without any becomes this cluster's.
+     * Opens a cluster's backups; a location without any becomes this cluster's.
      *
      * @throws BackupException if they belong to another cluster, to another history of this one, or need another key
      */
@@ -73,11 +73,11 @@ public final class BackupRepository {
             throws BackupException {
         if (!found.cluster().equals(wanted.cluster())) {
             throw new BackupException("the backups in " + target + " belong to another cluster, " + found.cluster()
-                    + ": take another place for those of this one");
+                    + ": use another backup location for those of this one");
         }
         if (!found.history().equals(wanted.history())) {
             throw new BackupException("the backups in " + target
-                    + " belong to this cluster before a restore, or to a copy of it: take another place, or take this one over"
+                    + " belong to this cluster before a restore, or to a copy of it: use another backup location, or take this one over"
                     + " with 'coffer admin backup create --take-over' if nothing else writes there any more");
         }
     }
@@ -124,7 +124,7 @@ public final class BackupRepository {
         return owner;
     }
 
-    /** Whether somebody who can read the place needs a key for the secrets in it. */
+    /** Whether somebody who can read the location needs a key for the secrets in it. */
     public boolean isEncrypted() {
         return target.key().isEncrypting();
     }
@@ -144,7 +144,7 @@ public final class BackupRepository {
         }
     }
 
-    /** Somebody may have taken the place over since it was opened. */
+    /** Somebody may have taken the location over since it was opened. */
     private Lease leaseOfOwner() throws IOException {
         if (!writable) {
             throw new IllegalStateException("opened to read");
@@ -169,7 +169,7 @@ public final class BackupRepository {
         return ClosingRecords.list(target);
     }
 
-    /** The ids of the listed backups in which a verification has found damage. Reads their lists of files only if the place has marks. */
+    /** The ids of the listed backups in which a verification has found damage. Reads their lists of files only if the location has marks. */
     public Set<String> markedAsDamaged(BackupListing listing) throws IOException {
         Set<String> withdrawn;
         try {

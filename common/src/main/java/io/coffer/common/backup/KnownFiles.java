@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files that earlier backups have stored, by their marks. The lists are kept in the target and grow while a backup runs, so they survive its
+ * The files that earlier backups have stored, by their marks. The lists are kept in the backup location and grow while a backup runs, so they survive its
  * interruption. They are only a cache: a file that is not found is read again. Thread-safe.
  */
 final class KnownFiles {

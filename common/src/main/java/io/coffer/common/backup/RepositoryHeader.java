@@ -143,7 +143,7 @@ record RepositoryHeader(BackupMessages.RepositoryHeader message) {
         if (!message.hasDerivation()) {
             if (!key.isNone()) {
                 throw new BackupException("the backups in " + target
-                        + " are not encrypted: leave the passphrase or key file out, or take another place");
+                        + " are not encrypted: leave the passphrase or key file out, or use another backup location");
             }
             return new RepositoryKey(message.getKey().toByteArray(), false, environment.random());
         }

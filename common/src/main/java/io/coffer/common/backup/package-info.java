@@ -1,5 +1,5 @@
 /**
- * Stores backups of a cluster's metadata in a backup target, deduplicated and encrypted.
+ * Stores backups of a cluster's metadata in a backup location, deduplicated and encrypted.
  *
  * <p>May use: protobuf, Bouncy Castle.
  */

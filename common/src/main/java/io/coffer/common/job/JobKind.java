@@ -152,7 +152,7 @@ public enum JobKind {
             "Carries out the deletions that a disk has missed while it was away."),
     REWRAP(Ownership.LEASE, Pause.ALLOWED, "rows", "Wraps data keys with the newest version of their master key."),
     ROLLBACK(Ownership.SHARE, Pause.ALLOWED, "", "Rolls buckets back to a moment of their recovery windows."),
-    ROOT_KEY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the root keys and renews their tokens."),
+    ROOT_KEY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the encryption keys and renews their tokens."),
     /** It is late one minute after a change in a bucket with a [search index](docs/reference/events-and-reports.md#the-search-index). */
     SEARCH_INDEX(Ownership.SHARE, Pause.ALLOWED, "", "Builds, updates and removes the search indexes of buckets."),
     SHARED_ADDRESS_SIGNAL(

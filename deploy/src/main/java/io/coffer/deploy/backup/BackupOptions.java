@@ -20,7 +20,7 @@ public final class BackupOptions extends EndpointOptions {
             description = "Use unencrypted backups. Anyone who can read them has all access keys and small objects.")
     private boolean unencrypted;
 
-    /** The place that an operator names: a path is one on this host. */
+    /** The backup location that an operator names: a path is one on this host. */
     public BackupPlace at(String location) throws IOException {
         return at(location, System.getenv());
     }

@@ -21,7 +21,7 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * A place for backups, as an operator names it.
+ * A backup location, as an operator names it.
  *
  * @param location an absolute path, or {@code s3://BUCKET/PREFIX}
  * @param key the encryption key, in Base64; empty if nothing is encrypted
@@ -82,7 +82,7 @@ public record BackupPlace(String location, String key, Access access) {
         for (String directory : directories) {
             if (path.startsWith(DirectoryNames.canonical(directory) + "/")) {
                 throw new BackupException(location + " is in a directory of the store, " + directory
-                        + ": take another place for backups, best on another disk");
+                        + ": use another backup location, best on another disk");
             }
         }
     }

@@ -39,7 +39,7 @@ public final class BackupProof {
     }
 
     /**
-     * Damage is marked in the backup's place, so that the backup does not count as a good one and later ones do not share it.
+     * Damage is marked in the backup's location, so that the backup does not count as a good one and later ones do not share it.
      *
      * @throws DamagedException if the backup does not restore
      */

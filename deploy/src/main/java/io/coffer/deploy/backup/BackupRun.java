@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class BackupRun {
     private static final Logger LOG = LoggerFactory.getLogger(BackupRun.class);
 
-    /** A backup whose place takes nothing for this long is given up, because its images hold space on the metadata's disks. */
+    /** A backup whose location takes nothing for this long is given up, because its images hold space on the metadata's disks. */
     private static final Duration STUCK = Duration.ofMinutes(10);
 
     private final BackupSource source;

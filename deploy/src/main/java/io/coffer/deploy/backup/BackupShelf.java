@@ -25,8 +25,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists and verifies the backups in the schedule's target for the admin API. Both can outlast a call, so they run in the background. Damage is marked in
- * the target, and other results last until the process ends. Thread-safe.
+ * Lists and verifies the backups in the schedule's location for the admin API. Both can outlast a call, so they run in the background. Damage is marked in
+ * the location, and other results last until the process ends. Thread-safe.
  */
 public final class BackupShelf implements AutoCloseable {
     private static final long FRESH_MILLIS = 60_000;

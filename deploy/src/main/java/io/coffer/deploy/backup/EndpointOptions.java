@@ -48,7 +48,7 @@ public class EndpointOptions {
     private @Nullable String caFile;
 
     /**
-     * The place that an operator names: a path is one on this host.
+     * The backup location that an operator names: a path is one on this host.
      *
      * @param keyFile null for backups that are not encrypted
      * @param environment has the variables of AWS

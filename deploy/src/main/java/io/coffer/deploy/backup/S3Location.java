@@ -33,7 +33,7 @@ public record S3Location(
         String bucket = slash < 0 ? path : path.substring(0, slash);
         String prefix = slash < 0 ? "" : path.substring(slash + 1).replaceAll("/+$", "");
         if (bucket.isEmpty() || prefix.startsWith("/")) {
-            throw new BackupException("'" + place + "' isn't a place such as s3://BUCKET/PREFIX");
+            throw new BackupException("'" + place + "' is not a backup location such as s3://BUCKET/PREFIX");
         }
         if (!isEndpoint(endpoint)) {
             throw new BackupException("'" + endpoint + "' isn't an endpoint such as https://s3.example.com");
@@ -58,7 +58,7 @@ public record S3Location(
                 && (path.isEmpty() || path.equals("/"));
     }
 
-    /** Whether a place is one in a bucket, not a directory. */
+    /** Whether a location is one in a bucket, not a directory. */
     public static boolean isS3(String place) {
         return place.startsWith(SCHEME);
     }

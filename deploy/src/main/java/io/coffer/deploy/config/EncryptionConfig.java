@@ -5,12 +5,12 @@ import io.coffer.gateway.access.encryption.CustomerKeyRule;
 import java.util.List;
 
 /**
- * The encryption of objects, and its root key.
+ * The encryption of objects, and its encryption key.
  *
- * @param rootKey the root key itself, instead of {@code root-key-file}. Set it through the variable
- * @param rootKeyFile a file with the root key, 32 bytes in base64. With a root key, everything is encrypted. See
+ * @param rootKey the encryption key itself, instead of {@code root-key-file}. Set it through the variable
+ * @param rootKeyFile a file with the encryption key, 32 bytes in base64. With an encryption key, everything is encrypted. See
  *     docs/use/encryption.md#set-the-root-key
- * @param previousRootKeyFiles files with earlier root keys, which are needed until {@code coffer admin kms rewrap} has run
+ * @param previousRootKeyFiles files with earlier encryption keys, which are needed until {@code coffer admin kms rewrap} has run
  * @param customerKeys when SSE-C is accepted: over {@code https} only, {@code always}, or {@code never} for new objects
  * @param rewrapRate the limit of metadata rows scanned per second while data keys are rewrapped. See docs/use/encryption.md#retire-old-key-versions
  */
@@ -35,7 +35,7 @@ public record EncryptionConfig(
         }
     }
 
-    /** It could be the root key. */
+    /** It could be the encryption key. */
     @Override
     public String toString() {
         return "Encryption[hidden]";

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 
 /**
- * HashiCorp Vault's transit engine as the root key. If a local root key is configured too, Vault only unwraps.
+ * HashiCorp Vault's transit engine as the encryption key. If a local encryption key is configured too, Vault only unwraps.
  *
- * @param address the URL of a Vault server whose transit engine holds the root key, such as {@code https://vault:8200}. See
+ * @param address the URL of a Vault server whose transit engine holds the encryption key, such as {@code https://vault:8200}. See
  *     docs/use/encryption.md#vault
  * @param mount the path of the transit engine
  * @param key the name of the key in that engine

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 /**
  * A state of the metadata that a recovery can begin with.
  *
- * @param label its place, for people
+ * @param label its location, for people
  * @param isSurvivor whether it is the state of one metaserver, whose groups may have been behind by different amounts
  */
 record Source(String label, BackupTarget target, BackupReader backup, boolean isSurvivor) {
@@ -37,7 +37,7 @@ record Source(String label, BackupTarget target, BackupReader backup, boolean is
                     .mapToLong(Long::longValue)
                     .sum());
 
-    /** All readable backups in a place. */
+    /** All readable backups in a location. */
     static List<Source> in(BackupTarget target, BackupKey key, String label, Consumer<String> trouble)
             throws IOException {
         BackupRepository repository = BackupRepository.openToRead(target, key);

@@ -20,14 +20,14 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Loads the configured root keys from the environment, from files or from Vault. */
+/** Loads the configured encryption keys from the environment, from files or from Vault. */
 public final class EncryptionRoots {
     private static final Logger LOG = LoggerFactory.getLogger(EncryptionRoots.class);
     private static final int MAX_FILE_BYTES = 16 << 10;
 
     private EncryptionRoots() {}
 
-    /** The root keys of a cluster process. Without one, only customer-provided keys encrypt. */
+    /** The encryption keys of a cluster process. Without one, only customer-provided keys encrypt. */
     public static RootKeys given(EncryptionConfig config, SecureRandom random) throws StartException {
         List<RootKey> keys = new ArrayList<>();
         if (!config.rootKey().isEmpty()) {
@@ -40,7 +40,8 @@ public final class EncryptionRoots {
             keys.add(vault(config.vault()));
         }
         if (keys.isEmpty() && !config.previousRootKeyFiles().isEmpty()) {
-            throw new StartException("encryption.previous-root-key-files names files, and nothing names the root key");
+            throw new StartException(
+                    "encryption.previous-root-key-files names files, and nothing names the encryption key");
         }
         for (String file : config.previousRootKeyFiles()) {
             keys.add(local(file, read(file), random));
@@ -48,7 +49,7 @@ public final class EncryptionRoots {
         return keys.isEmpty() ? RootKeys.NONE : new RootKeys(keys, true);
     }
 
-    /** The root keys of a single-node deployment. Its own key is the root key until one is configured, and still unwraps afterwards. */
+    /** The encryption keys of a single-node deployment. Its own key is the encryption key until one is configured, and still unwraps afterwards. */
     public static RootKeys withOwn(EncryptionConfig config, ClusterKey own, SecureRandom random) throws StartException {
         RootKeys given = given(config, random);
         List<RootKey> keys = new ArrayList<>(given.keys());
@@ -77,7 +78,7 @@ public final class EncryptionRoots {
             return new LocalRootKey(ClusterKey.of(Base64.getDecoder().decode(base64.strip())), random);
         } catch (IllegalArgumentException e) {
             throw new StartException(
-                    where + " isn't a root key: it has " + ClusterKey.BYTES
+                    where + " isn't an encryption key: it has " + ClusterKey.BYTES
                             + " bytes in base64 (openssl rand -base64 32 makes one)",
                     e);
         }

@@ -134,7 +134,7 @@ final class FeatureLayer implements Measured {
                 clock,
                 parts.secrets(),
                 settings.encryption().rewrapRate()));
-        // Without a root key nothing can be unwrapped, so other gateways do the rewraps.
+        // Without an encryption key nothing can be unwrapped, so other gateways do the rewraps.
         if (store.keys.isOffered()) {
             jobs.add(at -> rewraps.job(at.self()));
         }

@@ -39,7 +39,7 @@ class GetBucketEncryptionIT {
                 store.request("GET", "/" + bucket + "?encryption").send());
     }
 
-    /** Also what a root key is for: the disk alone tells nothing, and the store doesn't serve without it. */
+    /** Also what an encryption key is for: the disk alone tells nothing, and the store doesn't serve without it. */
     @Test
     void aStoreThatWasGivenARootKeyEncryptsByDefault(@TempDir Path directory) throws Exception {
         Map<String, String> given =

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the clients' view when the Vault with the root key is in trouble while a gateway starts. */
+/** Tests the clients' view when the Vault with the encryption key is in trouble while a gateway starts. */
 @OwnStore
 @Tag(Suite.FEATURES)
 class VaultOutageIT {

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** The encryption that a client asks for. */
 enum Encryption {
-    /** None, unless the store has a root key. */
+    /** None, unless the store has an encryption key. */
     DEFAULT,
     STORE_KEY,
     NAMED_KEY,

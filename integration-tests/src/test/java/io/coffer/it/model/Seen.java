@@ -129,7 +129,7 @@ record Seen(Stored listed, @Nullable RawResponse head, long fingerprint, String 
                                 && version.lock().equals(Lock.shownBy(head))));
     }
 
-    /** Gives a version its id, and the encryption that a site with a root key has chosen for it, which its replica keeps. */
+    /** Gives a version its id, and the encryption that a site with an encryption key has chosen for it, which its replica keeps. */
     Version complete(Version version) {
         boolean hasStoreKey = head != null && Encryption.STORE_KEY.isShownBy(head);
         return new Version(

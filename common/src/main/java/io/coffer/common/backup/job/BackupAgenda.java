@@ -46,7 +46,7 @@ public record BackupAgenda(Optional<BackupJob> job, Optional<BackupSchedule> sch
 
     /**
      * Chooses who writes a backup. It stays the same metaserver for as long as that one is up: a directory is on its host, and the files of other members
-     * differ from those that the place already has.
+     * differ from those that the location already has.
      */
     public Optional<NodeId> writerOf(BackupOrder order, ClusterMap map) {
         boolean oneProcess = map.groups().isEmpty();

@@ -35,8 +35,8 @@ public record BackupJob(
     /**
      * How far a job is.
      *
-     * @param bytes how much of {@code totalBytes} is in the place
-     * @param newBytes how much of it the place didn't have before
+     * @param bytes how much of {@code totalBytes} is in the backup location
+     * @param newBytes how much of it the location didn't have before
      * @param backup the id of the backup; empty until it is whole
      * @param problem the failure, in a sentence; empty if there was none
      */

@@ -3,7 +3,7 @@ package io.coffer.common.backup.job;
 import io.coffer.proto.backup.JobMessages;
 
 /**
- * Where an operator wants a backup to go, with the secrets that open the place.
+ * Where an operator wants a backup to go, with the secrets that open the location.
  *
  * @param location an absolute path on the host that writes, or {@code s3://BUCKET/PREFIX}
  * @param key the backup's encryption key, in Base64; empty for no encryption

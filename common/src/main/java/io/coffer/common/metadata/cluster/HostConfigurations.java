@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * The settings that the hosts have in their files and variables, beyond those that {@code coffer setup} writes. A reinstalled host gets them back.
  *
  * @param byLocation the values by their keys. That of a secret is empty, because secrets stay on their hosts
- * @param rootKeys the names of the encryption root keys that stored data need
+ * @param rootKeys the names of the encryption keys that stored data need
  */
 public record HostConfigurations(
         SortedMap<String, SortedMap<String, Optional<String>>> byLocation, SortedSet<String> rootKeys) {

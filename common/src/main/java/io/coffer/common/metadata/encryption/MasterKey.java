@@ -37,10 +37,10 @@ public record MasterKey(
     }
 
     /**
-     * The key's bytes, wrapped with a root key.
+     * The key's bytes, wrapped with an encryption key.
      *
      * @param number from 1
-     * @param root which root key has wrapped them
+     * @param root which encryption key has wrapped them
      */
     public record Version(int number, long createdMillis, String root, ByteBuffer wrapped) {
         public Version {

@@ -154,17 +154,17 @@ final class FormerSettings {
         if (!needsRootKey && given.isEmpty()) {
             return;
         }
-        rootKey = dialogue.ask(
-                given, "File with the encryption root key, or '" + NO_KEY + "' if it is lost", "", file -> {
-                    if (file.isEmpty()) {
-                        throw new SetupException(
-                                "this host had an encryption root key, which no backup contains: give its file with --encryption-key-file, or '"
-                                        + NO_KEY + "' there if it is lost");
-                    }
-                    return file.equals(NO_KEY) ? "" : checked(file);
-                });
+        rootKey = dialogue.ask(given, "File with the encryption key, or '" + NO_KEY + "' if it is lost", "", file -> {
+            if (file.isEmpty()) {
+                throw new SetupException(
+                        "this host had an encryption key, which no backup contains: give its file with --encryption-key-file, or '"
+                                + NO_KEY + "' there if it is lost");
+            }
+            return file.equals(NO_KEY) ? "" : checked(file);
+        });
         if (rootKey.isEmpty()) {
-            dialogue.warn("settings", "without its root key, this host cannot serve objects with SSE-S3 or SSE-KMS");
+            dialogue.warn(
+                    "settings", "without its encryption key, this host cannot serve objects with SSE-S3 or SSE-KMS");
         }
     }
 
@@ -173,11 +173,11 @@ final class FormerSettings {
             String text = EncryptionRoots.content(file);
             String name = EncryptionRoots.local(file, text, new SecureRandom()).name();
             if (!rootKeys.isEmpty() && !rootKeys.contains(name)) {
-                throw new SetupException(file + " is not the root key of this cluster's encrypted objects");
+                throw new SetupException(file + " is not the encryption key of this cluster's encrypted objects");
             }
             return text;
         } catch (IOException | StartException e) {
-            throw new SetupException("can't use the root key in " + file + ": " + e.getMessage());
+            throw new SetupException("can't use the encryption key in " + file + ": " + e.getMessage());
         }
     }
 
@@ -233,11 +233,12 @@ final class FormerSettings {
         put(inner, key.substring(dot + 1), value);
     }
 
-    /** Leaves only the bounds of locks and the root key, for settings that this release does not accept without those that were left out. */
+    /** Leaves only the bounds of locks and the encryption key, for settings that this release does not accept without those that were left out. */
     void keepEssentials(String reason, Dialogue dialogue) {
         values.keySet().removeIf(key -> !key.startsWith("locks.") && !key.equals(ROOT_KEY_FILE));
         dialogue.warn(
                 "settings",
-                "only the bounds of locks and the root key return, so add the others to node.yaml yourself: " + reason);
+                "only the bounds of locks and the encryption key return, so add the others to node.yaml yourself: "
+                        + reason);
     }
 }

@@ -8,7 +8,7 @@ final class ReturnOptions {
     @Option(
             names = "--encryption-key-file",
             paramLabel = "FILE",
-            description = "The encryption root key of a reinstalled host, or 'none' if it is lost.")
+            description = "The encryption key of a reinstalled host, or 'none' if it is lost.")
     String encryptionKeyFile = "";
 
     @Option(

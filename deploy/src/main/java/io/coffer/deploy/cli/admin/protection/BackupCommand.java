@@ -42,7 +42,7 @@ import tools.jackson.databind.node.ArrayNode;
         synopsisSubcommandLabel = "COMMAND")
 public final class BackupCommand extends Noun {
     private static final String PLACE =
-            "A directory for backups alone, on the host of the server that writes them, or s3://BUCKET/PREFIX.";
+            "The backup location: a directory for backups alone, on the host of the server that writes them, or s3://BUCKET/PREFIX.";
     private static final Duration POLL = Duration.ofMillis(250);
 
     /** Half of the largest request to the admin interface. A system's whole bundle is larger. */
@@ -94,7 +94,7 @@ public final class BackupCommand extends Noun {
             @Option(
                             names = "--take-over",
                             description =
-                                    "Continue the backups that the store made before a restore. No other store may still write to the target.")
+                                    "Continue the backups that the store made before a restore. No other store may still write to the location.")
                     boolean takeOver)
             throws AdminFailure, IOException, InterruptedException {
         Map<String, Object> order =
@@ -109,7 +109,7 @@ public final class BackupCommand extends Noun {
     @Command(
             name = "schedule",
             description =
-                    "Create a backup now, then create backups periodically and delete old ones. Requires --every, and --last or --days. Without a target, show the schedule.")
+                    "Create a backup now, then create backups periodically and delete old ones. Requires --every, and --last or --days. Without a location, show the schedule.")
     int schedule(
             @Parameters(paramLabel = "PLACE", arity = "0..1", defaultValue = "", description = PLACE) String location,
             @Option(
@@ -160,7 +160,7 @@ public final class BackupCommand extends Noun {
 
     @Command(
             name = "now",
-            description = "Create a backup with the target and the passphrase of the schedule, and wait for it.")
+            description = "Create a backup with the location and the passphrase of the schedule, and wait for it.")
     int now() throws AdminFailure, InterruptedException {
         try (AdminClient client = admin.client()) {
             admin.print(await(client, client.post(Map.of(), "backup", "schedule", "run")));
@@ -176,7 +176,7 @@ public final class BackupCommand extends Noun {
         }
     }
 
-    @Command(name = "status", description = "Show the target, writer and progress of the latest backup.")
+    @Command(name = "status", description = "Show the location, writer and progress of the latest backup.")
     int status() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             admin.print(client.get("backup"));
@@ -230,7 +230,7 @@ public final class BackupCommand extends Noun {
             }
             admin.progress(
                     backup.path("totalBytes").asLong(0) == 0
-                            ? "Opening the target"
+                            ? "Opening the backup location"
                             : "Backing up: " + rounded(backup, "bytes") + " of " + rounded(backup, "totalBytes"));
         }
         if (!backup.path("state").asString("").equals("DONE")) {
@@ -245,7 +245,7 @@ public final class BackupCommand extends Noun {
         return DataSize.ofBytes(document.path(name).asLong(0)).rounded();
     }
 
-    /** Work on a place that is open. */
+    /** Work on a backup location that is open. */
     @FunctionalInterface
     private interface Work {
         void run(BackupTarget target) throws IOException;
@@ -258,7 +258,7 @@ public final class BackupCommand extends Noun {
         return 0;
     }
 
-    @Command(name = "list", description = "List the backups in a target, newest first. Needs no server.")
+    @Command(name = "list", description = "List the backups in a location, newest first. Needs no server.")
     int list(@Parameters(paramLabel = "PLACE", description = PLACE) String location, @Mixin BackupOptions options)
             throws IOException {
         BackupPlace place = options.at(location);

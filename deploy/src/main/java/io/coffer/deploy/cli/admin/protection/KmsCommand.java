@@ -13,7 +13,9 @@ import picocli.CommandLine.Command;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = KmsKeyCommand.class)
 public final class KmsCommand extends Noun {
-    @Command(name = "rewrap", description = "Rewrap all keys with the current root key. Object data is not rewritten.")
+    @Command(
+            name = "rewrap",
+            description = "Rewrap all keys with the current encryption key. Object data is not rewritten.")
     int rewrap() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             admin.print(client.post(Map.of(), "kms", "rewrap"));

@@ -116,7 +116,7 @@ public record Hardening(
     private Check metadataBackups() throws RequestException, BackupException {
         Item item = new Item(
                 "backups",
-                "Metadata backups in another place",
+                "Metadata backups in another location",
                 "Run 'coffer admin backup schedule s3://BUCKET/PREFIX --endpoint URL --every 1h --last 24 --days 30 --key-file FILE'.");
         BackupOrder order =
                 backups.agenda().schedule().map(BackupSchedule::order).orElse(null);

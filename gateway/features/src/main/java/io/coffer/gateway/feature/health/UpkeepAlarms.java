@@ -57,7 +57,7 @@ final class UpkeepAlarms {
             alarms.add(kind.of(
                     "metadata backup",
                     Wording.sentence(backups.problem()),
-                    "Check the backup target and the schedule, and create a backup."));
+                    "Check the backup location and the schedule, and create a backup."));
         }
     }
 
@@ -250,7 +250,7 @@ final class UpkeepAlarms {
         return job.kind() == JobKind.ROOT_KEY_WATCH
                 ? AlarmKind.ROOT_KEY_UNUSABLE.of(
                         node,
-                        "A root key cannot be used, so encrypted objects will be unreadable after a restart.",
+                        "An encryption key cannot be used, so encrypted objects will be unreadable after a restart.",
                         "Restore the access to Vault or renew its token, and do not restart the process until then.")
                 : AlarmKind.JOB_FAILING.of(
                         job.kind().label() + " on " + node,

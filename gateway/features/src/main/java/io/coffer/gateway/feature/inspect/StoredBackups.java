@@ -3,13 +3,13 @@ package io.coffer.gateway.feature.inspect;
 import java.util.List;
 
 /**
- * The backups in the schedule's target, as the metaserver that writes them has last seen them.
+ * The backups in the schedule's location, as the metaserver that writes them has last seen them.
  *
  * @param reading whether a newer list is being read
- * @param problem the reason why the target could not be read; empty if it could
+ * @param problem the reason why the location could not be read; empty if it could
  */
 public record StoredBackups(List<StoredBackup> items, boolean reading, String problem) {
-    /** Its question is the id of a backup to verify, or empty. It never names a target. */
+    /** Its question is the id of a backup to verify, or empty. It never names a location. */
     public static final String TOPIC = "backups";
 
     /** {@code UNCHECKED} means that a verification could not be completed. */

@@ -216,7 +216,7 @@ final class Rewrapper implements Step {
             LOG.info("the rewrap of key {} has ended: {} data keys rewrapped {}", rewrap.key(), rewrap.renewed(), why);
         }
 
-        /** The obstacle may be temporary, such as a group without a leader or an unreachable root key. */
+        /** The obstacle may be temporary, such as a group without a leader or an unreachable encryption key. */
         private Optional<String> retry(String why) throws InterruptedException {
             if (Thread.interrupted()) {
                 throw new InterruptedException();

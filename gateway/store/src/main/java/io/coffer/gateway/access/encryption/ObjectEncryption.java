@@ -257,12 +257,12 @@ public final class ObjectEncryption {
                 encryption, new WrappingKey(DataSeal.Wrapper.CUSTOMER, key.bytes(), ""), key, keys, random);
     }
 
-    /** NotImplemented where the store has no keys of its own, because it has no root key. */
+    /** NotImplemented where the store has no keys of its own, because it has no encryption key. */
     public void requireOffered() throws RequestException {
         if (!keys.isOffered()) {
             throw new RequestException(
                             RequestError.NOT_IMPLEMENTED,
-                            "This server has no root key, without which it encrypts with no keys but the customer's.")
+                            "This server has no encryption key, without which it encrypts with no keys but the customer's.")
                     .with("Header", EncryptionHeaders.METHOD);
         }
     }

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys that wrap data keys: made, rotated, disabled, and used. They are kept wrapped with the root key, and unwrapped once by each process
+ * The keys that wrap data keys: made, rotated, disabled, and used. They are kept wrapped with the encryption key, and unwrapped once by each process
  * that uses them. Thread-safe.
  */
 public final class KeyStore {
@@ -54,7 +54,7 @@ public final class KeyStore {
         this.random = random;
     }
 
-    /** Whether there is a root key, without which there are no keys. */
+    /** Whether there is an encryption key, without which there are no keys. */
     public boolean isOffered() {
         return !roots.keys().isEmpty();
     }
@@ -64,7 +64,7 @@ public final class KeyStore {
         return isOffered() && roots.given();
     }
 
-    /** Whether another root key than the current one wraps a version of this key. */
+    /** Whether another encryption key than the current one wraps a version of this key. */
     public boolean needsRewrap(MasterKey key) {
         return isOffered()
                 && key.versions().stream()
@@ -214,7 +214,8 @@ public final class KeyStore {
                 return root.unwrap(of(id, version.number()), version.wrapped());
             }
         }
-        throw new GeneralSecurityException("it was wrapped with the root key " + version.root() + ", which isn't here");
+        throw new GeneralSecurityException(
+                "it was wrapped with the encryption key " + version.root() + ", which isn't here");
     }
 
     private static String of(UUID id, int version) {
@@ -296,7 +297,7 @@ public final class KeyStore {
     private MasterKey.Version wrapped(UUID id, int number, long created, byte[] key) throws KeyStoreException {
         if (!isOffered()) {
             throw new KeyStoreException(
-                    Reason.NO_ROOT_KEY, "no root key is configured here, without which no key can be kept");
+                    Reason.NO_ROOT_KEY, "no encryption key is configured here, without which no key can be kept");
         }
         RootKey root = roots.keys().getFirst();
         try {
@@ -374,7 +375,7 @@ public final class KeyStore {
     }
 
     /**
-     * Wraps every key anew with the root key of today, so that those before it can be forgotten. Data and its keys stay as they are.
+     * Wraps every key anew with the encryption key of today, so that those before it can be forgotten. Data and its keys stay as they are.
      *
      * @return versions of keys that were wrapped
      */

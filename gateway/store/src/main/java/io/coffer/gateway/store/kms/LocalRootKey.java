@@ -11,7 +11,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** A root key that this process was given. Its name is a digest, so that a wrong one is noticed and none is given away. */
+/** An encryption key that this process was given. Its name is a digest, so that a wrong one is noticed and none is given away. */
 public final class LocalRootKey implements RootKey {
     private static final int NAME_BYTES = 8;
 

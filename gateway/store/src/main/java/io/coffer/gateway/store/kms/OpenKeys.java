@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The key store's keys that this process has unwrapped. Whoever keeps the root key is asked for each of them by one thread at a time, which belongs
+ * The key store's keys that this process has unwrapped. Whoever keeps the encryption key is asked for each of them by one thread at a time, which belongs
  * to no request: requests wait for its answer, and give up after a time of their own. Thread-safe.
  */
 final class OpenKeys {
@@ -36,7 +36,7 @@ final class OpenKeys {
 
     private final Ticker ticker;
 
-    /** Asks whoever keeps the root key. */
+    /** Asks whoever keeps the encryption key. */
     @FunctionalInterface
     interface Unwrapping {
         byte[] unwrap() throws IOException, GeneralSecurityException;

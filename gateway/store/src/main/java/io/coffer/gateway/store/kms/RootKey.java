@@ -11,13 +11,13 @@ public interface RootKey {
 
     /**
      * @param of the name of the key's owner, which is needed again to unwrap it
-     * @throws IOException if whoever keeps the root key can't be asked
+     * @throws IOException if whoever keeps the encryption key can't be asked
      */
     ByteBuffer wrap(String of, byte[] key) throws IOException;
 
     /**
-     * @throws IOException if whoever keeps the root key can't be asked
-     * @throws GeneralSecurityException if it was wrapped with another root key or for something else, or was changed
+     * @throws IOException if whoever keeps the encryption key can't be asked
+     * @throws GeneralSecurityException if it was wrapped with another encryption key or for something else, or was changed
      */
     byte[] unwrap(String of, ByteBuffer wrapped) throws IOException, GeneralSecurityException;
 

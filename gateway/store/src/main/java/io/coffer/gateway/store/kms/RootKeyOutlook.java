@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a root key is, and how long that will last.
+ * How an encryption key is, and how long that will last.
  *
  * @param usable whether it wraps and unwraps now
  * @param complaint a problem that needs an operator; empty for none

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after the root keys. A process that has unwrapped the key store's keys needs no root key until it is started again, so that one which was
+ * Looks after the encryption keys. A process that has unwrapped the key store's keys needs no encryption key until it is started again, so that one which was
  * lost in the meantime would be noticed when nothing can be read any more. Only its job looks; the rest is thread-safe.
  */
 public final class RootKeyWatch implements Measured {
@@ -48,7 +48,7 @@ public final class RootKeyWatch implements Measured {
         this.ticker = ticker;
         metrics.gauge(
                 "coffer.root.key.usable",
-                "1 if the root key was usable at the last check, else 0",
+                "1 if the encryption key was usable at the last check, else 0",
                 () -> isUsable() ? 1 : 0);
         metrics.gauge(
                 "coffer.vault.token.left.seconds",
@@ -61,7 +61,7 @@ public final class RootKeyWatch implements Measured {
         Job.Pass pass = () -> {
             delay = look();
             if (!isUsable()) {
-                throw new JobException("a root key cannot be used; the log says why");
+                throw new JobException("an encryption key cannot be used; the log says why");
             }
         };
         return Job.every(JobKind.ROOT_KEY_WATCH, () -> delay, pass)
@@ -102,13 +102,13 @@ public final class RootKeyWatch implements Measured {
         String before = said.put(name, outlook.complaint());
         if (outlook.complaint().isEmpty()) {
             if (before != null && !before.isEmpty()) {
-                LOG.info("the root key {} is healthy again", name);
+                LOG.info("the encryption key {} is healthy again", name);
             }
         } else if (!outlook.complaint().equals(before)) {
             if (outlook.usable()) {
-                LOG.warn("root key {}: {}", name, outlook.complaint());
+                LOG.warn("encryption key {}: {}", name, outlook.complaint());
             } else {
-                LOG.error("the root key {} can't be used: {}", name, outlook.complaint());
+                LOG.error("the encryption key {} can't be used: {}", name, outlook.complaint());
             }
         }
     }
@@ -118,7 +118,7 @@ public final class RootKeyWatch implements Measured {
         return seen.usable();
     }
 
-    /** How long the token that a root key is used with still lives, in seconds; NaN where none ends. */
+    /** How long the token that an encryption key is used with still lives, in seconds; NaN where none ends. */
     double tokenSeconds() {
         Seen last = seen;
         if (last.left() == null) {

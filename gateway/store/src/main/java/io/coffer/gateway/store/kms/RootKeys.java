@@ -3,7 +3,7 @@ package io.coffer.gateway.store.kms;
 import java.util.List;
 
 /**
- * The root keys of a cluster.
+ * The encryption keys of a cluster.
  *
  * @param keys the first one wraps; the others unwrap what they wrapped before it took their place. None: the store offers no encryption
  *     with its own keys.

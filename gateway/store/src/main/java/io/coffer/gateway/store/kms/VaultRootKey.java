@@ -12,7 +12,7 @@ import java.util.Base64;
 import java.util.Map;
 
 /**
- * A root key that HashiCorp Vault's transit engine keeps: it never leaves Vault, which wraps and unwraps. Vault is asked when a key of the
+ * An encryption key that HashiCorp Vault's transit engine keeps: it never leaves Vault, which wraps and unwraps. Vault is asked when a key of the
  * store is made, rotated, or used for the first time by a process, never for each object. Thread-safe.
  *
  * @see <a href="https://developer.hashicorp.com/vault/api-docs/secret/transit">Vault: transit secrets engine</a>

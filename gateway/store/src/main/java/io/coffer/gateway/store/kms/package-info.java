@@ -1,5 +1,5 @@
 /**
- * The key store, whose keys wrap data keys, and the root key that protects it.
+ * The key store, whose keys wrap data keys, and the encryption key that protects it.
  *
  * <p>May use: Jackson.
  */

@@ -15,7 +15,7 @@ class RootKeyWatchTest {
     private final RootKeyWatch watch =
             new RootKeyWatch(new RootKeys(List.of(new Told(), new Told()), true), () -> nanos);
 
-    /** A root key that is as it is told. */
+    /** An encryption key that is as it is told. */
     private final class Told implements RootKey {
         @Override
         public String name() {

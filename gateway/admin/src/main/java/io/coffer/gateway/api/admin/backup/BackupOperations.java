@@ -57,7 +57,7 @@ final class BackupOperations {
             @Meaning("How many of totalBytes are done.") long bytes,
             long totalBytes,
 
-            @Meaning("The bytes that the backup target did not have yet.")
+            @Meaning("The bytes that the backup location did not have yet.")
             long newBytes,
 
             String problem) {
@@ -106,7 +106,7 @@ final class BackupOperations {
         return begin(order);
     }
 
-    /** A backup contains the cluster key, and the caller chooses its place and its passphrase. */
+    /** A backup contains the cluster key, and the caller chooses its location and its passphrase. */
     private static void describe(AdminRequest request, BackupOrder order) {
         request.note("endpoint", order.endpoint());
         request.note("region", order.region());

@@ -41,7 +41,7 @@ public final class BackupRoutes {
                                 "Begins a backup of the metadata. 409 BackupRunning while another is under way.")
                         .body(order)
                         .body(
-                                Field.flag("takeOver", "Takes over the backup target after a restore."),
+                                Field.flag("takeOver", "Takes over the backup location after a restore."),
                                 Field.name(
                                         "every",
                                         "Makes this the trial of the schedule with the same body. One approval then covers both calls."),
@@ -68,13 +68,13 @@ public final class BackupRoutes {
                                 "RunBackupSchedule",
                                 "POST backup/schedule/run",
                                 FULL,
-                                "Begins a backup now, with the target and the passphrase of the schedule. 404 NoSuchSchedule without one, 409 BackupRunning while another is under way.")
+                                "Begins a backup now, with the location and the passphrase of the schedule. 404 NoSuchSchedule without one, 409 BackupRunning while another is under way.")
                         .answers(BackupOperations.ListedBackup.class, backups::runSchedule),
                 route(
                                 "ListBackups",
                                 "GET backups",
                                 READ_ONLY,
-                                "Lists the backups in the schedule's target. Ask again while 'reading' is true.")
+                                "Lists the backups in the schedule's location. Ask again while 'reading' is true.")
                         .answers(StoredBackups.class, _ -> backups.askWriter("")),
                 route(
                                 "VerifyBackup",

@@ -89,7 +89,7 @@ public record RecoveryKeyRoutes(AdminParts parts, DiskBackups backups, BooleanSu
             throw new AdminException(
                     409,
                     "OneProcess",
-                    "a single node keeps its metadata on its data disks, and needs no recovery key: 'coffer admin backup schedule' keeps backups in another place");
+                    "a single node keeps its metadata on its data disks, and needs no recovery key: 'coffer admin backup schedule' keeps backups in another location");
         }
         parts.metadata().requireVersion(KnownVersions.RELEASE_0_5, "Recovery keys");
     }

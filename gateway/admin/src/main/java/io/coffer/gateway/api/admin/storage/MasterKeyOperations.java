@@ -140,13 +140,13 @@ final class MasterKeyOperations {
             List<ListedMasterKey> items,
             @Nullable String next,
 
-            @Meaning("Whether the answering node has a root key.")
+            @Meaning("Whether the answering node has an encryption key.")
             boolean hasRootKey,
 
             @Meaning("Whether an operator has set it. A single node otherwise keeps one beside its data.")
             boolean rootKeyConfigured,
 
-            @Meaning("Whether another root key than the node's current one still wraps a key.")
+            @Meaning("Whether another encryption key than the node's current one still wraps a key.")
             boolean needsRewrap) {}
 
     MasterKeys list(AdminRequest request) throws RefusedException, RequestException {

@@ -245,7 +245,7 @@ public final class StorageRoutes {
                                 "RewrapMasterKeys",
                                 "POST kms/rewrap",
                                 FULL,
-                                "Wraps all keys with the current root key. 503 RootKeyUnavailable while Vault does not answer.")
+                                "Wraps all keys with the current encryption key. 503 RootKeyUnavailable while Vault does not answer.")
                         .answers(MasterKeyOperations.Rewrapped.class, keys::rewrap));
     }
 }
