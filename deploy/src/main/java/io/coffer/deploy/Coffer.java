@@ -22,6 +22,7 @@ import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -76,6 +77,10 @@ public final class Coffer implements Callable<Integer> {
 
     /** Runs one command line and returns its exit code; separate from {@link #main} so that tests can call it. */
     static int run(String... args) {
+        OptionalInt shown = HelpPages.showScreen(List.of(args));
+        if (shown.isPresent()) {
+            return shown.getAsInt();
+        }
         return runnable(args)
                 .setExecutionStrategy(Coffer::execute)
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -90,12 +95,12 @@ public final class Coffer implements Callable<Integer> {
     private static int execute(CommandLine.ParseResult parsed) {
         // It comes last: picocli asks for the version whenever a subcommand inherits it, which slows the start.
         parsed.asCommandLineList().forEach(command -> command.getCommandSpec().versionProvider(new Version()));
-        return Execution.of(parsed);
+        return HelpPages.showAll(parsed) ? CommandLine.ExitCode.OK : Execution.of(parsed);
     }
 
     /** The {@link #commands} with their help commands and short names. */
     static CommandLine runnable(String... args) {
-        return withHelp(commands(args));
+        return HelpPages.install(withHelp(commands(args)));
     }
 
     static CommandLine commands(String... args) {

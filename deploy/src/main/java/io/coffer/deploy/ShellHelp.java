@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Prints the manual page of the packages, which is made from the commands' own descriptions. It runs only in the build. */
@@ -48,7 +47,7 @@ final class ShellHelp {
     }
 
     private static String sections(CommandLine command) {
-        String usage = command.setUsageHelpWidth(WIDTH).getUsageMessage(Ansi.OFF);
+        String usage = HelpPages.whole(command.setUsageHelpWidth(WIDTH).getCommandSpec());
         return ".SS " + escaped(command.getCommandSpec().qualifiedName()) + "\n.nf\n"
                 + usage.lines().map(line -> "\\&" + escaped(line) + "\n").collect(Collectors.joining())
                 + ".fi\n"

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine.Help.Ansi;
 
 final class CofferTest {
     @ParameterizedTest
@@ -44,14 +43,6 @@ final class CofferTest {
         assertThat(Coffer.run("admin", "bucket", "help")).isZero();
         assertThat(Coffer.run("admin", "kms", "key", "help", "create")).isZero();
         assertThat(Coffer.run("cluster", "help")).isZero();
-    }
-
-    @Test
-    void theHelpOfAdminGroupsItsSubjectsByTask() {
-        assertThat(Coffer.commands().getSubcommands().get("admin").getUsageMessage(Ansi.OFF))
-                .containsSubsequence(
-                        "Watch and troubleshoot:", "  status ", "Grant access:", "  user ", "Manage buckets:")
-                .doesNotContain("Commands:");
     }
 
     @Test

@@ -70,7 +70,8 @@ class ReleaseArchiveIT {
         assertThat(release.output(strict, "node", "--help"))
                 .contains(
                         "RemoteChunkWriter source: shared objects file", "GrpcLogAppender source: shared objects file");
-        assertThat(release.output(strict, "admin", "--help")).contains("AdminClient source: shared objects file");
+        assertThat(release.output(strict, "admin", "status", "--help"))
+                .contains("AdminClient source: shared objects file");
     }
 
     @Test

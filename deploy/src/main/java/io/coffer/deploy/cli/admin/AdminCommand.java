@@ -195,7 +195,7 @@ public final class AdminCommand extends Invocation implements Callable<Integer> 
 
     /** This command with the subcommands that are needed to run these words, which follow {@code admin}. Without words it has all. */
     public CommandLine commandLine(String... words) {
-        CommandLine command = CommandGroup.showInHelp(new CommandLine(this), GROUPS);
+        CommandLine command = new CommandLine(this);
         return Subcommands.add(command, CommandGroup.commandsOf(GROUPS), List.of(words))
                 .setExecutionStrategy(Execution::of);
     }
