@@ -1,21 +1,23 @@
 package io.coffer.it.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.suite.Suite;
-import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
+import io.coffer.it.release.ManualPage;
 import io.coffer.it.store.Store;
-import io.coffer.rules.Checkout;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +27,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 @OwnStore
 @Tag(Suite.COUNTERPARTS)
 class RealMinioIT {
+    private static final ManualPage PAGE = new ManualPage("docs/start/from-minio.md");
     private static final String SECRET = "the-secret";
     private static final String ALL = "{'Effect':'Allow','Action':['s3:*'],'Resource':['arn:aws:s3:::*']},";
 
@@ -51,7 +54,7 @@ class RealMinioIT {
     }
 
     @Test
-    void rightsAndObjectsArriveAsThePageSays() throws Exception {
+    void rightsAndVersionsArriveAsThePageSays() throws Exception {
         StoreProcess process = StoreProcess.start(List.of(directory.resolve("coffer")), Map.of());
         try (Store here = new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
                 Minio minio = new Minio(directory)) {
@@ -59,18 +62,37 @@ class RealMinioIT {
             aliases.put("old", there);
             aliases.put("new", here);
             fill(there);
-            followThePage(here);
+            List<String> versions = versions(there);
+            assertThat(versions).hasSize(4);
+
+            follow("1. Import users and buckets");
+            follow("2. Adopt each bucket");
+            assertThat(versions(here)).as("before the copy is finished").isEqualTo(versions);
+            try (Store client = new Store(here.endpoint(), here.adminEndpoint(), "all-photos", SECRET)) {
+                assertThat(client.request("GET", "/photos/a").send().text()).isEqualTo("second");
+                put(client, "switched");
+            }
+            assertThat(follow("3. Switch the clients")).contains("photos");
+            await("the write-back")
+                    .atMost(Duration.ofMinutes(2))
+                    .until(() -> there.request("GET", "/photos/switched").send().status() == 200);
+            follow("4. Finish");
 
             assertThat(here.request("GET", "/photos/a").send().text()).isEqualTo("second");
             assertThat(here.request("GET", "/photos/a?tagging").send().element("Key"))
                     .isEqualTo("kept");
-            assertThat(here.request("GET", "/photos?versions").send().elements("Key"))
-                    .containsExactly("a");
+            assertThat(versions(here)).hasSize(5).containsSubsequence(versions);
             assertThat(here.request("GET", "/photos?lifecycle").send().elements("ID"))
                     .hasSize(3);
             for (String user : POLICIES.keySet()) {
                 assertThat(rights(here, user)).as(user).isEqualTo(rights(there, user));
             }
+
+            String oldest = "/photos/a?versionId=" + versions.get(1).split(" ", -1)[1];
+            assertThat(there.request("DELETE", oldest).send().status()).isEqualTo(204);
+            assertThat(here.request("GET", oldest).send().text())
+                    .as("a version that MinIO no longer has")
+                    .isEqualTo("first");
         } finally {
             process.stop();
         }
@@ -109,6 +131,8 @@ class RealMinioIT {
                             .status())
                     .isEqualTo(200);
         }
+        put(there, "deleted");
+        assertThat(there.request("DELETE", "/photos/deleted").send().status()).isEqualTo(204);
         for (Map.Entry<String, String> policy : POLICIES.entrySet()) {
             String name = policy.getKey();
             Files.writeString(
@@ -120,34 +144,49 @@ class RealMinioIT {
         }
     }
 
-    /** Runs the first block of commands. */
-    private void followThePage(Store here) throws Exception {
-        List<String> commands = Files.readAllLines(Checkout.directory().resolve("docs/start/from-minio.md")).stream()
-                .dropWhile(line -> !line.startsWith("    "))
-                .takeWhile(line -> line.startsWith("    "))
-                .map(line -> line.replaceAll("#.*", "").strip())
-                .toList();
-        assertThat(commands).hasSize(4);
-        for (String command : commands) {
+    /** Runs the commands of one step. The secret key of the remote is on standard input. */
+    private String follow(String step) throws Exception {
+        Store here = aliases.get("new");
+        String output = "";
+        for (String line : PAGE.commands(step).lines().toList()) {
+            String command = line.replaceAll("#.*", "").strip();
             if (command.startsWith("mc ")) {
-                mc(command.substring("mc ".length()));
+                output = mc(command.substring("mc ".length()));
                 continue;
             }
-            List<String> words = new ArrayList<>(List.of(
-                    "--admin=" + here.adminEndpoint(),
-                    "--access-key=" + here.accessKey(),
-                    "--secret-key=" + here.secretKey()));
-            for (String word : command.substring("./coffer admin ".length()).split(" ", -1)) {
-                words.add(word.endsWith(".zip") ? directory.resolve(word).toString() : word);
+            String local = command.replace(
+                            "https://minio.example.com:9000",
+                            aliases.get("old").endpoint().toString())
+                    .replace("import minio", "import minio --s3 " + here.endpoint());
+            List<String> words = new ArrayList<>(List.of(local.split(" ", -1)));
+            assertThat(words.set(0, CofferCommand.program().toString())).isEqualTo("coffer");
+            Path log = directory.resolve("command.log");
+            ProcessBuilder builder = CofferCommand.process(words)
+                    .directory(directory.toFile())
+                    .redirectInput(Files.writeString(directory.resolve("secret"), SECRET + "\n")
+                            .toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile());
+            builder.environment().put("COFFER_ADMIN", here.adminEndpoint().toString());
+            Process process = builder.start();
+            try {
+                assertThat(process.waitFor(5, TimeUnit.MINUTES)).as(command).isTrue();
+                output = Files.readString(log);
+                assertThat(process.exitValue()).as("%s: %s", command, output).isZero();
+            } finally {
+                process.destroyForcibly();
             }
-            words.add("--s3=" + here.endpoint());
-            StringWriter out = new StringWriter();
-            int status = new AdminCommand()
-                    .commandLine("import")
-                    .setOut(new PrintWriter(out))
-                    .execute(words.toArray(String[]::new));
-            assertThat(status).as(out.toString()).isZero();
         }
+        return output;
+    }
+
+    /** The keys, ids and ETags of all versions and delete markers, in their order. */
+    private static List<String> versions(Store store) {
+        var listing = store.s3().listObjectVersions(list -> list.bucket("photos"));
+        return Stream.concat(
+                        listing.versions().stream().map(one -> one.key() + " " + one.versionId() + " " + one.eTag()),
+                        listing.deleteMarkers().stream().map(one -> one.key() + " " + one.versionId()))
+                .toList();
     }
 
     private String mc(String words) throws Exception {

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A page of the manual, whose indented lines are commands. */
-record ManualPage(String file) {
+public record ManualPage(String file) {
     /** The commands between a heading and the next one, as a script. Fails if there is none. */
-    String commands(String heading) throws IOException {
+    public String commands(String heading) throws IOException {
         String commands = Files.readAllLines(Checkout.directory().resolve(file)).stream()
                 .dropWhile(line -> !line.matches("#+ " + Pattern.quote(heading)))
                 .skip(1)
