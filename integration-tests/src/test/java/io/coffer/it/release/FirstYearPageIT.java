@@ -82,12 +82,10 @@ class FirstYearPageIT {
             try {
                 setUp();
                 beginBackups();
-                makeBackupTarget();
                 reseatDrive();
                 resetDrives();
                 replaceDisk();
                 replaceHost();
-                assertThat(useBackupTarget()).contains("2 snapshots");
                 addHost();
                 upgrade();
                 checkBackups();
@@ -123,29 +121,16 @@ class FirstYearPageIT {
 
     private void beginBackups() throws Exception {
         List<String> lines = lines("Back up to it");
-        String account = type(lines.subList(0, 2));
-        values.put("=ACCESS_KEY", "=" + field(account, "access ?key"));
-        values.put("=SECRET_KEY", "=" + field(account, "secret ?key"));
-        office.sh("cat > ca.pem <<< '" + host("store-2").sh("cat /etc/coffer/ca.pem") + "'; echo first > /srv/0");
-        List<String> commands = lines.stream().skip(2).map(this::command).toList();
+        type(lines.subList(0, 1));
+        String printed = host(prompt(lines.getFirst())).sh("cat office.env");
+        assertThat(printed).contains("https://s3.example.com:9000/office");
+        office.sh("cat > office.env <<'END'\n" + printed + "\nEND\necho first > /srv/0");
+        List<String> commands = lines.stream().skip(1).map(this::command).toList();
         office.sh(String.join("\n", commands));
-        resticVariables =
-                commands.stream().filter(line -> line.startsWith("export")).collect(Collectors.joining("\n", "", "\n"));
+        resticVariables = String.join("\n", commands.subList(0, commands.size() - 1)) + "\n";
         office.sh("cat > backups <<'END'\n" + resticVariables + BACKUPS.formatted(commands.getLast())
                 + "END\ntouch runs; systemd-run --working-directory=/root --setenv=HOME=/root bash backups");
         awaitBackup();
-    }
-
-    /** The lines must work on another machine, and again when the host that has printed them is gone. */
-    private void makeBackupTarget() throws Exception {
-        String lines = host("store-1").sh("coffer admin backup-target laptop --for restic 2> /dev/null");
-        assertThat(lines).contains("https://s3.example.com:9000/laptop");
-        office.sh("cat > laptop.env <<'END'\n" + lines + "\nEND");
-        useBackupTarget();
-    }
-
-    private String useBackupTarget() throws Exception {
-        return office.sh("export RESTIC_PASSWORD=secret; . ./laptop.env; restic backup /srv/0; restic snapshots");
     }
 
     private void reseatDrive() throws Exception {
@@ -267,11 +252,14 @@ class FirstYearPageIT {
                 .as(office.sh("tail -n 100 restic.log"))
                 .containsOnly("0");
         office.sh(resticVariables + """
-                restic --cacert ca.pem check --read-data
-                restic --cacert ca.pem restore latest --target restored
+                restic check --read-data
+                restic restore latest --target restored
                 diff -r /srv restored/srv
                 """);
-        note(office.sh("wc -l < runs").strip() + " runs of restic have succeeded");
+        long succeeded = office.sh("cat runs").lines().count();
+        // The target's lines run again here, when the host that has printed them is gone.
+        assertThat(office.sh(resticVariables + "restic snapshots")).contains((succeeded + 1) + " snapshots");
+        note(succeeded + " runs of restic have succeeded");
     }
 
     /** Boots a host with two blank drives and a spare one, and with the package in root's home. */
@@ -340,12 +328,6 @@ class FirstYearPageIT {
             command = command.replace(value.getKey(), value.getValue());
         }
         return command;
-    }
-
-    private static String field(String output, String name) {
-        Matcher found = Pattern.compile("(?im)^" + name + " +(\\S+)$").matcher(output);
-        assertThat(found.find()).as(output).isTrue();
-        return found.group(1);
     }
 
     private String mainProcess(String name) throws Exception {
