@@ -65,7 +65,7 @@ class FirstClusterPageIT {
 
     private void followThePage(HostNetwork network) throws Exception {
         SystemdHost first = hosts.getFirst();
-        String founded = first.sh(atTerminal(PAGE.commands("2. Found the cluster"), 5));
+        String founded = first.sh(atTerminal(PAGE.commands("2. Found the cluster"), 6));
         assertThat(founded)
                 .contains("replica-3", "any one host", "https://store-1:9001/", "/var/lib/coffer/metaserver/keys/root")
                 .doesNotContain("fs.nr_open");
