@@ -58,7 +58,7 @@ class EncryptionPageIT {
     /** Runs a command of the page with the key's id in it; answers what it printed. */
     private String coffer(StoreProcess store, String command) throws Exception {
         List<String> words = new ArrayList<>();
-        Matcher matcher = Pattern.compile("\"([^\"]*)\"|(\\S+)").matcher(command.replace("./coffer ", ""));
+        Matcher matcher = Pattern.compile("\"([^\"]*)\"|(\\S+)").matcher(command.replaceFirst("^coffer ", ""));
         while (matcher.find()) {
             words.add(matcher.group(1) == null ? matcher.group(2).replace("ID", id) : matcher.group(1));
         }
@@ -85,9 +85,9 @@ class EncryptionPageIT {
         List<String> makeKey = commands("(umask 077; openssl rand");
         assertThat(makeKey).hasSize(2);
         shell(makeKey.getFirst());
-        List<String> keys = commands("./coffer admin kms key");
+        List<String> keys = commands("coffer admin kms key");
         assertThat(keys).hasSize(8);
-        try (StoreProcess process = start("root.key", "");
+        try (StoreProcess process = start("encryption.key", "");
                 Store store = client(process)) {
             Matcher made = Pattern.compile("\"keyId\":\"([^\"]*)\"").matcher(coffer(process, keys.getFirst()));
             assertThat(made.find()).isTrue();
@@ -121,13 +121,13 @@ class EncryptionPageIT {
             assertThat(read(store)).isEqualTo(BODY);
         }
         shell(makeKey.getLast());
-        try (StoreProcess process = start("root-2.key", "root.key");
+        try (StoreProcess process = start("encryption-2.key", "encryption.key");
                 Store store = client(process)) {
             assertThat(read(store)).isEqualTo(BODY);
-            List<String> rewrap = commands("./coffer admin kms rewrap");
+            List<String> rewrap = commands("coffer admin kms rewrap");
             assertThat(coffer(process, rewrap.getFirst())).contains("\"versions\":3");
         }
-        try (StoreProcess process = start("root-2.key", "");
+        try (StoreProcess process = start("encryption-2.key", "");
                 Store store = client(process)) {
             assertThat(read(store)).isEqualTo(BODY);
         }

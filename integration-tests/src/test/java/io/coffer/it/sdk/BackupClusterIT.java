@@ -328,7 +328,8 @@ class BackupClusterIT {
                                 .toString(),
                         "boto3",
                         "s3api",
-                        "page")
+                        "page",
+                        "backups")
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment()
