@@ -54,7 +54,7 @@ class PairPageIT {
     void clientsGoOnAtTheSurvivorAndTheRebuiltSiteIsEqual() throws Exception {
         Files.readAllLines(Checkout.directory().resolve("docs/operate/pair.md")).stream()
                 .map(String::strip)
-                .filter(line -> line.startsWith("./coffer "))
+                .filter(line -> line.startsWith("coffer "))
                 .forEach(commands::add);
         List<Written> safe = new CopyOnWriteArrayList<>();
         try (ClusterProcesses west = ClusterProcesses.start(directory.resolve("west"), rootKey("west"), 1, 1, 2);
@@ -208,7 +208,7 @@ class PairPageIT {
         assertThat(command).contains(expected);
         List<String> line = Stream.of(command.split(" "))
                 .map(word ->
-                        word.equals("./coffer") ? CofferCommand.program().toString() : words.getOrDefault(word, word))
+                        word.equals("coffer") ? CofferCommand.program().toString() : words.getOrDefault(word, word))
                 .toList();
         Path input = Files.writeString(directory.resolve("input"), StoreProcess.SECRET_KEY + "\n");
         Path output = directory.resolve("output");
