@@ -53,7 +53,7 @@ export function ReplaceDisk({ disk, node, single, ...closing }: Closing & { disk
       submit={t.declareLost}
       destructive
       confirmWith={current.unreadableVolumes > 0 ? disk.path : undefined}
-      command={shell("coffer admin disk replace", disk.diskId)}
+      command={shell("coffer admin disk lost", disk.diskId)}
       onSubmit={replace}
     >
       {!disk.placeholder && <DataEffect disks={[current]} />}

@@ -28,7 +28,7 @@ export function RenameKey({ of: key, onClose }: Props) {
       title={t.rename}
       submit={common.save}
       onClose={onClose}
-      command={shell("coffer admin key rename", key.accessKey, name)}
+      command={shell("coffer admin key set", key.accessKey, "--name", name)}
       onSubmit={() => admin.PATCH("/v1/keys/{accessKey}", { ...pathOf(key), body: { name } })}
     >
       <TextInput

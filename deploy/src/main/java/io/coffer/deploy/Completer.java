@@ -1,5 +1,6 @@
 package io.coffer.deploy;
 
+import io.coffer.deploy.cli.Superseded;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.admin.LiveNames;
 import java.time.Duration;
@@ -78,8 +79,12 @@ final class Completer {
                     word));
         }
         if (!command.subcommands().isEmpty() && position == 0) {
-            return Optional.of(
-                    matching(command.subcommands().values().stream().map(CommandLine::getCommandName), word));
+            return Optional.of(matching(
+                    command.subcommands().values().stream()
+                            .map(CommandLine::getCommandSpec)
+                            .filter(Superseded::isCurrent)
+                            .map(CommandSpec::name),
+                    word));
         }
         for (CommandLine.Model.PositionalParamSpec parameter : command.positionalParameters()) {
             if (parameter.index().contains(position)) {

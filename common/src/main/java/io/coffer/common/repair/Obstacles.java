@@ -37,7 +37,7 @@ final class Obstacles {
         if (unreadable > 0) {
             found.add("too few members are left to rebuild " + volumesInWords(unreadable)
                     + ": bring nodes or disks back; 'admin verify' lists the affected objects."
-                    + " If the disks will not return, run 'admin disk replace' and then 'admin volume lost'");
+                    + " If the disks will not return, run 'admin disk lost' and then 'admin volume lost'");
         }
         String awaited = diskNames(
                 map,
@@ -46,7 +46,7 @@ final class Obstacles {
                         .map(Member.Location::disk));
         if (!awaited.isEmpty()) {
             found.add("the remaining copies cannot prove that they missed no write without disk " + awaited
-                    + ": bring the disks back, or call them lost with 'admin disk replace' and run 'admin verify'");
+                    + ": bring the disks back, or call them lost with 'admin disk lost' and run 'admin verify'");
         }
         String targets = diskNames(
                 map,
@@ -56,7 +56,7 @@ final class Obstacles {
                         .map(Member::disk));
         if (!targets.isEmpty()) {
             found.add("members were moving to disk " + targets + ", which may have chunks that are needed:"
-                    + " bring the disks back, or call them lost with 'admin disk replace' and run 'admin verify'");
+                    + " bring the disks back, or call them lost with 'admin disk lost' and run 'admin verify'");
         }
         withoutDisk(map, unsettled).ifPresent(found::add);
         String maintained = awayNodes(map, unsettled, true);
@@ -175,7 +175,7 @@ final class Obstacles {
         if (!homeless.isEmpty()) {
             return Optional.of(noDisk(map, homeless) + " to rebuild " + volumesInWords(homeless.size())
                     + " on: add a node or a disk;"
-                    + " a new disk at the path of a failed one is used after 'admin disk replace'");
+                    + " a new disk at the path of a failed one is used after 'admin disk lost'");
         }
         if (gone.isEmpty() || unsettled.stream().anyMatch(member -> member.state() == State.REBUILDING)) {
             return Optional.empty();

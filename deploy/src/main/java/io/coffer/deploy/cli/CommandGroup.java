@@ -21,14 +21,14 @@ public record CommandGroup(String title, List<Class<?>> commands) {
         return all;
     }
 
-    /** The subcommands of a command by their titles, without {@code help}. Those that are its own methods lead the first group. */
+    /** The current subcommands of a command by their titles, without {@code help}. Those that are its own methods lead the first group. */
     public static Map<String, List<CommandSpec>> arrange(CommandSpec command, List<CommandGroup> groups) {
         Map<String, List<CommandSpec>> arranged = new LinkedHashMap<>();
         groups.forEach(group -> arranged.put(group.title, new ArrayList<>()));
         command.subcommands().values().stream()
                 .map(CommandLine::getCommandSpec)
                 .distinct()
-                .filter(subcommand -> !subcommand.helpCommand())
+                .filter(subcommand -> !subcommand.helpCommand() && Superseded.isCurrent(subcommand))
                 .forEach(subcommand -> {
                     CommandGroup home = groups.stream()
                             .filter(group -> group.commands.contains(

@@ -35,7 +35,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** {@code coffer restore}: brings the metadata of a store back that has lost them. */
 @Command(
         name = "restore",
-        description = "Restore the lost metadata of a store or cluster from a backup, using the surviving disks.")
+        description =
+                "Restore lost metadata from a backup and the surviving disks, whereas 'recover' does so on hosts from 'setup'.")
 public final class RestoreCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -117,7 +117,7 @@ public final class RoleCommands {
     @Command(
             name = "node",
             description =
-                    "Run a host's roles of a cluster in one process. It prints a line that begins with 'ready' when all can serve.")
+                    "Run a host's roles in one process, as its service does, whereas 'admin node' manages running roles. It prints a line that begins with 'ready' when all can serve.")
     public static final class Combined extends Role<CombinedConfig, CombinedProcess> {
         public Combined() {
             super(CombinedConfig.class);

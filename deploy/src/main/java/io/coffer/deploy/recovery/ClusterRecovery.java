@@ -341,7 +341,7 @@ public final class ClusterRecovery {
                             "The lost objects may be on the disks that are missing. If you can bring those, answer no.");
                 }
                 steps.add("Disks that are still missing: " + awaited
-                        + ". Bring them back, or call each lost with 'coffer admin disk replace'.");
+                        + ". Bring them back, or call each lost with 'coffer admin disk lost'.");
             }
             long now = WallClock.SYSTEM.millis();
             Invitation token = hosts.line.token();

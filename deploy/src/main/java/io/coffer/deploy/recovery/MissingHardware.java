@@ -58,7 +58,7 @@ record MissingHardware(ClusterMap before, Map<Node, List<DiskStatus>> present, M
     }
 
     /**
-     * Does the work of {@code node lost} and {@code disk replace}. Absent hosts count as down, so that they can come at once, and keep their disks.
+     * Does the work of {@code node lost} and {@code disk lost}. Absent hosts count as down, so that they can come at once, and keep their disks.
      *
      * @param isWhole whether every object can be read without the missing disks; otherwise none is given up
      * @return the number of missing disks that the cluster still waits for

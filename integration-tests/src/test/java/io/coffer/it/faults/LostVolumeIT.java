@@ -69,7 +69,7 @@ class LostVolumeIT {
             assertThatThrownBy(() -> run(url, "volume", "give-up", "first"))
                     .hasMessageContaining("there is no volume 'first'");
 
-            run(url, "disk", "replace", disk);
+            run(url, "disk", "lost", disk);
             assertThatThrownBy(() -> run(url, "volume", "give-up", volume))
                     .hasMessageContaining("have not been listed");
             List<JsonNode> lines = run(url, "--json", "volume", "lost")

@@ -141,7 +141,7 @@ final class DiskChange {
         Path directory = disk.directory().orElseThrow();
         if (old.filter(directory::equals).isPresent()) {
             throw new SetupException(directory
-                    + " cannot replace itself. If a new disk is mounted there, 'coffer admin disk replace' lets it take the path;"
+                    + " cannot replace itself. If a new disk is mounted there, 'coffer admin disk lost' lets it take the path;"
                     + " to format the same drive again, give only --replace first");
         }
         for (Path other : inUse()) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 /** {@code coffer disk}. */
 @Command(
         name = "disk",
-        description = "Add or replace a disk of this running host.",
+        description = "Add or replace a disk of this host, whereas 'admin disk' manages those of all hosts.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = DiskAddCommand.class)
 public final class DiskCommand implements Callable<Integer> {

@@ -349,8 +349,11 @@ final class AdminCommandTest extends AdminCommandFixture {
 
     @Test
     void theServerResolvesTheNameOfADisk() {
+        assertThat(run("disk", "lost", "n2:/d1")).isZero();
         assertThat(run("disk", "replace", "n2:/d1")).isZero();
-        assertThat(requests).map(String::strip).containsExactly("POST /v1/disks/n2%3A/d1/replace");
+        assertThat(requests)
+                .map(String::strip)
+                .containsExactly("POST /v1/disks/n2%3A/d1/replace", "POST /v1/disks/n2%3A/d1/replace");
     }
 
     @Test

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin key}. */
-@Command(name = "key", description = "Access keys.", synopsisSubcommandLabel = "COMMAND")
+@Command(name = "key", description = "The access keys of accounts and users.", synopsisSubcommandLabel = "COMMAND")
 public final class KeyCommand extends Noun {
     /** The options that both create and change a key. */
     static final class Settings {
@@ -224,7 +224,10 @@ public final class KeyCommand extends Noun {
                 "key-report");
     }
 
-    @Command(name = "disable", aliases = "deactivate", description = "Disable a key.")
+    @Command(
+            name = "disable",
+            aliases = "deactivate",
+            description = "Disable a key, so that its requests are refused within two seconds.")
     int disable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
         return tell("POST", "keys", accessKey, "disable");
     }

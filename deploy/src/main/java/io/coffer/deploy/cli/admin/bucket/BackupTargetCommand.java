@@ -20,7 +20,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin backup-target}. */
-@Command(name = "backup-target", description = "Set up a protected bucket and a key for a backup program.")
+@Command(
+        name = "backup-target",
+        description = "Create a protected bucket and a key for a backup program, such as restic or Veeam.")
 public final class BackupTargetCommand extends Noun {
     @Parameters(paramLabel = "BUCKET")
     private String bucket = "";

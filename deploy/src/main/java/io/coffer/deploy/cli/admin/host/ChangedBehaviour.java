@@ -130,7 +130,7 @@ final class ChangedBehaviour {
                 release,
                 names("diskId", ChangedBehaviour::hasFailed, "disks"),
                 "the disks %s have failed. They stay listed, and without a spare new coded data are kept as copies."
-                        + " Run 'coffer admin disk replace'");
+                        + " Run 'coffer admin disk lost'");
         if (isCluster()) {
             add(release, "a drain that cannot finish is refused. Let scripts add the new node first, or give --force");
         }

@@ -48,7 +48,10 @@ public final class NodeCommand {
         return 0;
     }
 
-    @Command(name = "node", description = "The processes of the cluster.", synopsisSubcommandLabel = "COMMAND")
+    @Command(
+            name = "node",
+            description = "The single roles of the hosts, for which 'host' acts all at once.",
+            synopsisSubcommandLabel = "COMMAND")
     public static final class Nodes extends Noun {
         @Command(name = "list", description = "List nodes.")
         int list() throws AdminFailure {
@@ -119,7 +122,7 @@ public final class NodeCommand {
 
     @Command(
             name = "metaserver",
-            description = "The metaservers and their metadata groups.",
+            description = "The metadata groups, and the metaservers that hold them.",
             synopsisSubcommandLabel = "COMMAND")
     public static final class Metaservers extends Noun {
         @Command(
@@ -195,7 +198,10 @@ public final class NodeCommand {
         }
     }
 
-    @Command(name = "disk", description = "The disks of the dataservers.", synopsisSubcommandLabel = "COMMAND")
+    @Command(
+            name = "disk",
+            description = "The disks of all hosts, whereas 'coffer disk add' formats one on this host.",
+            synopsisSubcommandLabel = "COMMAND")
     public static final class Disks extends Noun {
         @Command(name = "list", description = "List disks.")
         int list() throws AdminFailure {
@@ -311,13 +317,17 @@ public final class NodeCommand {
             return onDisk(disk, name -> tell("POST", "disks", name, "undrain"));
         }
 
-        @Command(
-                name = "replace",
-                description = "Declare a disk permanently lost, so that a new disk can take its path.")
-        int replace(@Parameters(paramLabel = "DISK", description = DISK) String disk, @Mixin Confirmation confirmation)
+        @Command(name = "lost", description = "Declare a disk permanently lost, so that a new disk can take its path.")
+        int lost(@Parameters(paramLabel = "DISK", description = DISK) String disk, @Mixin Confirmation confirmation)
                 throws AdminFailure {
             confirmation.ask(admin, "Declare the disk " + disk + " permanently lost, with all data on it?");
             return tell("POST", "disks", disk, "replace");
+        }
+
+        @Command(name = "replace", description = "Declare a disk permanently lost.")
+        int replace(@Parameters(paramLabel = "DISK", description = DISK) String disk, @Mixin Confirmation confirmation)
+                throws AdminFailure {
+            return lost(disk, confirmation);
         }
 
         @Command(

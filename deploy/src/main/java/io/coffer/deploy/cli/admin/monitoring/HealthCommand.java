@@ -12,7 +12,8 @@ import tools.jackson.databind.JsonNode;
 /** {@code coffer admin health}. */
 @Command(
         name = "health",
-        description = "Show the alarms, the failures that the cluster tolerates now, and when it will be full.")
+        description =
+                "Show the details behind 'status': all alarms, the failures that the cluster tolerates now, and when it will be full.")
 public final class HealthCommand extends Noun {
     @Override
     public Integer call() throws AdminFailure {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
 
 /** {@code coffer admin status}. */
-@Command(name = "status", description = "Show the state of the cluster.")
+@Command(name = "status", description = "Show whether all is well, and the alarms with their remedies.")
 public final class StatusCommand extends Noun {
     @Override
     public Integer call() throws AdminFailure {

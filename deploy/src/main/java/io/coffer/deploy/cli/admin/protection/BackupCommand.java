@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ArrayNode;
  */
 @Command(
         name = "backup",
-        description = "Backups of the metadata, which 'coffer restore' restores.",
+        description = "Backups of the store's own metadata, whereas 'backup-target' serves backup programs.",
         synopsisSubcommandLabel = "COMMAND")
 public final class BackupCommand extends Noun {
     private static final String PLACE =

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "verify",
         description =
-                "Check metadata and data against each other, and list the objects that are not healthy. Deletes nothing.",
+                "Check metadata and data against each other while you wait, and list the objects that are not healthy. Deletes nothing.",
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:Everything that was checked is healthy.",

@@ -66,7 +66,7 @@ public final class VolumeCommand extends Noun {
                     JsonMapper.shared().createObjectNode().set("volume", volume).toString()));
         } else if (volumes.isEmpty()) {
             admin.print(
-                    "No volume is beyond repair. Only disks that were declared lost with 'coffer admin disk replace' count as lost.");
+                    "No volume is beyond repair. Only disks that were declared lost with 'coffer admin disk lost' count as lost.");
         } else {
             admin.print(
                     volumes,

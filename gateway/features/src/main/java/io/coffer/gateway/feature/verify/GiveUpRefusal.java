@@ -33,7 +33,7 @@ public final class GiveUpRefusal extends Exception {
                         + (absent.isEmpty()
                                 ? ""
                                 : ". These disks may return: " + absent
-                                        + ". Bring them back, or declare them lost with 'coffer admin disk replace'"));
+                                        + ". Bring them back, or declare them lost with 'coffer admin disk lost'"));
     }
 
     static GiveUpRefusal unlisted(Volume volume) {
