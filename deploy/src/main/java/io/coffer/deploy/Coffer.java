@@ -18,7 +18,6 @@ import io.coffer.deploy.cli.setup.RestartCommand;
 import io.coffer.deploy.cli.setup.SetupCommand;
 import io.coffer.deploy.cli.setup.ShareCommand;
 import io.coffer.deploy.observe.Journal;
-import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -30,7 +29,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * The program {@code coffer}: one command line for every process and tool. Exit codes: 0 done, 1 failed, 2 wrong usage.
@@ -62,9 +60,6 @@ public final class Coffer implements Callable<Integer> {
             BenchCommand.class,
             CompletionCommand.class);
 
-    /** The error of a command that needs a subcommand and got none. */
-    private static final String MISSING_COMMAND = "Missing required command";
-
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
@@ -84,9 +79,9 @@ public final class Coffer implements Callable<Integer> {
         return runnable(args)
                 .setExecutionStrategy(Coffer::execute)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler((wrong, _) -> wrongUsage(wrong))
-                .setExecutionExceptionHandler((failure, _, _) -> {
-                    Journal.printError(reason(failure));
+                .setParameterExceptionHandler(Mistakes::explain)
+                .setExecutionExceptionHandler((failure, _, parsed) -> {
+                    Journal.printError(Mistakes.reason(failure, parsed));
                     return CommandLine.ExitCode.SOFTWARE;
                 })
                 .execute(args);
@@ -141,37 +136,6 @@ public final class Coffer implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), MISSING_COMMAND);
-    }
-
-    /** Says what is wrong in the last lines, where it is seen; a command without one of its commands lists them before. */
-    private static int wrongUsage(ParameterException wrong) {
-        CommandLine command = wrong.getCommandLine();
-        PrintWriter err = command.getErr();
-        String reason = wrong instanceof UnmatchedArgumentException unmatched
-                        && !unmatched.isUnknownOption()
-                        && !command.getSubcommands().isEmpty()
-                ? "There is no command '" + unmatched.getUnmatched().getFirst() + "'"
-                : reason(wrong);
-        if (reason.equals(MISSING_COMMAND)) {
-            command.usage(err);
-        }
-        err.println("coffer: " + reason);
-        if (wrong instanceof UnmatchedArgumentException unmatched
-                && !unmatched.getUnmatched().isEmpty()) {
-            List<String> meant = Suggestions.of(
-                    command.getCommandSpec(), unmatched.getUnmatched().getFirst());
-            if (!meant.isEmpty()) {
-                err.println("Did you mean '" + String.join("' or '", meant) + "'?");
-            }
-        }
-        err.println("See '" + command.getCommandSpec().qualifiedName() + " --help'");
-        err.flush();
-        return CommandLine.ExitCode.USAGE;
-    }
-
-    private static String reason(Throwable failure) {
-        String message = failure.getMessage();
-        return message == null ? failure.toString() : message;
+        throw new ParameterException(spec.commandLine(), Mistakes.MISSING_COMMAND);
     }
 }

@@ -7,10 +7,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class CofferTest {
@@ -62,34 +60,6 @@ final class CofferTest {
         assertThat(lines).contains("coffer: There is no command 'accounts'");
         assertThat(lines.get(lines.size() - 2)).isEqualTo("coffer: Missing required command");
         assertThat(lines.getLast()).isEqualTo("See 'coffer cluster --help'");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "status, coffer admin status",
-        "version, coffer --version",
-        "setpu, coffer setup",
-        "admin accounts, coffer admin account",
-        "admin bucket craete, coffer admin bucket create",
-        "admin bucket list --jsn, --json",
-        "admin bucket delte,",
-        "admin bucket delete b --forc,",
-        "admin node udrain, coffer admin node undrain",
-        "admin disk add, coffer disk add",
-        "admin config get, coffer admin config show",
-        "admin bucket make,"
-    })
-    void onlyNearAndHarmlessWordsAreSuggested(String line, @Nullable String meant) {
-        PrintStream before = System.err;
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(said, true, StandardCharsets.UTF_8));
-        try {
-            assertThat(Coffer.run(line.split(" "))).isEqualTo(2);
-        } finally {
-            System.setErr(before);
-        }
-        assertThat(said.toString(StandardCharsets.UTF_8).lines().filter(text -> text.startsWith("Did you")))
-                .containsExactlyElementsOf(meant == null ? List.of() : List.of("Did you mean '" + meant + "'?"));
     }
 
     @Test

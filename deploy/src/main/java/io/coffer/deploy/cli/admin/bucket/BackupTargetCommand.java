@@ -73,7 +73,7 @@ public final class BackupTargetCommand extends Noun {
             return change();
         }
         if (program.isEmpty()) {
-            throw misuse("Missing required option: '--for=PROGRAM'");
+            throw misuse("Missing --for PROGRAM, which is restic, veeam, proxmox or rclone");
         }
         Map<String, Object> wanted = given("bucket", bucket, "program", program);
         wanted.put("existing", existing);
