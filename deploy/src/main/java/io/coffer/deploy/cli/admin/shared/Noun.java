@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
@@ -19,7 +20,8 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** A noun of {@code coffer admin}: a command with subcommands, which by default asks for one of them. */
+/** A noun of {@code coffer admin}: a command with subcommands, which by default asks for one of them. {@code Subcommands} adds those that are methods. */
+@Command(addMethodSubcommands = false)
 public abstract class Noun implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
