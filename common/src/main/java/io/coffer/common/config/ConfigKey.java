@@ -7,4 +7,4 @@ package io.coffer.common.config;
  * @param variable empty where no variable can set it
  * @param defaultValue as it would be written; empty where there is none
  */
-public record ConfigKey(String path, String variable, String defaultValue) {}
+public record ConfigKey(String path, String variable, String defaultValue, boolean isList) {}

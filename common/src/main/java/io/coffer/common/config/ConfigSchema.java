@@ -80,7 +80,9 @@ public final class ConfigSchema {
         for (RecordComponent component : componentsOf(type)) {
             KeyTable<?> table = tableOf(component);
             if (table != null) {
-                table.keys().forEach(key -> keys.add(new ConfigKey(key.path(), key.variable(), key.defaultValue())));
+                table.keys()
+                        .forEach(key ->
+                                keys.add(new ConfigKey(key.path(), key.variable(), key.defaultValue(), key.isList())));
                 continue;
             }
             String key = path + keyOf(component);
@@ -88,7 +90,7 @@ public final class ConfigSchema {
             Object value = defaults == null ? null : valueOf(component, defaults);
             Class<?> element = elementOf(component.getGenericType());
             if (!element.isRecord() || ValueParser.canParse(element)) {
-                keys.add(new ConfigKey(key, name, print(value)));
+                keys.add(new ConfigKey(key, name, print(value), component.getType() == List.class));
             } else if (component.getType() == List.class) {
                 collect(element, key + "[].", "", defaultsOf(element), keys);
             } else {

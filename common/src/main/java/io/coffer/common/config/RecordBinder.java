@@ -293,6 +293,16 @@ final class RecordBinder {
     }
 
     private Object value(Class<?> type, ConfigNode node, String path) throws ConfigException {
+        if (type == ValueOrList.class && node instanceof Sequence sequence) {
+            List<String> items = new ArrayList<>();
+            for (ConfigNode item : sequence.items()) {
+                items.add((String) item(String.class, item, path));
+                if (items.getLast().contains(",")) {
+                    throw refusal(item, path + ": an item of this list cannot contain a comma");
+                }
+            }
+            return new ValueOrList(String.join(",", items), true);
+        }
         if (!(node instanceof Scalar scalar)) {
             throw refusal(node, path + (node instanceof Nothing ? " has no value" : " is one value"));
         }

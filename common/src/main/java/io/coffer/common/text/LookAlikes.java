@@ -7,17 +7,33 @@ import org.jspecify.annotations.Nullable;
  * has to say what they are, and where.
  */
 public final class LookAlikes {
+    private static final String NO_BREAK = "a no-break space";
+    private static final String INVISIBLE = "an invisible space";
+    private static final String QUOTE = "a typographic quotation mark";
+    private static final String DASH = "a typographic dash";
+
     private LookAlikes() {}
 
     /** The character's name; null if it is not easily mistaken for another. */
     public static @Nullable String name(char c) {
         return switch (c) {
-            case '\u00a0', '\u2007', '\u202f' -> "a no-break space";
-            case '\u200b', '\u2060', '\ufeff' -> "an invisible space";
+            case '\u00a0', '\u2007', '\u202f' -> NO_BREAK;
+            case '\u200b', '\u2060', '\ufeff' -> INVISIBLE;
             case '\u2018', '\u2019', '\u201a', '\u201b', '\u201c', '\u201d', '\u201e', '\u201f', '\u00ab', '\u00bb' ->
-                "a typographic quotation mark";
-            case '\u2010', '\u2011', '\u2012', '\u2013', '\u2014', '\u2212' -> "a typographic dash";
+                QUOTE;
+            case '\u2010', '\u2011', '\u2012', '\u2013', '\u2014', '\u2212' -> DASH;
             default -> null;
+        };
+    }
+
+    /** The text that a reader takes the character for. */
+    static String plain(char c) {
+        return switch (name(c)) {
+            case NO_BREAK -> " ";
+            case INVISIBLE -> "";
+            case QUOTE -> "\"";
+            case DASH -> "-";
+            case null, default -> String.valueOf(c);
         };
     }
 

@@ -1,5 +1,11 @@
 package io.coffer.common.text;
 
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -30,6 +36,38 @@ public final class SavedText {
     /** The same, with {@link #NO_CHARACTER} for whatever is no character. */
     public static String decodeLeniently(byte[] bytes) {
         return withoutMark(new String(bytes, charsetOf(ByteBuffer.wrap(bytes))));
+    }
+
+    /** The content of a file with one value, such as a secret, without the white space and the line end around it. */
+    public static String value(byte[] bytes) {
+        return strip(decodeLeniently(bytes));
+    }
+
+    /** The lines of a file or a pipe, without the byte-order mark. It waits for the first two bytes. */
+    public static BufferedReader lines(InputStream in) throws IOException {
+        byte[] start = in.readNBytes(2);
+        BufferedReader lines = new BufferedReader(new InputStreamReader(
+                new SequenceInputStream(new ByteArrayInputStream(start), in), charsetOf(ByteBuffer.wrap(start))));
+        lines.mark(1);
+        if (lines.read() != BYTE_ORDER_MARK) {
+            lines.reset();
+        }
+        return lines;
+    }
+
+    /**
+     * A moment, an amount or a name that was pasted from a web page or a word processor, as it would have been typed: with plain spaces and
+     * dashes, and without quotation marks around it. It is not for secrets, in which every character counts.
+     */
+    public static String plain(String pasted) {
+        StringBuilder plain = new StringBuilder();
+        for (char c : strip(pasted).toCharArray()) {
+            plain.append(LookAlikes.plain(c));
+        }
+        String text = plain.toString().replaceAll("\\s+", " ");
+        return text.matches("[\"'].*[\"']")
+                ? text.substring(1, text.length() - 1).strip()
+                : text;
     }
 
     /** Where text that {@link #decode} refuses is in no encoding that it knows. */

@@ -36,14 +36,10 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
 
     /** Units in any case; KB is 1000 and KiB or Ki 1024 bytes. A size such as {@code 1.1 KiB} is rounded down. */
     public static DataSize parse(String text) {
-        String trimmed = text.strip();
-        int split = 0;
-        while (split < trimmed.length() && (Character.isDigit(trimmed.charAt(split)) || trimmed.charAt(split) == '.')) {
-            split++;
-        }
         try {
-            BigDecimal number = Amounts.parse(trimmed.substring(0, split));
-            String name = trimmed.substring(split).strip();
+            Amount amount = Amount.parse(text);
+            BigDecimal number = amount.number();
+            String name = amount.unit();
             if (name.matches("(?i)[KMGTPE]")) {
                 String start = number.toPlainString() + name.toUpperCase(Locale.ROOT);
                 throw new IllegalArgumentException(

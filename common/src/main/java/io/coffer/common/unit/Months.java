@@ -1,5 +1,6 @@
 package io.coffer.common.unit;
 
+import io.coffer.common.text.SavedText;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.YearMonth;
@@ -28,7 +29,7 @@ public final class Months {
 
     /** Reads {@code 2030-01}, {@code 1/2030}, {@code Jan 2030}, {@code this}, {@code last} or {@code next}. */
     public static YearMonth parse(String text, InstantSource clock) {
-        String typed = text.strip().toLowerCase(Locale.ROOT).replaceAll("[/. ]+", "-");
+        String typed = SavedText.plain(text).toLowerCase(Locale.ROOT).replaceAll("[/. ]+", "-");
         return switch (typed) {
             case "this", "current" -> current(clock);
             case "last", "previous" -> current(clock).minusMonths(1);

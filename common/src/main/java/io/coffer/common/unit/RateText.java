@@ -1,5 +1,7 @@
 package io.coffer.common.unit;
 
+import io.coffer.common.text.SavedText;
+
 /** Reads rates per second as people type them. A wrong text gives an {@link IllegalArgumentException} that names the cause. */
 public final class RateText {
     private RateText() {}
@@ -16,7 +18,7 @@ public final class RateText {
     /** Reads {@code 10MB/s}, {@code 10MiB}, {@code 100Mbit/s} or {@code 100Mbps}, and returns bytes. */
     public static long bytes(String text) {
         String amount = amount(text).replaceFirst("Bps$", "B").replaceFirst("bps$", "bit");
-        if (amount.matches("[0-9. ]+(?i:[kmgt])b?")) {
+        if (amount.matches("[0-9., ]+(?i:[kmgt])b?")) {
             throw new IllegalArgumentException(
                     "'" + text + "' is ambiguous: write a unit such as MB/s or MiB/s for bytes, or Mbit/s for bits");
         }
@@ -29,7 +31,7 @@ public final class RateText {
     }
 
     private static String amount(String text) {
-        String amount = text.replaceFirst("(?i) */ *s(ec|econd)?$", "");
+        String amount = SavedText.plain(text).replaceFirst("(?i) */ *s(ec|econd)?$", "");
         if (amount.contains("/")) {
             throw new IllegalArgumentException("'" + text + "' is not per second, as all rate limits are");
         }

@@ -313,18 +313,18 @@ class ConfigLoaderTest {
     void theSchemaListsEveryKeyWithItsVariableAndDefault() {
         assertThat(ConfigSchema.of(Server.class).keys())
                 .containsExactly(
-                        new ConfigKey("s3.listen", "COFFER_S3_LISTEN", "127.0.0.1:9000"),
-                        new ConfigKey("s3.max-head-bytes", "COFFER_S3_MAX_HEAD_BYTES", "16 KiB"),
-                        new ConfigKey("s3.idle-timeout", "COFFER_S3_IDLE_TIMEOUT", "1 min"),
-                        new ConfigKey("s3.base-domains", "COFFER_S3_BASE_DOMAINS", "s3.local"),
-                        new ConfigKey("s3.tls.certificate", "COFFER_S3_TLS_CERTIFICATE", ""),
-                        new ConfigKey("s3.tls.client-authority", "COFFER_S3_TLS_CLIENT_AUTHORITY", ""),
-                        new ConfigKey("durability", "COFFER_DURABILITY", "fsync"),
-                        new ConfigKey("disks[].path", "", ""),
-                        new ConfigKey("disks[].weight", "", "100"),
-                        new ConfigKey("quiet", "COFFER_QUIET", "false"),
-                        new ConfigKey("epoch", "COFFER_EPOCH", "7"),
-                        new ConfigKey("ratio", "COFFER_RATIO", "0.5"));
+                        new ConfigKey("s3.listen", "COFFER_S3_LISTEN", "127.0.0.1:9000", false),
+                        new ConfigKey("s3.max-head-bytes", "COFFER_S3_MAX_HEAD_BYTES", "16 KiB", false),
+                        new ConfigKey("s3.idle-timeout", "COFFER_S3_IDLE_TIMEOUT", "1 min", false),
+                        new ConfigKey("s3.base-domains", "COFFER_S3_BASE_DOMAINS", "s3.local", true),
+                        new ConfigKey("s3.tls.certificate", "COFFER_S3_TLS_CERTIFICATE", "", false),
+                        new ConfigKey("s3.tls.client-authority", "COFFER_S3_TLS_CLIENT_AUTHORITY", "", false),
+                        new ConfigKey("durability", "COFFER_DURABILITY", "fsync", false),
+                        new ConfigKey("disks[].path", "", "", false),
+                        new ConfigKey("disks[].weight", "", "100", false),
+                        new ConfigKey("quiet", "COFFER_QUIET", "false", false),
+                        new ConfigKey("epoch", "COFFER_EPOCH", "7", false),
+                        new ConfigKey("ratio", "COFFER_RATIO", "0.5", false));
     }
 
     record Inner(String c) {}

@@ -6,11 +6,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SavedTextTest {
     @Test
@@ -51,5 +55,13 @@ final class SavedTextTest {
         assertThat(LookAlikes.find(text, 0, text.length()))
                 .isEqualTo("line 2, column 6 has a typographic quotation mark (U+201C)");
         assertThat(LookAlikes.find("plain 'text' - \"all\"", 0, 100)).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void linesKeepTheirSpacesButNotTheByteOrderMark(String charset) throws IOException {
+        byte[] saved = "\ufeff first \r\nsecond".getBytes(Charset.forName(charset));
+
+        assertThat(SavedText.lines(new ByteArrayInputStream(saved)).lines()).containsExactly(" first ", "second");
     }
 }

@@ -7,10 +7,21 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class UnitTest {
+    @ParameterizedTest
+    @CsvFileSource(resources = "/sizes.txt", delimiter = '|')
+    void sizesAreReadAsInTheConsole(String text, String bytes) {
+        if (bytes.equals("refused")) {
+            assertThatThrownBy(() -> DataSize.parse(text)).isInstanceOf(IllegalArgumentException.class);
+        } else {
+            assertThat(DataSize.parse(text).bytes()).isEqualTo(Long.parseLong(bytes));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "64 MiB, 67108864",
@@ -74,6 +85,8 @@ class UnitTest {
         "250 ms, 250000000",
         "30s, 30000000000",
         "5m, 300000000000",
+        "5\u00a0Minutes, 300000000000",
+        "1w, 604800000000000",
         "1.5 h, 5400000000000",
         "7d, 604800000000000"
     })
@@ -82,7 +95,7 @@ class UnitTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "30", "s", "-5 s", "5 fortnights", "1000000 d"})
+    @ValueSource(strings = {"", "30", "s", "-5 s", "5 fortnights", "3M", "1 year", "1000000 d"})
     void otherDurationsAreRefused(String text) {
         assertThatThrownBy(() -> Durations.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }

@@ -39,7 +39,7 @@ public final class SecretVariable {
         }
         try {
             byte[] saved = RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_BYTES);
-            return SavedText.strip(SavedText.decodeLeniently(saved));
+            return SavedText.value(saved);
         } catch (IOException e) {
             throw new StartException("can't read " + file + ", which " + name + FILE + " names: " + e.getMessage(), e);
         }

@@ -54,6 +54,12 @@ public final class StorableKeys {
         return STORABLE.matcher(path).matches() && !OF_HOST.matcher(path).matches();
     }
 
+    public static boolean isList(SettingKey key) {
+        String path = key.section().replace('.' + SettingKey.ANY_ITEM, "[]") + '.' + key.name();
+        return ConfigSchema.of(GatewayConfig.class).keys().stream()
+                .anyMatch(one -> one.isList() && one.path().equals(path));
+    }
+
     private static SettingKeys load() {
         Map<String, String> meanings = meanings();
         List<SettingKey> keys = new ArrayList<>();

@@ -38,7 +38,7 @@ final class BucketItems {
     void add() {
         items.add(bucket);
         declared.protection().ifPresent(this::addProtection);
-        declared.recoveryWindow().ifPresent(this::addWindow);
+        declared.recoveryWindow().map(DeclaredBucket.Window::length).ifPresent(this::addWindow);
         boolean locked = declared.objectLock().orElse(false);
         declared.versioning().or(() -> Optional.of(true).filter(_ -> locked)).ifPresent(this::addVersioning);
         if (locked) {

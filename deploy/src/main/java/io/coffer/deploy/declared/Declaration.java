@@ -1,6 +1,7 @@
 package io.coffer.deploy.declared;
 
 import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ValueOrList;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.gateway.access.identity.EntityLimits;
 import io.coffer.gateway.access.rights.BuiltInPolicies;
@@ -42,7 +43,7 @@ record Declaration(
                 buckets);
     }
 
-    record Setting(String key, Optional<String> value, Optional<String> variable, Optional<String> file) {
+    record Setting(String key, Optional<ValueOrList> value, Optional<String> variable, Optional<String> file) {
         Setting {
             require(
                     Stream.of(value, variable, file).filter(Optional::isPresent).count() == 1,

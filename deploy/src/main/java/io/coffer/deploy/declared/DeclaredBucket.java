@@ -1,5 +1,6 @@
 package io.coffer.deploy.declared;
 
+import io.coffer.common.unit.Durations;
 import io.coffer.gateway.core.header.BucketNames;
 import io.coffer.gateway.core.header.LockHeaders;
 import io.coffer.gateway.core.header.TagSet;
@@ -34,7 +35,7 @@ record DeclaredBucket(
         Optional<String> policy,
         Optional<Limits.Quota> quota,
         Optional<Limits.Rates> rateLimit,
-        Optional<Duration> recoveryWindow) {
+        Optional<Window> recoveryWindow) {
     DeclaredBucket {
         if (Stream.of(BucketNaming.values())
                 .allMatch(rules -> BucketNames.brokenRule(name, rules).isPresent())) {
@@ -53,7 +54,7 @@ record DeclaredBucket(
         Declaration.require(
                 quota.flatMap(Limits.Quota::buckets).isEmpty(), "the quota of a bucket cannot limit buckets");
         Declaration.require(
-                recoveryWindow.stream().allMatch(length -> length.toNanosPart() == 0),
+                recoveryWindow.stream().allMatch(window -> window.length().toNanosPart() == 0),
                 "the recovery-window must be whole seconds");
         policy.ifPresent(document -> Declaration.check("policy", () -> BucketPolicy.parse(bytes(document), name)));
         if (!lifecycle.isEmpty()) {
@@ -73,6 +74,13 @@ record DeclaredBucket(
                         tags.stream()
                                 .map(tag -> new TagSet.Tag(tag.key(), tag.value()))
                                 .toList()));
+    }
+
+    /** Public, like its parser, because the loader calls that by reflection. */
+    public record Window(Duration length) {
+        public static Window parse(String text) {
+            return new Window(Durations.isOff(text) ? Duration.ZERO : Durations.parse(text));
+        }
     }
 
     enum Encryption {

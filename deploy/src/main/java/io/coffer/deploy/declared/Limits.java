@@ -1,6 +1,7 @@
 package io.coffer.deploy.declared;
 
 import io.coffer.common.unit.DataSize;
+import io.coffer.common.unit.LimitText;
 import io.coffer.common.unit.RateText;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,17 +21,15 @@ final class Limits {
     private Limits() {}
 
     record Quota(
-            Optional<DataSize> bytes,
-            Optional<Long> objects,
-            Optional<Long> entries,
-            Optional<Long> buckets,
-            Optional<Long> softPercent) {
+            Optional<Size> bytes,
+            Optional<Count> objects,
+            Optional<Entries> entries,
+            Optional<Count> buckets,
+            Optional<Percent> softPercent) {
         Quota {
-            Declaration.require(objects.orElse(0L) >= 0, "objects must not be negative");
-            Declaration.require(entries.orElse(1L) >= 1, "entries is at least 1");
-            Declaration.require(buckets.orElse(0L) >= 0, "buckets must not be negative");
             Declaration.require(
-                    softPercent.orElse(1L) >= 1 && softPercent.orElse(1L) <= 100, "soft-percent is 1 to 100");
+                    softPercent.stream().allMatch(share -> share.amount() != 0 && share.amount() <= 100),
+                    "soft-percent is 1 to 100");
             Declaration.require(
                     bytes.isPresent() || objects.isPresent() || entries.isPresent() || buckets.isPresent(),
                     "give bytes, objects, entries or buckets");
@@ -44,7 +43,7 @@ final class Limits {
                     holder,
                     Map.of(
                             "bytes",
-                            bytes.map(DataSize::bytes),
+                            bytes,
                             "objects",
                             objects,
                             "entries",
@@ -74,25 +73,52 @@ final class Limits {
                     owner,
                     holder,
                     Map.of(
-                            "reads", reads.map(Requests::perSecond),
-                            "writes", writes.map(Requests::perSecond),
-                            "lists", lists.map(Requests::perSecond),
-                            "bytesIn", bytesIn.map(Bandwidth::perSecond),
-                            "bytesOut", bytesOut.map(Bandwidth::perSecond)));
+                            "reads", reads,
+                            "writes", writes,
+                            "lists", lists,
+                            "bytesIn", bytesIn,
+                            "bytesOut", bytesOut));
         }
     }
 
-    /** Public, like its parser, because the loader calls that by reflection. */
-    public record Requests(long perSecond) {
+    /** An amount, or {@link LimitText#NONE}. The records and their parsers are public, because the loader calls those by reflection. */
+    interface Limit {
+        long amount();
+    }
+
+    public record Size(long amount) implements Limit {
+        public static Size parse(String text) {
+            return new Size(LimitText.orNone(text, LimitText::bytes));
+        }
+    }
+
+    public record Count(long amount) implements Limit {
+        public static Count parse(String text) {
+            return new Count(LimitText.orNone(text, LimitText::count));
+        }
+    }
+
+    public record Entries(long amount) implements Limit {
+        public static Entries parse(String text) {
+            return new Entries(LimitText.orNone(text, LimitText::entries));
+        }
+    }
+
+    public record Percent(long amount) implements Limit {
+        public static Percent parse(String text) {
+            return new Percent(LimitText.orNone(text, LimitText::percent));
+        }
+    }
+
+    public record Requests(long amount) implements Limit {
         public static Requests parse(String text) {
-            return new Requests(positive(RateText.requests(text)));
+            return new Requests(LimitText.orNone(text, rate -> positive(RateText.requests(rate))));
         }
     }
 
-    /** Bytes per second. */
-    public record Bandwidth(long perSecond) {
+    public record Bandwidth(long amount) implements Limit {
         public static Bandwidth parse(String text) {
-            return new Bandwidth(positive(RateText.bytes(text)));
+            return new Bandwidth(LimitText.orNone(text, rate -> positive(RateText.bytes(rate))));
         }
     }
 
@@ -107,19 +133,25 @@ final class Limits {
         return rate;
     }
 
-    private static Item item(String resource, Item owner, Path holder, Map<String, Optional<Long>> limits) {
+    private static Item item(String resource, Item owner, Path holder, Map<String, Optional<? extends Limit>> limits) {
         Map<String, Long> wanted = new TreeMap<>();
-        limits.forEach((field, limit) -> limit.ifPresent(value -> wanted.put(field, value)));
+        limits.forEach((field, limit) -> limit.ifPresent(value -> wanted.put(field, value.amount())));
         return owner.part(resource, wanted.toString(), store -> {
             JsonNode present =
                     store.exists(owner) ? store.find(holder.in(store) + "/" + resource) : MissingNode.getInstance();
             List<String> from = new ArrayList<>();
             List<String> to = new ArrayList<>();
+            Map<String, Object> patch = new TreeMap<>();
             wanted.forEach((field, value) -> {
-                JsonNode now = present.path(field);
-                if (!now.isNumber() || now.asLong() != value) {
-                    from.add(now.isNumber() ? text(field, now.asLong()) : field + " none");
+                long now = amountOf(present, field);
+                if (now != value) {
+                    from.add(text(field, now));
                     to.add(text(field, value));
+                }
+                if (value == LimitText.NONE) {
+                    patch.merge("unset", field, (earlier, next) -> earlier + "," + next);
+                } else {
+                    patch.put(field, value);
                 }
             });
             return to.isEmpty()
@@ -127,7 +159,7 @@ final class Limits {
                     : Finding.set(
                             present.isMissingNode() ? "" : String.join(", ", from),
                             String.join(", ", to),
-                            () -> store.send("PATCH", holder.in(store) + "/" + resource, wanted));
+                            () -> store.send("PATCH", holder.in(store) + "/" + resource, patch));
         });
     }
 
@@ -139,7 +171,23 @@ final class Limits {
                 : change;
     }
 
+    private static long amountOf(JsonNode limits, String field) {
+        if (field.equals("entries") && limits.path("automaticEntries").asBoolean(false)) {
+            return LimitText.AUTOMATIC;
+        }
+        JsonNode amount = limits.path(field);
+        return !amount.isNumber() || field.equals("softPercent") && amount.asLong() == 0
+                ? LimitText.NONE
+                : amount.asLong();
+    }
+
     private static String text(String field, long value) {
+        if (value == LimitText.NONE) {
+            return field + " none";
+        }
+        if (field.equals("entries") && value == LimitText.AUTOMATIC) {
+            return field + " auto";
+        }
         return field + " " + (field.startsWith("bytes") ? DataSize.ofBytes(value) : value);
     }
 }

@@ -31,8 +31,8 @@ record Secrets(Map<String, String> environment, File directory) {
         File file = new File(path).isAbsolute() ? new File(path) : new File(directory, path);
         Declaration.require(file.isFile(), "there is no file " + file);
         try {
-            String value = SavedText.strip(SavedText.decodeLeniently(
-                    RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_BYTES)));
+            String value = SavedText.value(
+                    RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_BYTES));
             Declaration.require(!value.isEmpty(), "the file " + file + " is empty");
             return value;
         } catch (IOException e) {

@@ -1,7 +1,9 @@
 package io.coffer.deploy.declared;
 
+import io.coffer.common.config.ValueOrList;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.config.StorableKeys;
+import io.coffer.gateway.feature.config.SettingKey;
 import io.coffer.gateway.feature.config.SettingsException;
 import java.io.IOException;
 import java.util.List;
@@ -23,9 +25,12 @@ record SettingItems(Secrets secrets, boolean atStart) {
     void add(Items items, List<Declaration.Setting> settings) {
         Map<String, Map<String, String>> sections = new TreeMap<>();
         for (Declaration.Setting setting : settings) {
-            String value = secrets.read(setting.value(), setting.variable(), setting.file())
+            Declaration.require(
+                    setting.value().filter(ValueOrList::isList).isEmpty() || StorableKeys.isList(keyOf(setting.key())),
+                    "the setting " + setting.key() + " is one value; put it in quotes if it begins with '['");
+            String value = secrets.read(setting.value().map(ValueOrList::text), setting.variable(), setting.file())
                     .orElseThrow();
-            String earlier = sections.computeIfAbsent(sectionOf(setting.key()), _ -> new TreeMap<>())
+            String earlier = sections.computeIfAbsent(keyOf(setting.key()).section(), _ -> new TreeMap<>())
                     .put(setting.key(), value);
             Declaration.require(earlier == null, "the setting " + setting.key() + " is declared twice");
         }
@@ -37,9 +42,9 @@ record SettingItems(Secrets secrets, boolean atStart) {
                 store -> compare(store, Map.of("set", values)))));
     }
 
-    private static String sectionOf(String key) {
+    private static SettingKey keyOf(String key) {
         try {
-            return StorableKeys.all().require(key).section();
+            return StorableKeys.all().require(key);
         } catch (SettingsException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -48,7 +48,7 @@ final class Redfish implements SensorSource, AutoCloseable {
         this.address = URI.create(config.address());
         this.limit = limit;
         try (InputStream file = Files.newInputStream(Path.of(config.passwordFile()))) {
-            String password = SavedText.strip(SavedText.decodeLeniently(file.readNBytes(MAX_PASSWORD_BYTES)));
+            String password = SavedText.value(file.readNBytes(MAX_PASSWORD_BYTES));
             this.authorization = "Basic "
                     + Base64.getEncoder()
                             .encodeToString((config.user() + ":" + password).getBytes(StandardCharsets.UTF_8));

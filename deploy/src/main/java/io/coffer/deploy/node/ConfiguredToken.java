@@ -40,7 +40,7 @@ final class ConfiguredToken {
         }
         File file = new File(config.tokenFile()).getAbsoluteFile();
         FileSystem directory = RealFileSystem.at(String.valueOf(file.getParent()));
-        return SavedText.strip(SavedText.decodeLeniently(directory.readSmall(file.getName(), MAX_BYTES)));
+        return SavedText.value(directory.readSmall(file.getName(), MAX_BYTES));
     }
 
     /** A token shows that a cluster exists. A token file that is missing does not, because all metaservers may share one template. */

@@ -86,8 +86,8 @@ public final class TraceSender implements AutoCloseable {
     private static Map<String, String> read(String name) throws IOException {
         File file = new File(name).getAbsoluteFile();
         try {
-            return TraceHeaders.parse(SavedText.strip(SavedText.decodeLeniently(
-                    RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_HEADER_BYTES))));
+            return TraceHeaders.parse(SavedText.value(
+                    RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_HEADER_BYTES)));
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(name + " cannot be read: " + e.getMessage(), e);
         }

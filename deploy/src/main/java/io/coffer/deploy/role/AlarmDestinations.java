@@ -59,8 +59,7 @@ final class AlarmDestinations {
         Destination.Credential saved = () -> {
             try {
                 String path = DirectoryNames.canonical(file).substring(1);
-                return SavedText.strip(
-                        SavedText.decodeLeniently(RealFileSystem.at("/").readSmall(path, MAX_SECRET_BYTES)));
+                return SavedText.value(RealFileSystem.at("/").readSmall(path, MAX_SECRET_BYTES));
             } catch (IOException e) {
                 throw new IOException(file + " cannot be read: " + e, e);
             }

@@ -3,6 +3,7 @@ package io.coffer.deploy.role;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.text.SavedText;
 import io.coffer.common.time.Ticker;
 import io.coffer.deploy.config.AuditConfig;
 import io.coffer.deploy.config.OutboundConfig;
@@ -18,7 +19,6 @@ import io.coffer.gateway.core.outbound.WebClient;
 import io.coffer.gateway.core.tls.TlsIdentity;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +116,7 @@ public final class AuditDestinations {
     }
 
     private static String read(String file) throws IOException {
-        return new String(RealFileSystem.at("/").readSmall(fromRoot(file), MAX_TOKEN_BYTES), StandardCharsets.UTF_8);
+        return SavedText.value(RealFileSystem.at("/").readSmall(fromRoot(file), MAX_TOKEN_BYTES));
     }
 
     private static String fromRoot(String path) throws IOException {

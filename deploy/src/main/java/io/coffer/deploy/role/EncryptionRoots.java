@@ -121,7 +121,7 @@ public final class EncryptionRoots {
 
     public static String content(String file) throws IOException {
         byte[] saved = directory(file).readSmall(new File(file).getName(), MAX_FILE_BYTES);
-        return SavedText.strip(SavedText.decodeLeniently(saved));
+        return SavedText.value(saved);
     }
 
     private static RealFileSystem directory(String file) {

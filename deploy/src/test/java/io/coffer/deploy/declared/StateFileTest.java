@@ -1,12 +1,18 @@
 package io.coffer.deploy.declared;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
+import io.coffer.common.config.ValueOrList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +36,8 @@ final class StateFileTest {
             buckets:;- name: photos;  rate-limit: {bytes-in: 10M} | :3: buckets[].rate-limit.bytes-in: '10M' is ambiguous
             policies:;- name: mine;  document: '{"Statement": 1}' | :3: policies[]: document:
             policies:;- {name: readonly, document: '{}'} | belongs to a built-in policy
+            settings:;- {key: alarms.email.password, value: [hush]} | the setting alarms.email.password is one value
+            settings:;- {key: alarms.email.to, value: ['hush,b']} | cannot contain a comma
             users:;- name: a/b | :2: users[]: name: 'a/b' is not
             event-targets:;- {name: a} | :2: event-targets[]: give exactly one of url,
             event-targets:;- {name: a, url: 'https://h/hush'} | event target a: a webhook needs a signing-secret
@@ -52,6 +60,20 @@ final class StateFileTest {
                 .hasMessageStartingWith(file.toString())
                 .hasMessageContaining(message)
                 .hasMessageNotContaining("hush");
+    }
+
+    @Test
+    void aWindowMayBeOffAndASettingAList() throws Exception {
+        Path file = Files.writeString(directory.resolve("state.yaml"), """
+                buckets: [{name: vault, recovery-window: off}]
+                settings: [{key: alarms.email.to, value: [a@example.org, b@example.org]}]
+                """);
+
+        StateFile.read(file.toString(), Map.of());
+        Declaration read =
+                ConfigLoader.load(Declaration.class, ConfigSource.ofFile(file.toString(), Map.of(), Set.of()));
+        assertThat(read.buckets().getFirst().recoveryWindow()).contains(new DeclaredBucket.Window(Duration.ZERO));
+        assertThat(read.settings().getFirst().value().map(ValueOrList::text)).contains("a@example.org,b@example.org");
     }
 
     @Test

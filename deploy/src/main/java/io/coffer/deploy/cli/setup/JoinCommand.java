@@ -71,7 +71,7 @@ public final class JoinCommand extends HostCommand {
 
     private static String read(Path file) throws StartException {
         try (InputStream in = Files.newInputStream(file)) {
-            return SavedText.strip(SavedText.decodeLeniently(in.readNBytes(MAX_LINE_BYTES)));
+            return SavedText.value(in.readNBytes(MAX_LINE_BYTES));
         } catch (IOException e) {
             throw new StartException("can't read the line from " + file + ": " + e, e);
         }

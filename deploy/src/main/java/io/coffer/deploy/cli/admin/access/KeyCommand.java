@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.admin.access;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
+import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.TextFile;
 import java.util.LinkedHashMap;
@@ -52,7 +53,8 @@ public final class KeyCommand extends Noun {
         @Option(
                 names = "--expires",
                 paramLabel = "TIME",
-                description = "A time such as 2030-01-31T12:00:00Z, a day, or a duration such as 90d.")
+                converter = MomentOption.OrDuration.class,
+                description = MomentOption.FUTURE)
         private @Nullable String expires;
 
         Map<String, Object> given() throws AdminFailure {

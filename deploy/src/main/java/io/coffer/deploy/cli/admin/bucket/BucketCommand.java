@@ -42,7 +42,7 @@ public final class BucketCommand extends Noun {
 
     @Command(name = "create", description = "Create a bucket.")
     int create(
-            @Parameters(paramLabel = "NAME") String bucket,
+            @Parameters(paramLabel = "BUCKET") String bucket,
             @Option(
                             names = "--account",
                             paramLabel = "NAME",
@@ -79,7 +79,7 @@ public final class BucketCommand extends Noun {
     @Command(
             name = "show",
             description = "Show the owner, the versioning, the locks, the protection and the size of a bucket.")
-    int show(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure {
+    int show(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
         ObjectNode shown = (ObjectNode) BucketSummary.read(admin, bucket).document();
         if (!admin.printsJson()) {
             shown.removeIf(value -> value.isString() && value.asString().isEmpty());
@@ -90,7 +90,7 @@ public final class BucketCommand extends Noun {
 
     @Command(name = "delete", description = "Delete a bucket of any account.")
     int delete(
-            @Parameters(paramLabel = "NAME") String bucket,
+            @Parameters(paramLabel = "BUCKET") String bucket,
             @Option(names = "--force", description = "Also delete its contents, except locked versions.") boolean force,
             @Option(
                             names = "--wait",
@@ -135,7 +135,7 @@ public final class BucketCommand extends Noun {
             description =
                     "Show the last rollback of a bucket. The exit code is 1 if it has ended without making all its changes.")
     int rollbackStatus(
-            @Parameters(paramLabel = "NAME") String bucket,
+            @Parameters(paramLabel = "BUCKET") String bucket,
             @Option(names = "--wait", description = "Wait until it has ended.") boolean wait)
             throws AdminFailure, InterruptedException {
         try (AdminClient client = admin.client()) {
@@ -144,7 +144,7 @@ public final class BucketCommand extends Noun {
     }
 
     @Command(name = "cancel-rollback", description = "Stop the running rollback of a bucket. Its changes stay.")
-    int cancelRollback(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure {
+    int cancelRollback(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             client.tell("DELETE", "buckets", bucket, "rollback");
             new RollbackWatch(admin, client).print(client.get("buckets", bucket, "rollback"));
@@ -156,7 +156,7 @@ public final class BucketCommand extends Noun {
             name = "partitions",
             description =
                     "List the partitions of a bucket with their keys, groups, sizes and load, and show whether it is cut automatically.")
-    int partitions(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure {
+    int partitions(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             new BucketCuts(admin, client, bucket).print();
         }
@@ -166,7 +166,7 @@ public final class BucketCommand extends Noun {
     @Command(
             name = "access-log",
             description = "Show whether the access log of a bucket is delivered, and the reason if it is not.")
-    int accessLog(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure {
+    int accessLog(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
         return get("buckets", bucket, "access-log");
     }
 
@@ -175,7 +175,7 @@ public final class BucketCommand extends Noun {
             description =
                     "Cut a bucket at some keys, and wait until each part has its own metadata group. This cannot be undone, and renames and compositions across a cut are not atomic.")
     int split(
-            @Parameters(index = "0", paramLabel = "NAME") String bucket,
+            @Parameters(index = "0", paramLabel = "BUCKET") String bucket,
             @Parameters(
                             index = "1..*",
                             arity = "1..*",
@@ -211,7 +211,7 @@ public final class BucketCommand extends Noun {
             name = "keep-whole",
             description = "Forbid further cuts of a bucket, or agree to automatic ones with --off.")
     int keepWhole(
-            @Parameters(paramLabel = "NAME") String bucket,
+            @Parameters(paramLabel = "BUCKET") String bucket,
             @Option(
                             names = "--off",
                             description =

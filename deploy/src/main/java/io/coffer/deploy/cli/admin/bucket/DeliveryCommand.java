@@ -4,6 +4,7 @@ import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.client.SavedFile;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
+import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PasswordPrompt;
 import java.io.File;
@@ -60,7 +61,8 @@ public final class DeliveryCommand extends Noun {
                             names = "--expires",
                             paramLabel = "TIME",
                             defaultValue = "",
-                            description = "A time, a day or a duration such as 365d. Default: 7d")
+                            converter = MomentOption.OrDuration.class,
+                            description = MomentOption.FUTURE + " Default: 7d")
                     String expires,
             @Option(
                             names = "--address",

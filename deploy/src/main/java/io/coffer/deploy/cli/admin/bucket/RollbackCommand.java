@@ -4,7 +4,7 @@ import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Invocation;
-import io.coffer.deploy.cli.admin.shared.Moments;
+import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -28,8 +28,13 @@ final class RollbackCommand implements Callable<Integer> {
     @Parameters(paramLabel = "BUCKET")
     private String bucket = "";
 
-    @Option(names = "--to", paramLabel = "TIME", required = true, description = Moments.HELP)
-    private String to = "";
+    @Option(
+            names = "--to",
+            paramLabel = "TIME",
+            required = true,
+            converter = MomentOption.Resolved.class,
+            description = MomentOption.PAST)
+    private String moment = "";
 
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only the keys that begin with this prefix.")
     private String prefix = "";
@@ -55,7 +60,6 @@ final class RollbackCommand implements Callable<Integer> {
     @Override
     public Integer call() throws AdminFailure, InterruptedException {
         Invocation admin = buckets.admin;
-        String moment = buckets.moment(to);
         Map<String, Object> order = Noun.given("to", moment, "prefix", prefix);
         if (key != null) {
             order.put("key", key);

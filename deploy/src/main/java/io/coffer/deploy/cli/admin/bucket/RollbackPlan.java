@@ -1,9 +1,9 @@
 package io.coffer.deploy.cli.admin.bucket;
 
+import io.coffer.common.unit.Moments;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
-import io.coffer.deploy.cli.admin.shared.Moments;
 import io.coffer.deploy.cli.admin.shared.Table;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;

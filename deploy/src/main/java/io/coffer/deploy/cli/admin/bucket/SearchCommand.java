@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.admin.bucket;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PagePrinter;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -49,10 +50,18 @@ public final class SearchCommand extends Noun {
         @Option(names = "--max-size", paramLabel = "SIZE", description = "The greatest size.")
         String maxSize = "";
 
-        @Option(names = "--modified-since", paramLabel = "TIME", description = "A time, a day or an age such as 7d.")
+        @Option(
+                names = "--modified-since",
+                paramLabel = "TIME",
+                converter = MomentOption.OrDuration.class,
+                description = MomentOption.PAST)
         String since = "";
 
-        @Option(names = "--modified-before", paramLabel = "TIME", description = "A time, a day or an age.")
+        @Option(
+                names = "--modified-before",
+                paramLabel = "TIME",
+                converter = MomentOption.OrDuration.class,
+                description = "The same, exclusive.")
         String before = "";
 
         @Option(names = "--sort", paramLabel = "ORDER", description = "key, newest or largest. Default: key.")

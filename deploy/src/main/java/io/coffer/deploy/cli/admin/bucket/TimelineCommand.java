@@ -3,7 +3,7 @@ package io.coffer.deploy.cli.admin.bucket;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
-import io.coffer.deploy.cli.admin.shared.Moments;
+import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import java.util.List;
 import java.util.Map;
@@ -25,16 +25,21 @@ final class TimelineCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private Noun buckets;
 
-    @Parameters(paramLabel = "NAME")
+    @Parameters(paramLabel = "BUCKET")
     private String bucket = "";
 
     @Option(
             names = "--from",
             paramLabel = "TIME",
-            description = Moments.HELP + " A duration such as 6h counts back from now. Default: the whole window")
+            converter = MomentOption.OrDuration.class,
+            description = MomentOption.PAST + " Default: the whole window")
     private String from = "";
 
-    @Option(names = "--to", paramLabel = "TIME", description = "The end, in the same form. Default: now")
+    @Option(
+            names = "--to",
+            paramLabel = "TIME",
+            converter = MomentOption.OrDuration.class,
+            description = "The end. Default: now")
     private String to = "";
 
     @Option(
@@ -45,7 +50,7 @@ final class TimelineCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws AdminFailure {
-        Map<String, Object> range = Noun.given("from", time(from), "to", time(to), "step", step);
+        Map<String, Object> range = Noun.given("from", from, "to", to, "step", step);
         try (AdminClient client = buckets.admin.client()) {
             JsonNode timeline = client.getWith(range, "buckets", bucket, "timeline");
             Invocation admin = buckets.admin;
@@ -61,9 +66,5 @@ final class TimelineCommand implements Callable<Integer> {
             }
         }
         return 0;
-    }
-
-    private String time(String typed) {
-        return typed.contains("-") ? buckets.moment(typed) : typed;
     }
 }

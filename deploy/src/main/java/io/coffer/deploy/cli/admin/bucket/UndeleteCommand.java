@@ -24,7 +24,7 @@ final class UndeleteCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private Noun buckets;
 
-    @Parameters(paramLabel = "NAME")
+    @Parameters(paramLabel = "BUCKET")
     private String bucket = "";
 
     @Mixin

@@ -3,7 +3,7 @@ package io.coffer.deploy.cli.admin.bucket;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
-import io.coffer.deploy.cli.admin.shared.Moments;
+import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,13 @@ final class ViewCommand {
     @Command(name = "create", description = "Make a view. The present permissions of its bucket apply to it.")
     int create(
             @Parameters(paramLabel = "BUCKET") String bucket,
-            @Option(names = "--at", paramLabel = "TIME", required = true, description = Moments.HELP) String at,
+            @Option(
+                            names = "--at",
+                            paramLabel = "TIME",
+                            required = true,
+                            converter = MomentOption.Resolved.class,
+                            description = MomentOption.PAST)
+                    String at,
             @Option(names = "--as", paramLabel = "NAME", required = true, description = "The name of the view.")
                     String name,
             @Option(
@@ -35,7 +41,7 @@ final class ViewCommand {
                             description = "At most the longest window. Default: 7d")
                     String lifetime)
             throws AdminFailure {
-        Map<String, Object> wanted = Noun.given("name", name, "at", buckets.moment(at), "lifetime", lifetime);
+        Map<String, Object> wanted = Noun.given("name", name, "at", at, "lifetime", lifetime);
         try (AdminClient client = buckets.admin.client()) {
             JsonNode view = client.post(wanted, "buckets", bucket, "views");
             if (!buckets.admin.printsJson() && view.path("warning").asString("").isEmpty()) {

@@ -1,13 +1,16 @@
 package io.coffer.deploy.cli.admin.bucket;
 
 import io.coffer.common.unit.Durations;
+import io.coffer.common.unit.Moments;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.Table;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -48,8 +51,9 @@ final class WindowCommand implements Callable<Integer> {
     @Option(
             names = "--until",
             paramLabel = "TIME",
+            converter = MomentOption.Fixed.class,
             description =
-                    "With --purge, keep the versions that were removed after this moment, such as 2027-01-31T09:00:00Z.")
+                    "With --purge, keep the versions that were removed after this time, or after this day began in UTC.")
     private @Nullable String until;
 
     @Mixin
@@ -64,9 +68,9 @@ final class WindowCommand implements Callable<Integer> {
         if (purge) {
             confirmation.ask(
                     admin,
-                    "Give up the versions that the recovery window of " + bucket
-                            + " keeps? They cannot be recovered afterwards.");
-            // A relative time would make each repetition another call.
+                    "Give up the versions that the recovery window of " + bucket + " keeps"
+                            + (until == null ? "" : " from before " + Moments.describe(until, ZoneId.systemDefault()))
+                            + "? They cannot be recovered afterwards.");
             return buckets.send(
                     "POST", until == null ? Map.of() : Map.of("until", until), "buckets", bucket, "window", "purge");
         }

@@ -4,23 +4,20 @@ import io.coffer.common.backup.StorageInput;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.StorageFile;
+import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.audit.ChainCheck;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
 /** Reads copies of the audit log for {@code coffer admin audit verify}. */
 final class AuditCopies {
     private static final int GZIP = 0x1f8b;
-    private static final Set<Integer> UTF_16_MARKS = Set.of(0xfeff, 0xfffe);
 
     private AuditCopies() {}
 
@@ -64,9 +61,6 @@ final class AuditCopies {
         bytes.mark(2);
         int magic = (bytes.read() << 8) | bytes.read();
         bytes.reset();
-        return magic == GZIP
-                ? lines(new GZIPInputStream(bytes))
-                : new BufferedReader(new InputStreamReader(
-                        bytes, UTF_16_MARKS.contains(magic) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8));
+        return magic == GZIP ? lines(new GZIPInputStream(bytes)) : SavedText.lines(bytes);
     }
 }

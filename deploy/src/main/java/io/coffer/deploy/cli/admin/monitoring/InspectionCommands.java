@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.admin.monitoring;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PagePrinter;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -125,10 +126,15 @@ public final class InspectionCommands {
         @Option(
                 names = "--since",
                 paramLabel = "TIME",
-                description = "A time, a day in UTC, or a duration before now such as 2h.")
+                converter = MomentOption.OrDuration.class,
+                description = MomentOption.PAST)
         String since = "";
 
-        @Option(names = "--until", paramLabel = "TIME", description = "The same, exclusive.")
+        @Option(
+                names = "--until",
+                paramLabel = "TIME",
+                converter = MomentOption.OrDuration.class,
+                description = "The same, exclusive.")
         String until = "";
 
         @Option(

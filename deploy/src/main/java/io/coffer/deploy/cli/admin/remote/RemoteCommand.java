@@ -1,6 +1,6 @@
 package io.coffer.deploy.cli.admin.remote;
 
-import io.coffer.common.unit.DataSize;
+import io.coffer.common.unit.RateText;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
@@ -83,12 +83,9 @@ public final class RemoteCommand extends Noun {
             }
             try {
                 if (!bandwidth.isEmpty()) {
+                    // Unlike a rate limit, this option has always read Mb as megabytes.
                     members.put(
-                            "bytesPerSecond",
-                            bandwidth.equals("0")
-                                    ? 0
-                                    : DataSize.parse(bandwidth.replaceFirst("/s$", ""))
-                                            .bytes());
+                            "bytesPerSecond", RateText.bytes(bandwidth.replaceFirst("(?i)(?<=[kmgt])b(/s)?$", "B")));
                 }
             } catch (IllegalArgumentException e) {
                 throw command.misuse(String.valueOf(e.getMessage()));

@@ -7,7 +7,6 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,15 +109,6 @@ public abstract class Noun implements Callable<Integer> {
             return Durations.parse(typed);
         } catch (IllegalArgumentException e) {
             throw misuse("--wait: " + e.getMessage());
-        }
-    }
-
-    /** A typed moment in the form of the admin API. */
-    public final String moment(String typed) {
-        try {
-            return Moments.parse(typed, ZoneId.systemDefault());
-        } catch (IllegalArgumentException e) {
-            throw misuse(String.valueOf(e.getMessage()));
         }
     }
 

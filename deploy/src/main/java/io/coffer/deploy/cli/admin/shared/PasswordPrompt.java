@@ -1,17 +1,16 @@
 package io.coffer.deploy.cli.admin.shared;
 
+import io.coffer.common.text.SavedText;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Reads passwords from the terminal without showing them, or else line by line from standard input. Arguments would be seen by all users of the host. */
 public final class PasswordPrompt {
     private final @Nullable Console terminal = terminal();
-    private final BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    private @Nullable BufferedReader lines;
 
     @SuppressWarnings("SystemConsoleNull") // since JDK 25 it is null again without a terminal
     private static @Nullable Console terminal() {
@@ -35,6 +34,9 @@ public final class PasswordPrompt {
             password = typed == null ? null : new String(typed);
         } else {
             try {
+                if (lines == null) {
+                    lines = SavedText.lines(System.in);
+                }
                 password = lines.readLine();
             } catch (IOException e) {
                 throw new AdminFailure("can't read the password from standard input: " + e.getMessage());

@@ -21,8 +21,8 @@ public final class PemFile {
         File file = new File(name).getAbsoluteFile();
         String text;
         try {
-            text = SavedText.strip(SavedText.decodeLeniently(
-                    RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_PEM_BYTES)));
+            text = SavedText.value(
+                    RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_PEM_BYTES));
         } catch (IOException e) {
             throw new AdminFailure("can't read " + name + ": " + e.getMessage());
         }

@@ -30,7 +30,7 @@ public final class TextFile {
         if (bytes.length > MAX_BYTES) {
             throw new AdminFailure("the " + noun + " has more than " + MAX_BYTES + " bytes");
         }
-        String text = SavedText.strip(SavedText.decodeLeniently(bytes));
+        String text = SavedText.value(bytes);
         // An empty text would mean "no policy", which for a key is the opposite of a limit.
         if (text.isEmpty()) {
             throw new AdminFailure("there is no " + noun + " in " + name + ": it is empty");

@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin.usage;
 
+import io.coffer.common.unit.LimitText;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
@@ -26,11 +27,15 @@ abstract class LimitsNoun extends Noun {
         Map<String, Object> patch = new LinkedHashMap<>();
         for (Limit limit : limits) {
             String value = limit.value();
+            if (value == null) {
+                continue;
+            }
             try {
-                if ("none".equalsIgnoreCase(value) || "unlimited".equalsIgnoreCase(value)) {
+                long amount = LimitText.orNone(value, limit.parser());
+                if (amount == LimitText.NONE) {
                     patch.merge("unset", limit.field(), (earlier, field) -> earlier + "," + field);
-                } else if (value != null) {
-                    patch.put(limit.field(), limit.parser().applyAsLong(value.strip()));
+                } else {
+                    patch.put(limit.field(), amount);
                 }
             } catch (IllegalArgumentException e) {
                 throw misuse(limit.option() + ": " + e.getMessage());

@@ -1,29 +1,22 @@
 package io.coffer.deploy.cli.admin.usage;
 
-import io.coffer.common.unit.Durations;
+import io.coffer.common.unit.Moments;
 import io.coffer.common.unit.Months;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
-import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoUnit;
-import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The period of a usage report. */
 final class PeriodOptions {
     static final String MONTH = "A month in UTC, such as 2030-01, 'this' or 'last'. Default: this";
-
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern(
-                    "[uuuu-M-d][uuuu/M/d][d.M.uuuu]", Locale.ROOT)
-            .withResolverStyle(ResolverStyle.STRICT);
 
     @Option(names = "--month", paramLabel = "MONTH", description = MONTH)
     @Nullable
@@ -33,7 +26,7 @@ final class PeriodOptions {
             names = "--from",
             paramLabel = "TIME",
             description =
-                    "The start: a month, a day such as 2030-01-31 or 'yesterday', a whole hour such as '2030-01-31 14:00', or a duration such as 7d. Times without a zone are in UTC.")
+                    "The start: a month, a day, a whole hour such as '2030-01-31 14:00', or an age such as 7d. All are in UTC.")
     @Nullable
     String from;
 
@@ -51,7 +44,7 @@ final class PeriodOptions {
         }
 
         static Span of(LocalDate day) {
-            Instant start = day.atStartOfDay().toInstant(ZoneOffset.UTC);
+            Instant start = Moments.start(day);
             return new Span(start, start.plus(Duration.ofDays(1)));
         }
 
@@ -77,29 +70,20 @@ final class PeriodOptions {
     }
 
     private static Span parse(String text, InstantSource clock) {
-        LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+        Optional<LocalDate> day = Moments.day(text).or(() -> Moments.namedDay(text, clock.instant()));
         Instant endOfHour = clock.instant().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(1));
         try {
-            return switch (text.strip().toUpperCase(Locale.ROOT)) {
-                case "NOW" -> Span.of(endOfHour);
-                case "TODAY" -> Span.of(today);
-                case "YESTERDAY" -> Span.of(today.minusDays(1));
-                case String ago when ago.matches("[0-9]+ ?[A-Z]+") -> Span.of(endOfHour.minus(Durations.parse(ago)));
-                case String day when day.matches("[0-9]+([-/.][0-9]+){2}") -> Span.of(LocalDate.parse(day, DAY));
-                case String time when time.contains(":") -> Span.of(instant(time));
-                default -> Span.of(Months.parse(text, clock));
-            };
-        } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
+            if (day.isPresent()) {
+                return Span.of(day.orElseThrow());
+            }
+            return Moments.isRelative(text) || text.contains(":")
+                    ? Span.of(Moments.past(text, ZoneOffset.UTC, endOfHour))
+                    : Span.of(Months.parse(text, clock));
+        } catch (IllegalArgumentException | DateTimeException e) {
             throw new IllegalArgumentException(
                     "'" + text
                             + "' is not a month such as 2030-01, a day such as 2030-01-31, a time such as '2030-01-31 14:00' or a duration such as 7d",
                     e);
         }
-    }
-
-    private static Instant instant(String typed) {
-        String time = typed.replaceFirst(" ", "T").replace(" ", "").replace("UTC", "Z");
-        return OffsetDateTime.parse(time.matches(".*T[0-9:.]+") ? time + 'Z' : time)
-                .toInstant();
     }
 }

@@ -1,6 +1,6 @@
 package io.coffer.deploy.cli.admin.usage;
 
-import io.coffer.common.unit.DataSize;
+import io.coffer.common.unit.LimitText;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.LevelOptions;
 import java.util.List;
@@ -87,30 +87,11 @@ public final class QuotaCommand extends LimitsNoun {
         return change(
                 QUOTA,
                 holder.path(QUOTA),
-                new Limit(
-                        "--bytes", "bytes", bytes, text -> DataSize.parse(text).bytes()),
-                new Limit("--objects", "objects", objects, QuotaCommand::count),
-                new Limit("--entries", "entries", entries, QuotaCommand::entries),
-                new Limit("--buckets", "buckets", buckets, QuotaCommand::count),
-                new Limit("--soft-percent", "softPercent", softPercent, text -> count(text.replaceFirst(" ?%$", ""))));
-    }
-
-    /** The admin API has 0 for the automatic limit. */
-    private static long entries(String text) {
-        if (text.equalsIgnoreCase("auto")) {
-            return 0;
-        }
-        if (count(text) == 0) {
-            throw new IllegalArgumentException("give at least 1, 'auto' or 'none'");
-        }
-        return count(text);
-    }
-
-    private static long count(String text) {
-        if (!text.matches("[0-9]{1,18}")) {
-            throw new IllegalArgumentException("'" + text + "' is not a whole number such as 1000000");
-        }
-        return Long.parseLong(text);
+                new Limit("--bytes", "bytes", bytes, LimitText::bytes),
+                new Limit("--objects", "objects", objects, LimitText::count),
+                new Limit("--entries", "entries", entries, LimitText::entries),
+                new Limit("--buckets", "buckets", buckets, LimitText::count),
+                new Limit("--soft-percent", "softPercent", softPercent, LimitText::percent));
     }
 
     @Command(name = "delete", description = "Remove a quota.")

@@ -3,8 +3,8 @@ package io.coffer.deploy.cli.admin.bucket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.unit.Moments;
 import io.coffer.deploy.cli.admin.AdminCommandFixture;
-import io.coffer.deploy.cli.admin.shared.Moments;
 import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,12 +15,12 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
 
     @Test
     void aTimeMeansExactlyOneMoment() {
-        assertThat(Moments.parse("2027-01-10 08:00", BERLIN)).isEqualTo("2027-01-10T07:00:00Z");
-        assertThat(Moments.parse(THEN, BERLIN)).isEqualTo(THEN);
-        assertThat(Moments.parse("2027-10-31 02:30 +01:00", BERLIN)).isEqualTo("2027-10-31T01:30:00Z");
-        assertThatThrownBy(() -> Moments.parse("2027-10-31 02:30", BERLIN))
+        assertThat(Moments.fixed("2027-01-10 08:00", BERLIN).toString()).isEqualTo("2027-01-10T07:00:00Z");
+        assertThat(Moments.fixed(THEN, BERLIN).toString()).isEqualTo(THEN);
+        assertThat(Moments.fixed("2027-10-31 02:30 +01:00", BERLIN).toString()).isEqualTo("2027-10-31T01:30:00Z");
+        assertThatThrownBy(() -> Moments.fixed("2027-10-31 02:30", BERLIN))
                 .hasMessageEndingWith("2027-10-31T02:30+02:00 or 2027-10-31T02:30+01:00");
-        assertThatThrownBy(() -> Moments.parse("2027-03-28 02:30", BERLIN)).hasMessageContaining("does not exist");
+        assertThatThrownBy(() -> Moments.fixed("2027-03-28 02:30", BERLIN)).hasMessageContaining("does not exist");
         assertThat(run("bucket", "view", "create", "b", "--as", "v", "--at", "2027-02-30 08:00"))
                 .isEqualTo(2);
         assertThat(run("bucket", "view")).isEqualTo(2);
@@ -105,7 +105,7 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     @Test
     void timesCanBePastedFromAlarmsAndOtherTools() {
         assertThat(List.of("2027-01-10 07:00 UTC", "2027-01-10 02:00:00 -0500", "2027-01-10T08:00:00,000+01:00"))
-                .map(typed -> Moments.parse(typed, BERLIN))
+                .map(typed -> Moments.fixed(typed, BERLIN).toString())
                 .containsOnly("2027-01-10T07:00:00Z");
         assertThat(Moments.describe(THEN, BERLIN)).isEqualTo(THEN + " (2027-01-10 08:00 in Europe/Berlin)");
     }
@@ -113,8 +113,9 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     @Test
     void aLocalTimeNeedsAZoneWithKnownRules() {
         ZoneId guessed = ZoneId.of("GMT+01:00");
-        assertThatThrownBy(() -> Moments.parse("2027-07-01 10:00", guessed)).hasMessageContaining("add an offset");
-        assertThat(Moments.describe(Moments.parse(THEN, guessed), guessed)).isEqualTo(THEN);
+        assertThatThrownBy(() -> Moments.fixed("2027-07-01 10:00", guessed)).hasMessageContaining("add an offset");
+        assertThat(Moments.describe(Moments.fixed(THEN, guessed).toString(), guessed))
+                .isEqualTo(THEN);
     }
 
     @Test

@@ -361,6 +361,18 @@ final class ApplyCommandTest {
     }
 
     @Test
+    void limitsTakeTheWordsOfTheirCommands() throws IOException {
+        apply("tenants: [{name: worded, quota: {bytes: 1GB, objects: 5, entries: 9, soft-percent: 80%}}]", "--yes");
+        String loosened = "tenants: [{name: worded, quota: {objects: none, entries: auto, soft-percent: none}}]";
+
+        assertThat(apply(loosened, "--yes").out).contains("entries auto, objects none, softPercent none");
+
+        assertThat(admin("quota", "show", "--tenant", "worded", "--json").out.replaceAll("\\s", ""))
+                .contains("\"bytes\":1000000000", "\"objects\":null", "\"automaticEntries\":true", "\"softPercent\":0");
+        assertThat(apply(loosened, "--dry-run").out).doesNotContain("none", "auto");
+    }
+
+    @Test
     void anEmptyFileGetsAWarning() throws IOException {
         Result result = apply("# Generated.\n\n", "--json");
         assertThat(result.code).isZero();

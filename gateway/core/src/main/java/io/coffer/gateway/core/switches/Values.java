@@ -1,7 +1,7 @@
 package io.coffer.gateway.core.switches;
 
+import io.coffer.common.unit.Moments;
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -128,10 +128,10 @@ record Values<T>(String description, boolean isList, Function<String, T> parser,
     }
 
     private static Optional<LocalDate> day(String text) {
-        try {
-            return text.isBlank() ? Optional.empty() : Optional.of(LocalDate.parse(text.strip()));
-        } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("'" + text + "' is not a day such as 2027-01-31", e);
+        Optional<LocalDate> day = Moments.day(text);
+        if (day.isEmpty() && !text.isBlank()) {
+            throw new IllegalArgumentException("'" + text + "' is not a day such as 2027-01-31");
         }
+        return day;
     }
 }

@@ -2,14 +2,13 @@ package io.coffer.gateway.feature.search;
 
 import io.coffer.common.metadata.search.Search;
 import io.coffer.common.unit.DataSize;
-import io.coffer.common.unit.Durations;
+import io.coffer.common.unit.Moments;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.UserMetadata;
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,8 +21,6 @@ public final class SearchParameters {
 
     /** The work of a comparison grows with this length. A value without a wildcard may be longer. */
     private static final int MAX_PATTERN_CHARS = 128;
-
-    private static final int DAY_LENGTH = "2030-01-31".length();
 
     private final QueryParameters query;
     private final long nowMillis;
@@ -112,19 +109,14 @@ public final class SearchParameters {
     }
 
     private long millis(String parameter, long absent) throws RequestException {
-        String text = text(parameter).toUpperCase(Locale.ROOT);
+        String text = text(parameter);
         if (text.isEmpty()) {
             return absent;
         }
         try {
             return Math.max(
-                    0,
-                    text.contains("-")
-                            ? OffsetDateTime.parse(text.length() == DAY_LENGTH ? text + "T00:00Z" : text)
-                                    .toInstant()
-                                    .toEpochMilli()
-                            : nowMillis - Durations.parse(text).toMillis());
-        } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
+                    0, Moments.past(text, null, Instant.ofEpochMilli(nowMillis)).toEpochMilli());
+        } catch (IllegalArgumentException | ArithmeticException e) {
             throw invalid(
                     parameter,
                     "must be a time such as 2030-01-31T12:00:00Z, a day such as 2030-01-31, or an age such as 7d");

@@ -217,7 +217,7 @@ public final class WindowRoutes {
     private ShownWindow set(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Bucket bucket = buckets.named(request);
         String text = request.required("length");
-        Duration length = text.equalsIgnoreCase("off") ? Duration.ZERO : Times.duration("length", text, Duration.ZERO);
+        Duration length = Durations.isOff(text) ? Duration.ZERO : Times.duration("length", text, Duration.ZERO);
         // The present length withdraws a shortening, even if the limit has been lowered since.
         if (!length.isZero() && !length.equals(Duration.ofMillis(bucket.window().lengthMillis()))) {
             requireBounded("length", length);

@@ -1,20 +1,18 @@
 package io.coffer.gateway.api.admin.route;
 
 import io.coffer.common.unit.Durations;
+import io.coffer.common.unit.Moments;
 import io.coffer.common.unit.Months;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /** Times as the admin interface reads and writes them. */
 public final class Times {
-    private static final int DAY_LENGTH = "2030-01-31".length();
-
     private Times() {}
 
     public static String text(long millis) {
@@ -26,13 +24,11 @@ public final class Times {
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).toString();
     }
 
-    /** Reads a moment in RFC 3339, and returns microseconds. */
+    /** Reads a moment that does not depend on the present, and returns microseconds. */
     public static long moment(String name, String text) throws AdminException {
         try {
-            return ChronoUnit.MICROS.between(
-                    Instant.EPOCH,
-                    OffsetDateTime.parse(text.strip().replace(' ', 'T')).toInstant());
-        } catch (DateTimeException | ArithmeticException e) {
+            return ChronoUnit.MICROS.between(Instant.EPOCH, Moments.fixed(text, null));
+        } catch (IllegalArgumentException | ArithmeticException e) {
             throw AdminException.invalid("'" + name + "' must be a time with its zone, such as 2030-01-31T12:00:00Z");
         }
     }
@@ -52,7 +48,7 @@ public final class Times {
         if (text.isEmpty()) {
             return 0;
         }
-        long millis = parse(name, text, nowMillis, 1);
+        long millis = millis(name, () -> Moments.future(text, null, Instant.ofEpochMilli(nowMillis)));
         if (millis <= nowMillis) {
             throw AdminException.invalid("'" + name + "' must lie in the future");
         }
@@ -61,18 +57,15 @@ public final class Times {
 
     /** Like {@link #future}, but any time is accepted, and a duration counts back from now. */
     public static OptionalLong past(String name, String text, long nowMillis) throws AdminException {
-        return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(parse(name, text, nowMillis, -1));
+        return text.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(millis(name, () -> Moments.past(text, null, Instant.ofEpochMilli(nowMillis))));
     }
 
-    private static long parse(String name, String text, long nowMillis, int direction) throws AdminException {
-        String trimmed = text.strip();
+    private static long millis(String name, Supplier<Instant> reader) throws AdminException {
         try {
-            if (!trimmed.contains("-")) {
-                return nowMillis + direction * Durations.parse(trimmed).toMillis();
-            }
-            String time = trimmed.length() == DAY_LENGTH ? trimmed + "T00:00Z" : trimmed.replace(' ', 'T');
-            return OffsetDateTime.parse(time).toInstant().toEpochMilli();
-        } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
+            return reader.get().toEpochMilli();
+        } catch (IllegalArgumentException | ArithmeticException e) {
             throw AdminException.invalid(
                     "'" + name
                             + "' must be a time such as 2030-01-31T12:00:00Z, a day such as 2030-01-31, or a duration such as 90d");

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin.setup;
 
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.unit.Durations;
 import io.coffer.gateway.api.admin.quota.QuotaRoutes;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -23,7 +24,7 @@ record TargetChanges(KnownTargets targets, AdminRequest request) {
             return otherwise;
         }
         String text = request.required("longestLock");
-        if (text.equalsIgnoreCase("off")) {
+        if (Durations.isOff(text)) {
             return Duration.ZERO;
         }
         Duration longest = text.equals("0") ? Duration.ZERO : Times.duration("longestLock", text, otherwise);
