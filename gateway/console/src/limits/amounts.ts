@@ -1,6 +1,6 @@
 const UNITS: [name: string, bytes: number][] = [
   ["B", 1],
-  ...[..."KMGTP"].flatMap((prefix, index): [string, number][] => [
+  ...[..."KMGTPE"].flatMap((prefix, index): [string, number][] => [
     [`${prefix}B`, 1000 ** (index + 1)],
     [`${prefix}iB`, 1024 ** (index + 1)],
   ]),
@@ -9,14 +9,19 @@ const UNITS: [name: string, bytes: number][] = [
 /** The server counts in 63 bits. */
 const TOO_LARGE = 2 ** 63;
 
+/** Pasted text without invisible characters, and without quotation marks or spaces around it. */
+const plain = (text: string) => text.replace(/\p{Cf}/gu, "").replace(/^[\s\p{QMark}]+|[\s\p{QMark}]+$/gu, "");
+
 /**
  * Reads a size such as "500 GiB" or "1,5 tb", and returns NaN for anything else.
  * Three decimals are refused, because "1,000" and "1.000" mean different numbers in different languages.
+ * `sizes.test.ts` keeps it in line with the server's reader.
  */
 export function parseSize(text: string): number {
-  const [, number = "", name = ""] = /^(\d+(?:[.,]\d\d?)?)\s*([a-z]+)$/i.exec(text) ?? [];
-  const unit = UNITS.find(([each]) => each.toLowerCase() === name.toLowerCase())?.[1] ?? Number.NaN;
-  const size = Math.round(Number(number.replace(",", ".")) * unit);
+  const [, whole = "", decimals = "", name = ""] = /^(\d+)(?:[.,](\d\d?))?\s*([a-z]+)$/i.exec(plain(text)) ?? [];
+  const unit = UNITS.find(([each]) => each.toLowerCase() === name.toLowerCase().replace(/i$/, "ib"))?.[1];
+  if (unit === undefined || (unit === 1 && Number(decimals) > 0)) return Number.NaN;
+  const size = Number((BigInt(whole + decimals.padEnd(2, "0")) * BigInt(unit)) / 100n);
   return size < TOO_LARGE ? size : Number.NaN;
 }
 

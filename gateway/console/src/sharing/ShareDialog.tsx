@@ -5,6 +5,7 @@ import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { isRefusal } from "../api/http";
 import { usePermissions } from "../session/usePermissions";
 import { Snippet, shell } from "../ui/Command";
+import { clockChangeNote } from "../ui/clockChange";
 import { FormDialog } from "../ui/Dialog";
 import { useForm } from "../ui/useForm";
 import { CreatedLink } from "./CreatedLink";
@@ -80,7 +81,15 @@ export function ShareDialog({ bucket, target, onClose }: Props) {
         {...form.text("life")}
         data-autofocus
       />
-      {life === "custom" && <TextInput type="datetime-local" label={t.expires} required {...form.text("end")} />}
+      {life === "custom" && (
+        <TextInput
+          type="datetime-local"
+          label={t.expires}
+          description={clockChangeNote(end)}
+          required
+          {...form.text("end")}
+        />
+      )}
       {!isPublic && (
         <PasswordInput
           label={t.password}

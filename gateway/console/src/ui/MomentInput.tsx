@@ -1,5 +1,6 @@
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
+import { clockChangeNote } from "./clockChange";
 import { useParameter } from "./useParameter";
 
 /** A time that is entered in the browser's zone and kept in UTC, so that an address means the same everywhere. */
@@ -14,6 +15,7 @@ export function MomentInput({ name, label, withSeconds }: { name: string; label:
     <TextInput
       type="datetime-local"
       label={label}
+      description={clockChangeNote(typed.text, at)}
       step={withSeconds ? 1 : undefined}
       max="9999-12-31T23:59"
       value={typed.text}

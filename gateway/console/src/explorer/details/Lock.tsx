@@ -4,6 +4,7 @@ import { s3 } from "../../api/s3";
 import { toXml } from "../../api/xml";
 import { exactTime } from "../../language/format";
 import { shell } from "../../ui/Command";
+import { clockChangeNote } from "../../ui/clockChange";
 import { FormDialog } from "../../ui/Dialog";
 import { act } from "../../ui/notices";
 import { common } from "../../ui/texts";
@@ -178,6 +179,7 @@ function RetentionDialog(props: { version: Place; before?: Retention; can: PartP
         <TextInput
           type="datetime-local"
           label={optional ? t.atLeastUntil : t.retainUntil}
+          description={clockChangeNote(typed ?? "")}
           required={!optional}
           data-autofocus
           min={localTime(final ? before.until : Date.now())}

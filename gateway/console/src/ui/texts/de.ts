@@ -11,6 +11,7 @@ export const de: typeof en = {
   delete: "Löschen",
   undo: "Rückgängig",
   name: "Name",
+  clockChange: (utc) => `Dann wird die Uhr umgestellt. Diese Zeit wird als ${utc} UTC gelesen.`,
   copy: "Kopieren",
   copied: "Kopiert",
   actions: "Aktionen",

@@ -10,6 +10,7 @@ export const en = {
   delete: "Delete",
   undo: "Undo",
   name: "Name",
+  clockChange: (utc: string) => `The clocks change then. This time is read as ${utc} UTC.`,
   copy: "Copy",
   copied: "Copied",
   actions: "Actions",

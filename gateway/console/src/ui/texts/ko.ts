@@ -11,6 +11,7 @@ export const ko: typeof en = {
   delete: "삭제",
   undo: "실행 취소",
   name: "이름",
+  clockChange: (utc) => `이 시각에 시계가 조정됩니다. ${utc} UTC로 해석됩니다.`,
   copy: "복사",
   copied: "복사됨",
   actions: "작업",
