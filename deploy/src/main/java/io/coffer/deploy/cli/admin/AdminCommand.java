@@ -87,6 +87,7 @@ import picocli.CommandLine.ParameterException;
 /** {@code coffer admin}: the tree of its commands. */
 @Command(
         name = "admin",
+        preprocessor = BucketArguments.class,
         description = "Manage identities, inspect a running store and operate it.",
         synopsisSubcommandLabel = "COMMAND")
 public final class AdminCommand extends Invocation implements Callable<Integer> {

@@ -70,7 +70,8 @@ public enum LiveNames {
         }
         CommandSpec subject = command.parent();
         if (LABELS.contains(label)) {
-            return named(label);
+            boolean isNew = command.name().equals("create") && subject.name().equalsIgnoreCase(label);
+            return isNew ? Optional.empty() : named(label);
         }
         if (label.equals("POLICY")) {
             return Optional.of(PROTECTION);
