@@ -1,21 +1,19 @@
 import { ActionIcon, Box, Button, Group, Paper, Text } from "@mantine/core";
 import { ArrowRight, BookOpen } from "lucide-react";
-import { lazy, Suspense, useState } from "react";
+import { useState } from "react";
 import { Link, useLocation } from "react-router";
 import type { Schema } from "../api/admin";
 import { recoveryAddress } from "../buckets/useBuckets";
-import { AcknowledgeWeakenings } from "../security/AcknowledgeWeakenings";
 import { manualAt } from "../ui/manual";
 import { address } from "../ui/useParameter";
 import { State, Time, type Tone } from "../ui/values";
-import { partsOf } from "./attack";
+import { bucketOf, partsOf } from "./attack";
+import { useOffer } from "./offers";
+import { Remedy } from "./Remedy";
 import { t } from "./texts";
-import { withCommands } from "./withCommands";
 import "./alarms.css";
 
 type Cause = Schema["ListedCause"];
-
-const LossButtons = lazy(() => import("./LossButtons"));
 
 const SHOWN_AT_FIRST = 5;
 
@@ -36,7 +34,6 @@ const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
   BACKUP_FAILED: BACKUPS,
   BACKUP_OVERDUE: BACKUPS,
   BACKUP_TARGET_UNFIT: { label: t.open.security, path: "/security" },
-  BUCKET_OUTGROWS_GROUP: { ...HARDWARE, path: "/hardware/groups" },
   CERTIFICATE_EXPIRED: CERTIFICATES,
   CERTIFICATE_EXPIRING: CERTIFICATES,
   CERTIFICATE_ORDER_FAILED: CERTIFICATES,
@@ -44,12 +41,11 @@ const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
   DISK_BACKUP_STALLED: BACKUPS,
   DISK_BACKUP_UNVERIFIED: BACKUPS,
   EVENTS_SET_ASIDE: EVENTS,
-  JOB_FAILING: JOBS,
-  JOB_LATE: JOBS,
   LOCKED_VERSIONS_EXPOSED: TIERS,
   METRICS_EXPOSED: { label: t.open.settings, path: "/system/settings" },
   NO_BACKUP: BACKUPS,
   NO_DISK_BACKUP: BACKUPS,
+  ORPHANS_HELD: JOBS,
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },
   RECOVERY_KEY_UNCONFIRMED: BACKUPS,
   REPLICATION_LEAVES_SITES: REPLICATION,
@@ -84,7 +80,7 @@ const WITHOUT_SUBJECT: Cause["kind"][] = [
 
 export function pageOf({ id, kind, subject, remedy, diskId, nodeId }: Cause) {
   if (kind === "UNUSUAL_LOSSES" || kind === "WINDOW_SHORTENING") {
-    const { bucket, at } = partsOf({ remedy });
+    const { bucket = bucketOf({ id }), at } = partsOf({ remedy });
     return bucket ? { label: t.open.timeline, path: recoveryAddress(bucket, at) } : BUCKETS;
   }
   if (kind === "PROTECTION_WEAKENED") {
@@ -92,6 +88,12 @@ export function pageOf({ id, kind, subject, remedy, diskId, nodeId }: Cause) {
   }
   if (kind === "HOST_DOWN" || kind === "HOST_IN_MAINTENANCE") {
     return { label: t.open.host, path: address("/hardware", { host: subject }) };
+  }
+  if (kind === "BUCKET_OUTGROWS_GROUP") {
+    return { ...HARDWARE, path: address("/hardware/groups", { bucket: bucketOf({ id }) }) };
+  }
+  if (kind === "JOB_FAILING" || kind === "JOB_LATE") {
+    return { label: t.open.job, path: address(JOBS.path, { job: id.split(" ")[1] }) };
   }
   const stops = kind === "WORK_STOPPED" && STOPS[id.split(" ")[1] ?? ""];
   if (stops) return stops;
@@ -130,6 +132,7 @@ function Title({ of: { kind, subject } }: { of: Pick<Cause, "kind" | "subject"> 
 
 function CauseItem({ cause }: { cause: Cause }) {
   const { label, path } = pageOf(cause);
+  const offer = useOffer(cause);
   const { pathname } = useLocation();
   const inManual = t.inManual(t.kinds[cause.kind]);
   return (
@@ -146,19 +149,7 @@ function CauseItem({ cause }: { cause: Cause }) {
         <Text>
           {cause.problem} {cause.impact}
         </Text>
-        {cause.kind === "UNUSUAL_LOSSES" && partsOf(cause).at ? (
-          <>
-            <Suspense>
-              <LossButtons of={cause} />
-            </Suspense>
-            <details>
-              <summary>{t.asCommands}</summary>
-              <Text c="dimmed">{withCommands(cause.remedy)}</Text>
-            </details>
-          </>
-        ) : (
-          <Text c="dimmed">{withCommands(cause.remedy)}</Text>
-        )}
+        <Remedy text={cause.remedy} {...offer} />
         {cause.consequences.length > 0 && (
           <details>
             <summary>{t.consequences(cause.consequences.length)}</summary>
@@ -170,7 +161,6 @@ function CauseItem({ cause }: { cause: Cause }) {
           </details>
         )}
       </Box>
-      {cause.kind === "PROTECTION_WEAKENED" && <AcknowledgeWeakenings />}
       <ActionIcon
         component="a"
         href={manualAt(`reference/alarms#the-alarms:~:text=${cause.kind}`)}

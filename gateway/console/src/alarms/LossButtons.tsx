@@ -1,4 +1,4 @@
-import { Button, Group, Text } from "@mantine/core";
+import { Button, Text } from "@mantine/core";
 import { Link } from "react-router";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { recoveryAddress } from "../buckets/useBuckets";
@@ -40,7 +40,7 @@ export default function LossButtons({ of: cause }: { of: Schema["ListedCause"] }
     </FormDialog>
   );
   return (
-    <Group gap="xs" mt="xs">
+    <>
       {may("DisableAccessKey") &&
         keys.map((key) => (
           <Button key={key} size="xs" color="red" onClick={() => open(disable(key))}>
@@ -61,6 +61,6 @@ export default function LossButtons({ of: cause }: { of: Schema["ListedCause"] }
       )}
       <Acknowledge bucket={bucket} />
       {dialog}
-    </Group>
+    </>
   );
 }

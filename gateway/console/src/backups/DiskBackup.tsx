@@ -4,7 +4,7 @@ import { admin, answer, type Schema } from "../api/admin";
 import { sentence } from "../language/format";
 import { useSession } from "../session/useSession";
 import { Snippet } from "../ui/Command";
-import { Dialog, FormDialog, useDialog } from "../ui/Dialog";
+import { Dialog, FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
 import { Facts, State, Time } from "../ui/values";
@@ -18,20 +18,24 @@ export function DiskBackup({ backup }: { backup: Report }) {
   const { may } = useSession();
   const [dialog, open] = useDialog();
   const { state, recoveryKey } = backup;
-  if (state === "UNAVAILABLE") return null;
   const shown = recoveryKey !== "UNSHOWN";
+  const unconfirmed = recoveryKey === "UNCONFIRMED" || recoveryKey === "REPLACING";
+  const confirm = () => open((close) => <ConfirmKey onClose={close} />);
+  const create = () => open((close) => <CreateKey replaces={shown} onClose={close} />);
+  useRequestedAction("recovery-key", () => {
+    if (!may("CreateRecoveryKey")) return;
+    if (unconfirmed) confirm();
+    else if (!shown || state === "OFF") create();
+  });
+  if (state === "UNAVAILABLE") return null;
   const actions = may("CreateRecoveryKey") && (
     <>
-      {(recoveryKey === "UNCONFIRMED" || recoveryKey === "REPLACING") && (
-        <Button size="xs" onClick={() => open((close) => <ConfirmKey onClose={close} />)}>
+      {unconfirmed && (
+        <Button size="xs" onClick={confirm}>
           {t.confirmKey}
         </Button>
       )}
-      <Button
-        size="xs"
-        variant="default"
-        onClick={() => open((close) => <CreateKey replaces={shown} onClose={close} />)}
-      >
+      <Button size="xs" variant="default" onClick={create}>
         {shown ? t.replaceKey : t.createKey}
       </Button>
     </>

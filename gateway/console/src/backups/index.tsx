@@ -6,7 +6,7 @@ import { nullIf } from "../api/queries";
 import { bytes, sentence } from "../language/format";
 import { useSession } from "../session/useSession";
 import { AsCommand } from "../ui/Command";
-import { useDialog } from "../ui/Dialog";
+import { useDialog, useRequestedAction } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
 import { act } from "../ui/notices";
@@ -40,6 +40,7 @@ export default function Backups() {
   const initial = { location, node: current?.node ?? "", encrypted: current?.encrypted ?? true };
   const backUp = (start = {}) => open((close) => <BackUp initial={start} onClose={close} />);
   const edit = () => open((close) => <EditSchedule initial={initial} schedule={current} onClose={close} />);
+  useRequestedAction("schedule", () => may("PutBackupSchedule") && edit(), !schedule.isPending && !last.isPending);
   const onDisks = Boolean(status?.diskBackup?.completeUntil);
   const running = last.data?.state === "RUNNING";
   const actions = may("CreateBackup") && schedule.data !== undefined && (

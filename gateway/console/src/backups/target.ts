@@ -3,7 +3,7 @@ import { sentence } from "../language/format";
 import { shell } from "../ui/Command";
 import { t } from "./texts";
 
-/** The fields of a backup's target, as they are typed. */
+/** The fields of a backup location, as they are typed. */
 export type Target = typeof NO_TARGET;
 
 export const NO_TARGET = {
@@ -40,7 +40,7 @@ export const programFor = (target: Target) =>
 export function argumentsOf(target: Target): string[] {
   const bucket = isBucket(target);
   return [
-    target.location || "PLACE",
+    target.location || "LOCATION",
     ...(target.encrypted ? ["--key-file", "/etc/coffer/backup.key"] : ["--unencrypted"]),
     ...(bucket && target.endpoint ? ["--endpoint", target.endpoint] : []),
     ...(bucket && target.authorities ? ["--ca-file", "ca.pem"] : []),

@@ -5,6 +5,7 @@ import { lazy, Suspense, useState } from "react";
 import { useNavigate } from "react-router";
 import { rowsOf } from "../api/queries";
 import { BackupTargetButton } from "../keys/BackupTargetButton";
+import type { RecoveryTask } from "../recovery/ChooseBucket";
 import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
 import { useDialog, useRequestedAction } from "../ui/Dialog";
@@ -15,6 +16,7 @@ import { t } from "./texts";
 import { bucketAddress, useBuckets, useDeletedBuckets } from "./useBuckets";
 
 const AllBuckets = lazy(() => import("./AllBuckets"));
+const ChooseBucket = lazy(() => import("../recovery/ChooseBucket"));
 const CreateBucket = lazy(() => import("./CreateBucket"));
 const DeletedBuckets = lazy(() => import("../recovery/DeletedBuckets"));
 const Greeting = lazy(() => import("./Greeting"));
@@ -32,6 +34,10 @@ export function BucketList() {
   const create = () =>
     open((close) => <CreateBucket onClose={close} onCreated={(name) => navigate(bucketAddress(name))} />);
   useRequestedAction("create", create);
+  const choose = (task: RecoveryTask) => () => open((close) => <ChooseBucket task={task} onClose={close} />);
+  useRequestedAction("restore", choose("restore"));
+  useRequestedAction("undelete", choose("undelete"));
+  useRequestedAction("window", choose("window"));
   const actions = (
     <>
       <BackupTargetButton />

@@ -1,9 +1,12 @@
-import { Checkbox, NativeSelect, TextInput } from "@mantine/core";
+import { Checkbox, NativeSelect, Text, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
+import { keepPreviousData } from "@tanstack/react-query";
 import { useState } from "react";
 import { admin, answer, useAdmin } from "../api/admin";
 import { s3 } from "../api/s3";
 import { toXml } from "../api/xml";
+import { t as recovery } from "../recovery/texts";
+import { exactLength, windowChoices } from "../recovery/times";
 import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
@@ -24,17 +27,28 @@ export default function CreateBucket({ onClose, onCreated }: Props) {
   const { regions } = useSession();
   const { data: options, error, refetch } = useAdmin("get", "/v1/bucket-options");
   const can = usePermissions();
-  const form = useForm({ name: "", region: regions[0] ?? "", policy: "", versioning: false });
+  const form = useForm({ name: "", region: regions[0] ?? "", policy: "", window: "", versioning: false });
   const { name, region, policy, versioning } = form.values;
   const [lockChoice, setLock] = useState<boolean>();
   const lock = lockChoice ?? options?.lockedByDefault ?? false;
   const { rules, fault } = checkName(name, options?.naming);
   const [settledName] = useDebouncedValue(name, 700);
+  const windows = useAdmin(
+    "get",
+    "/v1/backup-target-options",
+    { params: { query: { bucket: checkName(settledName, options?.naming).fault === undefined ? settledName : "" } } },
+    { placeholderData: keepPreviousData },
+  ).data;
+  const { profileSeconds = 0, longestSeconds = 0 } = windows ?? {};
+  // A window shorter than the profile's would wait and raise an alarm, like any shortening.
+  const lengths = windowChoices(longestSeconds).filter(({ seconds }) => seconds > profileSeconds);
+  const window = lengths.find(({ value }) => value === form.values.window)?.value ?? "";
   const protections = (options?.protections ?? []).filter((choice) => choice.region === region);
   const location = policy ? `${region}:${policy}` : region === regions[0] ? "" : region;
   const wanted = {
     name,
     location,
+    window,
     versioning: versioning && !lock,
     lock: lock || options?.lockedByDefault ? lock : undefined,
   };
@@ -77,6 +91,20 @@ export default function CreateBucket({ onClose, onCreated }: Props) {
         })}
         {...form.text("policy")}
       />
+      {(lengths.length > 0 || profileSeconds > 0) && (
+        <NativeSelect
+          label={recovery.window}
+          description={recovery.windowText}
+          disabled={lengths.length === 0}
+          data={[
+            { value: "", label: profileSeconds ? t.asDefault(exactLength(profileSeconds)) : recovery.off },
+            ...lengths.map(({ value, label }) => ({ value, label })),
+          ]}
+          {...form.text("window")}
+          value={window}
+        />
+      )}
+      {window && <Text size="sm">{recovery.commitment}</Text>}
       {can("s3:PutBucketVersioning") && (
         <Checkbox
           label={t.versioning}
@@ -108,12 +136,14 @@ interface Wanted {
   name: string;
   /** The LocationConstraint; empty for the defaults. */
   location: string;
+  /** Empty leaves the window that the profile gives. */
+  window: string;
   versioning: boolean;
   /** Undefined sends no header. */
   lock: boolean | undefined;
 }
 
-function commands({ name, location, versioning, lock }: Wanted): string[] {
+function commands({ name, location, window, versioning, lock }: Wanted): string[] {
   const creation = shell(
     "aws s3api create-bucket --bucket",
     name,
@@ -126,10 +156,12 @@ function commands({ name, location, versioning, lock }: Wanted): string[] {
     "--versioning-configuration",
     "Status=Enabled",
   );
-  return versioning ? [creation, versions] : [creation];
+  return [creation, window && shell("coffer admin bucket window", name, window), versioning ? versions : ""].filter(
+    Boolean,
+  );
 }
 
-async function create({ name: bucket, location, versioning, lock }: Wanted) {
+async function create({ name: bucket, location, window, versioning, lock }: Wanted) {
   // S3 accepts the creation of one's own bucket again, and resets its ACL.
   const own = await answer(admin.GET("/v1/own-buckets", { params: { query: { prefix: bucket, limit: 1 } } }));
   if (own.items[0]?.name === bucket) throw new Error(t.exists);
@@ -141,13 +173,18 @@ async function create({ name: bucket, location, versioning, lock }: Wanted) {
     body: location ? toXml("CreateBucketConfiguration", { LocationConstraint: location }) : undefined,
   });
   showDone(t.wasCreated(bucket));
-  if (!versioning) return;
   // The bucket exists now, so a refusal must not invite a second attempt with this form.
+  if (window) {
+    await admin
+      .PUT("/v1/buckets/{bucket}/window", { params: { path: { bucket } }, body: { length: window } })
+      .catch((error) => showFailure(error, t.windowNotSet(bucket)));
+  }
+  if (!versioning) return;
   await s3({
     method: "PUT",
     bucket,
     query: { versioning: "" },
     action: "s3:PutBucketVersioning",
     body: toXml("VersioningConfiguration", { Status: "Enabled" }),
-  }).catch(showFailure);
+  }).catch((error) => showFailure(error, t.versioningNotSet(bucket)));
 }

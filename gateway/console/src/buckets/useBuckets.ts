@@ -32,6 +32,9 @@ export function recoveryAddress(name: string, at?: string): string {
   return address(`${bucketAddress(name)}/recovery`, { at });
 }
 
+/** The address of the dialog that sets a bucket's recovery window. */
+export const windowAddress = (name: string) => `${recoveryAddress(name)}?do=window`;
+
 /** The deleted buckets that recovery windows keep, of all accounts that the person oversees. */
 export function useDeletedBuckets(enabled = true) {
   return useQuery({

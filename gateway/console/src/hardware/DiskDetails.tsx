@@ -2,6 +2,8 @@ import { Anchor, Code, Text } from "@mantine/core";
 import { Link } from "react-router";
 import { admin } from "../api/admin";
 import { count, sentence } from "../language/format";
+import { useSession } from "../session/useSession";
+import { useRequestedAction } from "../ui/Dialog";
 import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
 import { ChangeClass } from "./ChangeClass";
@@ -19,6 +21,11 @@ export function DiskDetails({ disk, node, host, inventory, open, leave }: PanelP
   const inUse = !failed && node.state === "UP";
   const takers = inventory.nodes.filter((other) => other.role === "dataserver" && other !== node);
   const path = { disk: disk.diskId };
+  const { may } = useSession();
+  const replaceable = !inUse && disk.path !== "";
+  const replace = () =>
+    open((close) => <ReplaceDisk disk={disk} node={node} single={single} onClose={close} onDone={leave} />);
+  useRequestedAction("replace", () => replaceable && may("ReplaceDisk") && replace());
   const advice = t.advice[disk.condition];
   return (
     <>
@@ -64,15 +71,8 @@ export function DiskDetails({ disk, node, host, inventory, open, leave }: PanelP
         </Action>
       )}
       {!inUse && !disk.placeholder && <DataEffect disks={[disk]} />}
-      {!inUse && disk.path && (
-        <Action
-          label={t.replace}
-          needs="ReplaceDisk"
-          variant={failed ? "filled" : "default"}
-          onClick={() =>
-            open((close) => <ReplaceDisk disk={disk} node={node} single={single} onClose={close} onDone={leave} />)
-          }
-        >
+      {replaceable && (
+        <Action label={t.replace} needs="ReplaceDisk" variant={failed ? "filled" : "default"} onClick={replace}>
           {t.replaceEffect}
         </Action>
       )}

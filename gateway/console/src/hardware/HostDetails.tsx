@@ -2,8 +2,9 @@ import { Checkbox, Text, Title } from "@mantine/core";
 import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
 import { bytes, count, exactTime } from "../language/format";
+import { useSession } from "../session/useSession";
 import { AsCommand, Snippet, shell } from "../ui/Command";
-import { Dialog, FormDialog } from "../ui/Dialog";
+import { Dialog, FormDialog, useRequestedAction } from "../ui/Dialog";
 import { act } from "../ui/notices";
 import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
@@ -54,6 +55,9 @@ export function HostDetails({ unfolded, ...props }: PanelProps & { unfolded?: No
 function Actions({ host, open }: PanelProps) {
   const path = pathOf(host);
   const undrain = () => admin.POST("/v1/hosts/{host}/undrain", { params: { path } });
+  const { may } = useSession();
+  const replace = () => open((close) => <Replace host={host} onClose={close} />);
+  useRequestedAction("replace", () => may("ReplaceHost") && replace());
   return (
     <>
       {host.nodes.every((node) => node.state !== "LOST") && (
@@ -83,11 +87,7 @@ function Actions({ host, open }: PanelProps) {
           open={open}
         />
       )}
-      <Action
-        label={t.host.replace}
-        needs="ReplaceHost"
-        onClick={() => open((close) => <Replace host={host} onClose={close} />)}
-      >
+      <Action label={t.host.replace} needs="ReplaceHost" onClick={replace}>
         {t.host.replaceEffect}
       </Action>
       <Action

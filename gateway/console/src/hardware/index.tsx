@@ -1,6 +1,6 @@
 import { Button } from "@mantine/core";
 import { Plus } from "lucide-react";
-import { Route, Routes } from "react-router";
+import { Route, Routes, useNavigate } from "react-router";
 
 import { bytes } from "../language/format";
 import { Verdict } from "../overview/Verdict";
@@ -8,6 +8,7 @@ import { useSession } from "../session/useSession";
 import { Dialog, useDialog, useRequestedAction } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
 import { Page } from "../ui/Page";
+import { address } from "../ui/useParameter";
 import { AddHost } from "./AddHost";
 import { AddDisk } from "./diskDialogs";
 import { Floor } from "./Floor";
@@ -81,7 +82,8 @@ export default function Hardware() {
   );
 }
 
-function Additions({ nodes, single }: Inventory) {
+function Additions({ nodes, disks, single }: Inventory) {
+  const navigate = useNavigate();
   const { may } = useSession();
   const [dialog, open] = useDialog();
   const addHost = () =>
@@ -95,10 +97,22 @@ function Additions({ nodes, single }: Inventory) {
       ),
     );
   useRequestedAction("add-host", () => may("CreateJoinToken") && addHost());
+  const addDisk = () => open((close) => <AddDisk single={single} onClose={close} />);
+  useRequestedAction("add-disk", () => may("ReplaceDisk") && addDisk());
+  useRequestedAction("replace-disk", () => {
+    const [failed, another] = disks.filter((disk) => disk.state === "FAILED" && disk.path);
+    if (failed && !another) navigate(address("/hardware", { disk: failed.diskId, do: "replace" }), { replace: true });
+    else
+      open((close) => (
+        <Dialog title={t.replaceDisk} onClose={close}>
+          {t.chooseDisk}
+        </Dialog>
+      ));
+  });
   return (
     <>
       {may("ReplaceDisk") && (
-        <Button variant="default" onClick={() => open((close) => <AddDisk single={single} onClose={close} />)}>
+        <Button variant="default" onClick={addDisk}>
           {t.addDisk}
         </Button>
       )}

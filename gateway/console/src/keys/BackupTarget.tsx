@@ -8,6 +8,7 @@ import { t as buckets } from "../buckets/texts";
 import { duration } from "../language/format";
 import { exactSize, parseSize } from "../limits/amounts";
 import { t as limits } from "../limits/texts";
+import { windowChoices } from "../recovery/times";
 import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
@@ -18,8 +19,6 @@ import { Facts } from "../ui/values";
 import { Lines, NeedsHttps, PROGRAMS } from "./ClientLines";
 import { ShownOnce } from "./NewSecret";
 import { t } from "./texts";
-
-const DAY = 86_400;
 
 export default function BackupTarget({ onClose }: { onClose: () => void }) {
   const { sender, may } = useSession();
@@ -128,9 +127,7 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
                   ? `${t.usual} (${duration(options.windowSeconds)})`
                   : t.usual,
             },
-            ...[3, 7, 14, 30, 60, 90]
-              .filter((days) => days * DAY <= (options?.longestSeconds ?? 0))
-              .map((days) => ({ value: `${days}d`, label: duration(days * DAY) })),
+            ...windowChoices(options?.longestSeconds ?? 0).map(({ value, label }) => ({ value, label })),
           ]}
           {...form.text("window")}
         />

@@ -5,7 +5,7 @@ import { accountPage, bucketLimitsPage, pageOf, tenantPage } from "../people/ent
 import { CreateButton } from "../people/parts";
 import { textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
-import { useDialog } from "../ui/Dialog";
+import { useDialog, useRequestedAction } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Fill } from "../ui/Fill";
 import { Page } from "../ui/Page";
@@ -55,11 +55,10 @@ function List({ family, icon }: { family: Family; icon: LucideIcon }) {
   const { texts, state } = family;
   const [dialog, open] = useDialog();
   const mayChange = useMayChange();
-  const add = useLevels(family).length > 0 && (
-    <CreateButton onClick={() => open((close) => <AddLimits family={family} onClose={close} />)}>
-      {texts.add}
-    </CreateButton>
-  );
+  const mayAdd = useLevels(family).length > 0;
+  const begin = () => open((close) => <AddLimits family={family} onClose={close} />);
+  useRequestedAction("add", () => mayAdd && begin());
+  const add = mayAdd && <CreateButton onClick={begin}>{texts.add}</CreateButton>;
   const subjectOf = (row: Limits) => ({ family, holder: holderOf(row) });
   const menu = menuColumn<Limits>(
     (row) => row.name,

@@ -1,15 +1,19 @@
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { Briefcase, Building2, Database, type LucideIcon, Plus, Server, User, Users } from "lucide-react";
+import { ArrowRight, Briefcase, Building2, Database, type LucideIcon, Plus, Server, User, Users } from "lucide-react";
 import { admin, answer, type RouteName, useAdmin } from "../api/admin";
 import { allItems } from "../api/queries";
 import { bucketAddress } from "../buckets/useBuckets";
+import { useMaySetUpTarget } from "../keys/BackupTargetButton";
+import { useLevels } from "../limits/AddLimits";
+import { QUOTA } from "../limits/quota";
 import { accountPage, pageOf, tenantPage } from "../people/entity";
 import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
 import { useSections } from "../shell/sections";
 import { t as shell } from "../shell/texts";
 import { address } from "../ui/useParameter";
+import { TASKS, type Task } from "./tasks";
 import { t } from "./texts";
 import { en } from "./texts/en";
 
@@ -29,6 +33,9 @@ const wordsFor = (to: string) => [t.words, en.words].map((words: Record<string, 
 export function usePlaces(): Entry[] {
   const { may } = useSession();
   const creates = usePermissions()("s3:CreateBucket");
+  const setsUpTargets = useMaySetUpTarget();
+  const setsQuotas = useLevels(QUOTA).length > 0;
+  const task = ({ title, to }: Task) => ({ title, to, kind: t.action, icon: ArrowRight });
   const action = (title: string, to: string) => ({ title, to, kind: t.action, icon: Plus, words: t.actionWords });
   const access = (title: string, to: string) => may("ListUsers") && { title, to, kind: shell.people, icon: Users };
   const entries: (Entry | false)[] = [
@@ -43,11 +50,12 @@ export function usePlaces(): Entry[] {
     may("ListAccounts") && access(t.accounts, "/people/accounts"),
     may("Explain") && access(t.checkAccess, "/people/check"),
     creates && action(t.createBucket, "/buckets?do=create"),
-    creates && may("CreateAccessKey") && action(t.backupTarget, "/buckets?do=backup-target"),
+    setsUpTargets && action(t.backupTarget, "/buckets?do=backup-target"),
     may("CreateAccessKey") && action(t.createKey, "/keys?do=create"),
     may("CreateUser") && may("ListUsers") && action(t.createUser, "/people?do=create"),
     may("CreateTenant") && action(t.createTenant, "/tenants?do=create"),
-    may("CreateJoinToken") && action(t.addHost, "/hardware?do=add-host"),
+    ...Object.values(TASKS).map((one) => may(one.needs) && task(one)),
+    setsQuotas && task({ title: t.setQuota, to: "/quotas?do=add" }),
   ];
   return entries
     .filter((entry) => entry !== false)

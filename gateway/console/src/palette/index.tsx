@@ -14,8 +14,15 @@ import { t } from "./texts";
 function relevance({ title, words = "" }: Entry, typed: string): number {
   const name = title.toLowerCase();
   const others = ` ${words.toLowerCase()}`;
-  if (!typed.split(/\s+/).every((word) => name.includes(word) || others.includes(` ${word}`))) return 0;
-  return 1 + Number(name.includes(typed)) + Number(name.startsWith(typed)) + Number(name === typed);
+  const parts = typed.split(/\s+/);
+  if (!parts.every((word) => name.includes(word) || others.includes(` ${word}`))) return 0;
+  const matches = [
+    parts.every((word) => name.includes(word)),
+    name.includes(typed),
+    name.startsWith(typed),
+    name === typed,
+  ];
+  return 1 + matches.filter(Boolean).length;
 }
 
 /** Jumps to a page, an action, or anything that has a name. */

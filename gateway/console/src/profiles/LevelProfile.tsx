@@ -6,7 +6,7 @@ import { useAdmin } from "../api/admin";
 import { known, nothingFound, SectionButton } from "../people/parts";
 import { useSession } from "../session/useSession";
 import { DataTable } from "../ui/DataTable";
-import { useDialog } from "../ui/Dialog";
+import { useDialog, useRequestedAction } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
 import { act } from "../ui/notices";
@@ -50,6 +50,12 @@ export function LevelProfile({ level }: { level: Level }) {
 
   /** Only the answer to a change names its consequences for access. */
   const make = async (change: LevelChange) => setConsequences((await change.run()).notes);
+  const edit = (row: Row) => open((close) => <EditSetting level={level} setting={row} make={make} onClose={close} />);
+  const window =
+    query.data &&
+    settings.data &&
+    rowsAt(query.data, settings.data.items).find(({ name }) => name === "s3.recovery-window-days");
+  useRequestedAction("default-window", () => editable && window && edit(window), !!window);
   const wanted = filter.trim().toLowerCase();
   const isShown = (row: Row) =>
     wanted
@@ -59,10 +65,7 @@ export function LevelProfile({ level }: { level: Level }) {
     (row) => row.name,
     (row) => (
       <>
-        <Menu.Item
-          disabled={!accepts(level, row)}
-          onClick={() => open((close) => <EditSetting level={level} setting={row} make={make} onClose={close} />)}
-        >
+        <Menu.Item disabled={!accepts(level, row)} onClick={() => edit(row)}>
           {accepts(level, row) ? common.edit : t.onlyHigher}
         </Menu.Item>
         {row.individual !== undefined && (

@@ -4,12 +4,12 @@ import { useState } from "react";
 import { admin, answer } from "../api/admin";
 import { bytes, exactTime } from "../language/format";
 import { shell } from "../ui/Command";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
 import { act, showDone } from "../ui/notices";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
-import { about, type RecoveryWindow, useMay } from "./queries";
+import { about, type RecoveryWindow, useMay, useWindow } from "./queries";
 import { t } from "./texts";
 import { exactLength, inWholeUnits, lengthArgument, UNITS, type Unit } from "./times";
 
@@ -24,6 +24,7 @@ export function WindowCard({ window }: { window: RecoveryWindow }) {
   const mayChange = may("SetRecoveryWindow") && !deleted;
   const [dialog, open] = useDialog();
   const edit = (off: boolean) => () => open((close) => <WindowDialog window={window} off={off} onClose={close} />);
+  useRequestedAction("window", () => mayChange && edit(false)());
   const actions = mayChange && (
     <>
       {nextLengthSeconds > 0 && (
@@ -72,16 +73,23 @@ export function WindowCard({ window }: { window: RecoveryWindow }) {
             {nextLengthSeconds
               ? t.willShorten(exactLength(nextLengthSeconds), exactTime(nextLengthFrom))
               : t.willEnd(exactTime(nextLengthFrom))}
-            {mayChange && (
-              <Button variant="default" size="xs" onClick={() => act(() => setLength(bucket, lengthSeconds))}>
-                {t.keepLength(exactLength(lengthSeconds))}
-              </Button>
-            )}
+            <KeepLength bucket={bucket} />
           </Group>
         </Alert>
       )}
       {dialog}
     </Section>
+  );
+}
+
+/** Withdraws a shortening that waits. */
+export function KeepLength({ bucket }: { bucket: string }) {
+  const window = useWindow(bucket).data;
+  if (!window?.nextLengthFrom || window.deleted || !window.routes.includes("SetRecoveryWindow")) return null;
+  return (
+    <Button variant="default" size="xs" onClick={() => act(() => setLength(window.bucket, window.lengthSeconds))}>
+      {t.keepLength(exactLength(window.lengthSeconds))}
+    </Button>
   );
 }
 

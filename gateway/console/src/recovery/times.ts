@@ -27,3 +27,10 @@ export function lengthArgument(seconds: number): string {
   const [amount, unit] = inWholeUnits(seconds);
   return seconds ? `${amount}${unit[0]}` : "off";
 }
+
+/** The usual lengths of a new bucket's window, as options of a select. */
+export const windowChoices = (longestSeconds: number) =>
+  [3, 7, 14, 30, 60, 90]
+    .map((days) => days * UNITS.day)
+    .filter((seconds) => seconds <= longestSeconds)
+    .map((seconds) => ({ seconds, value: lengthArgument(seconds), label: exactLength(seconds) }));

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
@@ -23,8 +23,11 @@ export function Safeguards() {
   const query = useAdmin("get", "/v1/safeguards");
   const [dialog, open] = useDialog();
   const rule = query.data;
-  const edit = useSession().may("ChangeSafeguards") && rule && (
-    <Button variant="default" size="xs" onClick={() => open((close) => <RuleDialog before={rule} onClose={close} />)}>
+  const mayChange = useSession().may("ChangeSafeguards");
+  const change = () => rule && open((close) => <RuleDialog before={rule} onClose={close} />);
+  useRequestedAction("safeguards", () => mayChange && change(), !!rule);
+  const edit = mayChange && rule && (
+    <Button variant="default" size="xs" onClick={change}>
       {common.edit}
     </Button>
   );

@@ -3,7 +3,7 @@ import { type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { useSession } from "../session/useSession";
 import { sentenceColumn, textColumn } from "../ui/columns";
-import { useDialog } from "../ui/Dialog";
+import { useDialog, useRequestedAction } from "../ui/Dialog";
 import { ListSection } from "../ui/ListSection";
 import { common } from "../ui/texts";
 import { State } from "../ui/values";
@@ -37,6 +37,10 @@ export function Settings() {
   const { may } = useSession();
   const [dialog, open] = useDialog();
   const silent = [...new Set(config.data?.silent.map(({ host }) => host))];
+  const edit = (section: Schema["ConfigSection"]) =>
+    open((close) => <SettingsDialog section={section} onClose={close} />);
+  const syslog = sections.data?.items.find(({ name }) => name === "audit.syslog");
+  useRequestedAction("audit-log", () => may("ChangeConfig") && syslog && !isFixed(syslog) && edit(syslog), !!syslog);
   const button = (section: Schema["ConfigSection"]) => {
     const label = isPattern(section) ? common.create : common.edit;
     return (
@@ -45,7 +49,7 @@ export function Settings() {
         size="xs"
         aria-label={`${label}: ${section.name}`}
         disabled={isFixed(section)}
-        onClick={() => open((close) => <SettingsDialog section={section} onClose={close} />)}
+        onClick={() => edit(section)}
       >
         {label}
       </Button>

@@ -9,7 +9,7 @@ import { useSession } from "../session/useSession";
 import { Snippet, shell } from "../ui/Command";
 import { sentenceColumn, stateColumn, textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
@@ -23,8 +23,11 @@ export function Upgrade() {
   const upgrade = useAdmin("get", "/v1/upgrade", {}, { refetchInterval: 5000 });
   const release = useAdmin("get", "/v1/status").data?.version;
   const { data } = upgrade;
-  const finish = data && !data.finished && may("FinishUpgrade") && (
-    <Button size="xs" onClick={() => open((close) => <Finish upgrade={data} onClose={close} />)}>
+  const unfinished = data && !data.finished && may("FinishUpgrade");
+  const ask = () => unfinished && open((close) => <Finish upgrade={data} onClose={close} />);
+  useRequestedAction("finish", ask, !!data);
+  const finish = unfinished && (
+    <Button size="xs" onClick={ask}>
       {t.finishUpgrade}
     </Button>
   );

@@ -113,11 +113,14 @@ export function useDialog(): [dialog: ReactNode, open: (render: (close: () => vo
   return [dialog, (render) => setDialog(render(() => setDialog(null)))];
 }
 
-/** Runs an action of the palette, which leads to the page with `?do=NAME`. */
-export function useRequestedAction(name: string, run: () => void) {
+/**
+ * Runs a task of the palette or of a remedy, which leads to the page with `?do=NAME`, as soon as the page is `ready`.
+ * Anybody can send a person such an address, so the task must change nothing by itself.
+ */
+export function useRequestedAction(name: string, run: () => void, ready = true) {
   const [requested, setRequested] = useParameter("do");
   useEffect(() => {
-    if (requested !== name) return;
+    if (requested !== name || !ready) return;
     setRequested("");
     run();
   });

@@ -7,8 +7,14 @@ import { common } from "./texts";
 
 const closeButtonProps = { "aria-label": common.close };
 
-export function showFailure(error: unknown) {
-  notifications.show({ message: <Failure error={error} />, color: "transparent", autoClose: false, closeButtonProps });
+export function showFailure(error: unknown, title?: string) {
+  notifications.show({
+    title,
+    message: <Failure error={error} />,
+    color: "transparent",
+    autoClose: false,
+    closeButtonProps,
+  });
 }
 
 /** Confirms a change, and offers to undo it. */

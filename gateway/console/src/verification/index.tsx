@@ -4,7 +4,7 @@ import { ScanSearch } from "lucide-react";
 import { admin, answer } from "../api/admin";
 import { nullIf } from "../api/queries";
 import { shell } from "../ui/Command";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
 import { act } from "../ui/notices";
@@ -20,7 +20,9 @@ export default function Verification() {
     queryFn: () => answer(admin.GET("/v1/verification")).catch(nullIf("NoSuchVerification")),
     refetchInterval: ({ state }) => (state.data?.state === "RUNNING" ? 2000 : 15_000),
   });
-  const start = <Button onClick={() => open((close) => <Start onClose={close} />)}>{t.start}</Button>;
+  const begin = () => open((close) => <Start onClose={close} />);
+  useRequestedAction("start", () => query.data?.state !== "RUNNING" && begin(), !query.isPending);
+  const start = <Button onClick={begin}>{t.start}</Button>;
   const stop = <Button onClick={() => act(() => admin.DELETE("/v1/verification"))}>{t.stop}</Button>;
   const empty = <Empty icon={ScanSearch} title={t.none} text={t.noneText} />;
   return (

@@ -18,6 +18,51 @@ export const de: typeof en = {
   showFewer: "Weniger anzeigen",
   metaservers: "Metaserver",
   inManual: (kind: string) => `${kind} im Handbuch`,
+  replaceDisk: "Platte ersetzen",
+  replaceHost: "Host ersetzen",
+  advice: {
+    approval:
+      "Prüfen Sie den Antrag unter Sicherheit. War er nicht beabsichtigt, legen Sie ein Veto ein, und ersetzen Sie Schlüssel oder Passwort des Absenders.",
+    classLacksDisks:
+      "Fügen Sie Platten dieser Klasse hinzu, ändern Sie die Klasse anderer Platten, oder verwenden Sie eine andere Richtlinie.",
+    classUnused: "Erstellen Sie eine Schutzrichtlinie mit dieser Klasse, oder ändern Sie die Klasse ihrer Platten.",
+    diskBackup: "Prüfen Sie den letzten Fehler des Jobs und die Platten, auf denen diese Sicherung liegt.",
+    domain: "Geben Sie der Domain ein neues Zertifikat.",
+    events:
+      "Korrigieren Sie die Empfänger dieser Ziele. Senden Sie die Ereignisse dann erneut, oder verwerfen Sie sie.",
+    expiry: "Deaktivieren Sie die Lebenszyklusregel, und suchen Sie in der Zeitleiste nach verlorenen Dateien.",
+    formerNodes: "Bleiben diese Knoten in der Liste, öffnen Sie ihre Hosts, und entfernen Sie sie.",
+    hostDown: "Starten Sie den Host. Ersetzen Sie ihn nur, wenn er nicht zurückkehrt.",
+    hostsDown: "Prüfen Sie Strom und Netzwerk. Öffnen und ersetzen Sie jeden Host, der nicht zurückkehrt.",
+    leavesSites: "Beenden oder erlauben Sie jede dieser Replikationen.",
+    losses:
+      "War das nicht beabsichtigt, deaktivieren Sie den Schlüssel oder die Anmeldung, prüfen Sie die Lebenszyklusregeln, und stellen Sie den Bucket wieder her.",
+    maintenance:
+      "Beenden Sie die Wartung nach der Arbeit. Brauchen Sie mehr Zeit, verlängern Sie sie in der Ansicht des Hosts.",
+    moreTargets: "Die Seite Sicherheit nennt alle Sicherungsziele mit ihren Mängeln.",
+    noBackup:
+      "Planen Sie Sicherungen an einen Ort außerhalb dieses Speichers, und bewahren Sie die Passphrase anderswo auf.",
+    noDiskBackup: "Das Erstellen des Wiederherstellungsschlüssels schaltet diese Sicherung ein.",
+    noRedundancy: "Fügen Sie Platten oder Hosts hinzu, und wählen Sie eine Schutzrichtlinie, die sie nutzt.",
+    order: "Beheben Sie die Ursache, und wiederholen Sie die Bestellung unter Zertifikate.",
+    outgrown:
+      "Kann der Eigentümer auf atomares Umbenennen verzichten, erlauben Sie automatische Schnitte. Verschieben Sie sonst einen Teil der Objekte in einen anderen Bucket.",
+    pairStopped: "Beheben Sie die Ursache, denn diese Objekte gingen mit diesem Standort verloren.",
+    rebuilding: "Stoppen Sie bis zum Ende keinen Host. Die Seite Hardware zeigt den Fortschritt.",
+    recoveryKey:
+      "Verwahren Sie den Wiederherstellungsschlüssel außerhalb des Clusters, und bestätigen Sie ihn. Ist er verloren, ersetzen Sie ihn.",
+    shortening:
+      "War das nicht beabsichtigt, behalten Sie das jetzige Fenster, und suchen Sie den Absender im Audit-Protokoll.",
+    shortWindow: "Verlängern Sie das Fenster, zum Beispiel auf 14 Tage.",
+    targetQuota: "Erhöhen Sie das Kontingent, oder suchen Sie die Ursache in der Zeitleiste.",
+    unavailable:
+      "Bringen Sie die ausgefallenen Knoten und Platten zurück. Eine Prüfung nennt die betroffenen Objekte. Sind die Platten verloren, erklären Sie sie für verloren, und geben Sie ihre Volumes unter Hardware auf.",
+    upgrade: "Schließen Sie das Upgrade ab, sobald alle Knoten die neue Version ausführen.",
+    weakened:
+      "Sehen Sie sich den Aufruf im Audit-Protokoll an. War er nicht beabsichtigt, machen Sie ihn rückgängig, und ersetzen Sie Schlüssel oder Passwort des Absenders.",
+    workStopped:
+      "Stellen Sie das Recht wieder her, oder lassen Sie den Eigentümer des Buckets die Konfiguration neu speichern oder entfernen.",
+  },
   severities: { CRITICAL: "Kritisch", WARNING: "Warnung", NOTICE: "Hinweis" },
   kinds: {
     METADATA_UNREACHABLE: "Metadaten nicht erreichbar",
@@ -26,7 +71,7 @@ export const de: typeof en = {
     TIER_OBJECTS_UNREADABLE: "Tier hat unlesbare Objekte",
     NO_OPEN_VOLUME: "Kein Ort für Daten",
     DISK_FULL: "Platte voll",
-    ROOT_KEY_UNUSABLE: "Root-Schlüssel nicht nutzbar",
+    ROOT_KEY_UNUSABLE: "Verschlüsselungsschlüssel nicht nutzbar",
     CERTIFICATE_EXPIRED: "Zertifikat abgelaufen",
     SITE_DOWN: "Standort ausgefallen",
     RACK_DOWN: "Rack ausgefallen",
@@ -104,6 +149,8 @@ export const de: typeof en = {
     hardware: "Zur Hardware",
     backups: "Zu den Sicherungen",
     certificates: "Zu den Zertifikaten",
+    job: "Job öffnen",
+    domains: "Zu den Domains",
     jobs: "Zu den Jobs",
     events: "Zu den Ereignissen",
     quotas: "Zu den Kontingenten",

@@ -80,7 +80,7 @@ export const de: typeof en = {
     inventories: "Inventar",
     jobs: "Aufgabe",
     keys: "Schlüssel",
-    kms: "Verschlüsselungsschlüssel",
+    kms: "Hauptschlüssel",
     links: "Link",
     metaservers: "Metaserver",
     nodes: "Knoten",

@@ -77,7 +77,7 @@ export const en = {
     inventories: "Inventory",
     jobs: "Job",
     keys: "Key",
-    kms: "Encryption key",
+    kms: "Master key",
     links: "Link",
     metaservers: "Metaserver",
     nodes: "Node",

@@ -79,7 +79,7 @@ export const ko: typeof en = {
     inventories: "인벤토리",
     jobs: "작업",
     keys: "키",
-    kms: "암호화 키",
+    kms: "마스터 키",
     links: "링크",
     metaservers: "메타서버",
     nodes: "노드",

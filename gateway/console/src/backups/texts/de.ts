@@ -5,7 +5,7 @@ export const de: typeof en = {
   backupsText:
     "Eine Sicherung enthält die Metadaten: Konten, Schlüssel, Buckets, die Namen aller Objekte und die kleinsten Objekte. Mit ihr lässt sich ein Speicher aus seinen Datenplatten wiederherstellen. Den Inhalt größerer Objekte enthält sie nicht.",
   backUpNow: "Jetzt sichern",
-  backUpElsewhere: "An anderes Ziel sichern",
+  backUpElsewhere: "An anderen Ort sichern",
   backUp: "Sichern",
   backedUp: "Die Sicherung ist vollständig.",
   overtaken: "Inzwischen hat eine andere Sicherung begonnen; das Ergebnis dieser ist daher unbekannt.",
@@ -31,7 +31,7 @@ export const de: typeof en = {
   scheduled: "Die Sicherung ist vollständig, und der Zeitplan wurde gespeichert.",
   endSchedule: "Zeitplan beenden",
   endScheduleText:
-    "Es werden keine Sicherungen mehr angelegt, und der Speicher vergisst die Passphrase. Die vorhandenen Sicherungen bleiben an ihrem Ziel.",
+    "Es werden keine Sicherungen mehr angelegt, und der Speicher vergisst die Passphrase. Die vorhandenen Sicherungen bleiben an ihrem Ort.",
   interval: "Abstand",
   intervalHint: "Etwa 30m, 6h oder 1d",
   next: "Nächste Sicherung",
@@ -44,7 +44,7 @@ export const de: typeof en = {
   encryption: "Verschlüsselung",
   withPassphrase: "Mit Passphrase",
   unencrypted: "Keine",
-  target: "Ziel",
+  target: "Sicherungsort",
   targetHint:
     "Ein Verzeichnis auf dem Server, auf einer anderen Platte oder Freigabe, oder s3://BUCKET/PRÄFIX in einem anderen Speicher.",
   targetHintCluster: "Eine Freigabe, die alle Metaserver einhängen, oder s3://BUCKET/PRÄFIX in einem anderen Speicher.",
@@ -61,19 +61,19 @@ export const de: typeof en = {
   repeatPassphrase: "Passphrase wiederholen",
   passphrasesDiffer: "Die Passphrasen sind verschieden.",
   passphraseHint:
-    "Bewahren Sie die Passphrase außerhalb dieses Speichers auf: Ohne sie ist keine Wiederherstellung möglich. Ein Ziel behält die Passphrase seiner ersten Sicherung.",
+    "Bewahren Sie die Passphrase außerhalb dieses Speichers auf: Ohne sie ist keine Wiederherstellung möglich. Ein Sicherungsort behält die Passphrase seiner ersten Sicherung.",
   plainHttp: "Diese Verbindung ist unverschlüsselt; andere im Netz können sie mitlesen.",
   unencryptedWarning:
     "Wer eine unverschlüsselte Sicherung lesen kann, hat alle Zugriffsschlüssel und die kleinsten Objekte.",
-  takeOver: "Ziel nach einer Wiederherstellung übernehmen",
+  takeOver: "Sicherungsort nach einer Wiederherstellung übernehmen",
   takeOverHint: "Der ursprüngliche Speicher darf dort nicht mehr schreiben.",
   backups: "Metadaten-Sicherungen",
   noScheduleText:
     "Mit einem Zeitplan erstellt der Speicher selbst Sicherungen und löscht alte. Sie können sie dann hier auflisten und prüfen.",
-  stored: "Sicherungen im Ziel",
+  stored: "Sicherungen am Sicherungsort",
   storedText:
     "Die Prüfung entpackt eine Sicherung auf dem Server und stellt fest, ob sie sich wiederherstellen lässt. „coffer restore“ stellt sie wieder her.",
-  unreadable: "Das Ziel ist nicht lesbar.",
+  unreadable: "Der Sicherungsort ist nicht lesbar.",
   verify: "Prüfen",
   noOutsideBackupText:
     "Die Sicherung auf den Datenplatten enthält nur den neuesten Stand und geht mit diesen Platten verloren.",
@@ -93,7 +93,7 @@ export const de: typeof en = {
   replaceKeyText:
     "Der neue Schlüssel gilt, sobald er bestätigt ist. Behalten Sie den bisherigen, bis die Sicherung danach wieder aktuell ist.",
   storeKey:
-    "Dieser Schlüssel wird nie wieder angezeigt. Verwahren Sie ihn außerhalb des Clusters so sicher wie den Root-Schlüssel, und bestätigen Sie ihn dann auf dieser Seite.",
+    "Dieser Schlüssel wird nie wieder angezeigt. Verwahren Sie ihn außerhalb des Clusters so sicher wie den Verschlüsselungsschlüssel, und bestätigen Sie ihn dann auf dieser Seite.",
   confirmKey: "Schlüssel bestätigen",
   confirmKeyHint: "Geben Sie ihn von dort ein, wo Sie ihn verwahrt haben.",
   diskStates: {

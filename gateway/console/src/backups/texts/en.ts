@@ -4,7 +4,7 @@ export const en = {
   backupsText:
     "A backup holds the metadata: accounts, keys, buckets, the names of all objects and the smallest objects. With it, a store can be restored from its data disks. It does not hold the content of larger objects.",
   backUpNow: "Back up now",
-  backUpElsewhere: "Back up to another target",
+  backUpElsewhere: "Back up to another location",
   backUp: "Back up",
   backedUp: "The backup is complete.",
   overtaken: "Another backup has begun since, so the result of this one is unknown.",
@@ -29,7 +29,7 @@ export const en = {
   scheduled: "The backup is complete, and the schedule was saved.",
   endSchedule: "End the schedule",
   endScheduleText:
-    "No more backups are created, and the store forgets the passphrase. The existing backups stay in their target.",
+    "No more backups are created, and the store forgets the passphrase. The existing backups stay in their location.",
   interval: "Interval",
   intervalHint: "Such as 30m, 6h or 1d",
   next: "Next backup",
@@ -42,7 +42,7 @@ export const en = {
   encryption: "Encryption",
   withPassphrase: "With a passphrase",
   unencrypted: "None",
-  target: "Target",
+  target: "Backup location",
   targetHint: "A directory on the server, on another disk or a share, or s3://BUCKET/PREFIX in another store.",
   targetHintCluster: "A share that all metaservers mount, or s3://BUCKET/PREFIX in another store.",
   endpoint: "Endpoint",
@@ -58,18 +58,18 @@ export const en = {
   repeatPassphrase: "Repeat the passphrase",
   passphrasesDiffer: "The passphrases differ.",
   passphraseHint:
-    "Keep the passphrase outside this store: no restore is possible without it. A target keeps the passphrase of its first backup.",
+    "Keep the passphrase outside this store: no restore is possible without it. A backup location keeps the passphrase of its first backup.",
   plainHttp: "This connection is not encrypted, so others on the network can read it.",
   unencryptedWarning: "Anyone who can read an unencrypted backup has all access keys and the smallest objects.",
-  takeOver: "Take over the target after a restore",
+  takeOver: "Take over the location after a restore",
   takeOverHint: "The original store must no longer write to it.",
   backups: "Metadata backups",
   noScheduleText:
     "With a schedule, the store creates backups by itself and deletes old ones. You can then list and verify them here.",
-  stored: "Backups in the target",
+  stored: "Backups in the location",
   storedText:
     "Verifying unpacks a backup on the server and checks that it can be restored. “coffer restore” restores one.",
-  unreadable: "The target cannot be read.",
+  unreadable: "The backup location cannot be read.",
   verify: "Verify",
   noOutsideBackupText: "The backup on the data disks has only the newest state, and is lost with those disks.",
   onDisks: "Backup on the data disks",
@@ -87,7 +87,7 @@ export const en = {
   replaceKeyText:
     "The new key takes effect when it is confirmed. Keep the earlier one until the backup is current again after that.",
   storeKey:
-    "This key is never shown again. Store it away from the cluster, guard it like the root key, and then confirm it on this page.",
+    "This key is never shown again. Store it away from the cluster, guard it like the encryption key, and then confirm it on this page.",
   confirmKey: "Confirm the recovery key",
   confirmKeyHint: "Enter it from the place where you have stored it.",
   diskStates: {

@@ -5,7 +5,7 @@ export const ko: typeof en = {
   backupsText:
     "백업에는 계정, 키, 버킷, 모든 객체의 이름, 아주 작은 객체 등 메타데이터가 들어 있습니다. 이것과 데이터 디스크로 저장소를 복원할 수 있습니다. 더 큰 객체의 내용은 들어 있지 않습니다.",
   backUpNow: "지금 백업",
-  backUpElsewhere: "다른 대상에 백업",
+  backUpElsewhere: "다른 위치에 백업",
   backUp: "백업",
   backedUp: "백업이 완료되었습니다.",
   overtaken: "그사이 다른 백업이 시작되어 이 백업의 결과를 알 수 없습니다.",
@@ -30,7 +30,7 @@ export const ko: typeof en = {
   scheduled: "백업이 완료되고 일정이 저장되었습니다.",
   endSchedule: "일정 종료",
   endScheduleText:
-    "더 이상 백업을 만들지 않으며 저장소에서 암호 문구가 지워집니다. 기존 백업은 대상에 그대로 남습니다.",
+    "더 이상 백업을 만들지 않으며 저장소에서 암호 문구가 지워집니다. 기존 백업은 백업 위치에 그대로 남습니다.",
   interval: "간격",
   intervalHint: "예: 30m, 6h, 1d",
   next: "다음 백업",
@@ -43,7 +43,7 @@ export const ko: typeof en = {
   encryption: "암호화",
   withPassphrase: "암호 문구 사용",
   unencrypted: "없음",
-  target: "대상",
+  target: "백업 위치",
   targetHint: "서버의 다른 디스크나 공유에 있는 디렉터리, 또는 다른 저장소의 s3://BUCKET/PREFIX입니다.",
   targetHintCluster: "모든 메타 서버가 마운트한 공유, 또는 다른 저장소의 s3://BUCKET/PREFIX입니다.",
   endpoint: "엔드포인트",
@@ -59,17 +59,17 @@ export const ko: typeof en = {
   repeatPassphrase: "암호 문구 확인",
   passphrasesDiffer: "암호 문구가 서로 다릅니다.",
   passphraseHint:
-    "암호 문구는 이 저장소 밖에 보관하세요. 없으면 복원할 수 없습니다. 대상은 첫 백업의 암호 문구를 계속 사용합니다.",
+    "암호 문구는 이 저장소 밖에 보관하세요. 없으면 복원할 수 없습니다. 백업 위치는 첫 백업의 암호 문구를 계속 사용합니다.",
   plainHttp: "이 연결은 암호화되지 않아 네트워크의 다른 사람이 읽을 수 있습니다.",
   unencryptedWarning: "암호화되지 않은 백업을 읽을 수 있는 사람은 모든 액세스 키와 아주 작은 객체를 얻게 됩니다.",
-  takeOver: "복원 후 대상 이어받기",
-  takeOverHint: "원래 저장소가 더 이상 그 대상에 쓰지 않아야 합니다.",
+  takeOver: "복원 후 백업 위치 이어받기",
+  takeOverHint: "원래 저장소가 더 이상 그 위치에 쓰지 않아야 합니다.",
   backups: "메타데이터 백업",
   noScheduleText:
     "일정이 있으면 저장소가 스스로 백업을 만들고 오래된 백업을 삭제합니다. 그러면 여기에서 목록을 보고 검증할 수 있습니다.",
-  stored: "대상에 있는 백업",
+  stored: "백업 위치에 있는 백업",
   storedText: "검증은 서버에서 백업을 풀어 복원할 수 있는지 확인합니다. 복원은 “coffer restore”로 합니다.",
-  unreadable: "대상을 읽을 수 없습니다.",
+  unreadable: "백업 위치를 읽을 수 없습니다.",
   verify: "검증",
   noOutsideBackupText: "데이터 디스크 백업에는 최신 상태만 있으며, 그 디스크와 함께 손실됩니다.",
   onDisks: "데이터 디스크 백업",
@@ -85,7 +85,7 @@ export const ko: typeof en = {
   replaceKey: "복구 키 교체",
   replaceKeyText: "새 키는 확인한 뒤에 적용됩니다. 그 후 백업이 다시 최신 상태가 될 때까지 이전 키를 보관하세요.",
   storeKey:
-    "이 키는 다시 표시되지 않습니다. 클러스터 외부에 루트 키처럼 안전하게 보관한 다음 이 페이지에서 확인하세요.",
+    "이 키는 다시 표시되지 않습니다. 클러스터 외부에 암호화 키처럼 안전하게 보관한 다음 이 페이지에서 확인하세요.",
   confirmKey: "복구 키 확인",
   confirmKeyHint: "보관한 곳에서 가져와 입력하세요.",
   diskStates: {

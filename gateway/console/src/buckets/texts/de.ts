@@ -72,6 +72,10 @@ export const de: typeof en = {
   lock: "Object Lock",
   lockHint:
     "Erlaubt, Versionen vor dem Löschen zu schützen. Es schließt die Versionierung ein und lässt sich nicht mehr abschalten.",
+  windowNotSet: (name) =>
+    `${name} wurde erstellt, aber das Setzen des Wiederherstellungsfensters ist fehlgeschlagen. Versuchen Sie es im Reiter Wiederherstellung erneut.`,
+  versioningNotSet: (name) =>
+    `${name} wurde erstellt, aber das Einschalten der Versionierung ist fehlgeschlagen. Versuchen Sie es in den Einstellungen erneut.`,
   wasCreated: (name) => `${name} wurde erstellt.`,
   deleteBucket: "Bucket löschen",
   deleteText: (name) =>

@@ -66,6 +66,10 @@ export const en = {
   versioningHint: "Keeps overwritten and deleted files, so that you can restore them.",
   lock: "Object Lock",
   lockHint: "Lets you protect versions from deletion. It includes versioning and cannot be switched off again.",
+  windowNotSet: (name: string) =>
+    `${name} was created, but setting its recovery window failed. Try again in its tab Recovery.`,
+  versioningNotSet: (name: string) =>
+    `${name} was created, but switching versioning on failed. Try again in its settings.`,
   wasCreated: (name: string) => `Created ${name}.`,
   deleteBucket: "Delete bucket",
   deleteText: (name: string) => `This deletes ${name} with its settings and links. Anybody can then take the name.`,

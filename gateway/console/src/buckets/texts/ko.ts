@@ -67,6 +67,8 @@ export const ko: typeof en = {
   versioningHint: "덮어쓰거나 삭제한 파일을 복원할 수 있도록 보관합니다.",
   lock: "객체 잠금",
   lockHint: "버전이 삭제되지 않도록 보호할 수 있습니다. 버전 관리가 포함되며 다시 끌 수 없습니다.",
+  windowNotSet: (name) => `${name} 버킷을 만들었지만 복구 기간 설정에 실패했습니다. 복구 탭에서 다시 시도하세요.`,
+  versioningNotSet: (name) => `${name} 버킷을 만들었지만 버전 관리를 켜지 못했습니다. 설정에서 다시 시도하세요.`,
   wasCreated: (name) => `${name} 버킷을 만들었습니다.`,
   deleteBucket: "버킷 삭제",
   deleteText: (name) => `${name} 버킷과 설정, 링크가 삭제됩니다. 이후 누구나 이 이름을 사용할 수 있습니다.`,

@@ -1,10 +1,10 @@
 import type { en } from "./en";
 
 export const de: typeof en = {
-  title: "Verschlüsselungsschlüssel",
+  title: "Hauptschlüssel",
   about:
     "Diese Schlüssel verschlüsseln gespeicherte Objekte und verlassen den Speicher nie. Ein Bucket wählt seinen Schlüssel in seinen Einstellungen.",
-  none: "Keine Verschlüsselungsschlüssel",
+  none: "Keine Hauptschlüssel",
   noneText: "Mit einem eigenen Schlüssel können Sie den Zugriff auf alle seine Objekte begrenzen oder sperren.",
   create: "Schlüssel erstellen",
   nameHint: "Clients nennen den Schlüssel alias/NAME. Schlüssel lassen sich nicht löschen.",
@@ -33,16 +33,16 @@ export const de: typeof en = {
     "Alle Objekte mit diesem Schlüssel werden binnen einer Sekunde unlesbar, und Uploads damit schlagen fehl. Nichts wird gelöscht: Nach dem Aktivieren sind sie wieder lesbar.",
   enable: "Aktivieren",
   enableText: "Objekte mit diesem Schlüssel lassen sich wieder lesen und schreiben.",
-  noRootKey: "Auf diesem Server ist kein Root-Schlüssel eingerichtet",
+  noRootKey: "Auf diesem Server ist kein Verschlüsselungsschlüssel eingerichtet",
   rootKeyElsewhere:
-    "Diese Schlüssel brauchen den vorhandenen Root-Schlüssel. Erstellen Sie keinen neuen. Öffnen Sie die Konsole eines Gateways, das ihn hat, oder richten Sie ihn auf diesem Server ein.",
-  withoutRootKey: "Der Root-Schlüssel schützt alle anderen, daher lässt sich ohne ihn keiner erstellen.",
+    "Diese Schlüssel brauchen den vorhandenen Verschlüsselungsschlüssel. Erstellen Sie keinen neuen. Öffnen Sie die Konsole eines Gateways, das ihn hat, oder richten Sie ihn auf diesem Server ein.",
+  withoutRootKey: "Der Verschlüsselungsschlüssel schützt alle anderen, daher lässt sich ohne ihn keiner erstellen.",
   ownRootKey: "Der Speicher nutzt einen, der bei seinen Daten liegt. Das schützt gestohlene Platten nicht.",
   setRootKey:
     "Erstellen Sie einen mit diesem Befehl, tragen Sie dieselbe Datei auf jedem Gateway als encryption.root-key-file ein und starten Sie die Gateways neu. Bewahren Sie anderswo eine Kopie auf: Ohne ihn sind verschlüsselte Objekte verloren.",
-  earlierRootKey: "Einige Schlüssel hängen noch von einem anderen Root-Schlüssel ab",
+  earlierRootKey: "Einige Schlüssel hängen noch von einem anderen Verschlüsselungsschlüssel ab",
   earlierRootKeyText:
-    "Bewahren Sie ihn vorerst auf. Wenn er bei den Daten des Speichers liegt, sind gestohlene Platten noch nicht geschützt. Führen Sie diesen Befehl aus, sobald jedes Gateway den neuen Root-Schlüssel hat.",
+    "Bewahren Sie ihn vorerst auf. Wenn er bei den Daten des Speichers liegt, sind gestohlene Platten noch nicht geschützt. Führen Sie diesen Befehl aus, sobald jedes Gateway den neuen Verschlüsselungsschlüssel hat.",
   scopes: {
     "": "Gewählte Konten",
     "every-account": "Jedes Konto",

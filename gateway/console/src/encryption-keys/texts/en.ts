@@ -1,9 +1,9 @@
 export const en = {
-  title: "Encryption keys",
+  title: "Master keys",
   about: "These keys encrypt stored objects, and never leave the store. A bucket chooses its key in its settings.",
-  none: "No encryption keys",
+  none: "No master keys",
   noneText: "A separate key lets you limit or block access to all objects that use it.",
-  create: "Create encryption key",
+  create: "Create master key",
   nameHint: "Clients name the key as alias/NAME. Keys cannot be deleted.",
   description: "Description",
   account: "Account",
@@ -30,16 +30,16 @@ export const en = {
     "All objects with this key become unreadable within a second, and uploads with it fail. Nothing is deleted: enabling the key makes them readable again.",
   enable: "Enable",
   enableText: "The objects with this key can be read and written again.",
-  noRootKey: "No root key is configured on this server",
+  noRootKey: "No encryption key is configured on this server",
   rootKeyElsewhere:
-    "These keys need the existing root key, so do not create another. Open the console of a gateway that has it, or give it to this server.",
-  withoutRootKey: "The root key protects all other keys, so none can be created without it.",
+    "These keys need the existing encryption key, so do not create another. Open the console of a gateway that has it, or give it to this server.",
+  withoutRootKey: "The encryption key protects all other keys, so none can be created without it.",
   ownRootKey: "The store uses one that it keeps beside its data, which does not protect stolen disks.",
   setRootKey:
     "Create one with this command, set encryption.root-key-file to the same file on every gateway, and restart them. Keep a copy elsewhere: without it, encrypted objects are lost.",
-  earlierRootKey: "Some keys still depend on another root key",
+  earlierRootKey: "Some keys still depend on another encryption key",
   earlierRootKeyText:
-    "Keep that root key for now. If the store kept it beside its data, stolen disks are not protected yet. When every gateway has the new root key, run this command.",
+    "Keep that encryption key for now. If the store kept it beside its data, stolen disks are not protected yet. When every gateway has the new encryption key, run this command.",
   scopes: {
     "": "Chosen accounts",
     "every-account": "Every account",

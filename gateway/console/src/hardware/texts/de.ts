@@ -201,6 +201,9 @@ export const de: typeof en = {
     `Entfernen Sie ihren Pfad aus „${setting}“, und starten Sie den Prozess neu. Die Platte gilt dann als defekt.`,
   retireFinish:
     "Öffnen Sie die Platte hier, und wählen Sie „Entfernen“. Bewahren Sie die Platte auf, bis das gelungen ist.",
+  replaceDisk: "Platte ersetzen",
+  chooseDisk:
+    "Öffnen Sie die Platte auf dieser Seite. Ersetzen Sie sie, wenn sie ausgefallen ist, oder leeren Sie sie zuerst, wenn sie noch funktioniert.",
   addDisk: "Platte hinzufügen",
   addDiskText:
     "Eine Platte wird auf ihrem Host hinzugefügt. Soll sie eine defekte ersetzen, öffnen Sie diese und wählen Sie „Ersetzen“.",

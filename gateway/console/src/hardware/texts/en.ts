@@ -193,6 +193,8 @@ export const en = {
   retireUnlist: (setting: string) =>
     `Remove its path from “${setting}”, and restart the process. The disk then counts as failed.`,
   retireFinish: "Open the disk here and choose Remove. Keep the disk until that has succeeded.",
+  replaceDisk: "Replace a disk",
+  chooseDisk: "Open the disk on this page. Choose Replace if it has failed, or drain it first if it still works.",
   addDisk: "Add a disk",
   addDiskText:
     "A disk is added on its host. To put one in the place of a failed disk, open that disk and choose Replace.",

@@ -193,6 +193,8 @@ export const ko: typeof en = {
   retireCheck: "비우기를 선택하고 비우기가 끝났다고 표시될 때까지 기다리세요.",
   retireUnlist: (setting) => `“${setting}”에서 경로를 지우고 프로세스를 다시 시작하세요. 디스크가 고장으로 간주됩니다.`,
   retireFinish: "여기에서 디스크를 열고 제거를 선택하세요. 제거될 때까지 디스크를 보관하세요.",
+  replaceDisk: "디스크 교체",
+  chooseDisk: "이 페이지에서 디스크를 여세요. 고장 난 디스크는 교체를 선택하고, 아직 작동하는 디스크는 먼저 비우세요.",
   addDisk: "디스크 추가",
   addDiskText: "디스크는 해당 호스트에서 추가합니다. 고장 난 디스크를 대신하려면 그 디스크를 열고 교체를 선택하세요.",
   addByHand: (setting) =>

@@ -118,6 +118,12 @@ export const de: typeof en = {
   runsOnServer: "Sie läuft auf dem Server; Sie können diese Seite verlassen.",
   unfinished: "Die bisherigen Änderungen bleiben; der Rest wurde nicht wiederhergestellt.",
 
+  choose: {
+    restore: "Bucket zum Wiederherstellen wählen",
+    undelete: "Gelöschten Bucket wählen",
+    window: "Bucket für das Wiederherstellungsfenster wählen",
+  },
+  noDeletedBuckets: "Kein Wiederherstellungsfenster bewahrt einen gelöschten Bucket auf.",
   deletedBuckets: "Gelöschte Buckets",
   deletedBucketsText:
     "Ihre Wiederherstellungsfenster bewahren sie noch auf. Öffnen Sie einen, um ihn anzusehen oder zurückzuholen.",

@@ -110,6 +110,12 @@ export const en = {
   runsOnServer: "It runs on the server, so you can leave this page.",
   unfinished: "The changes so far stay, and the rest was not restored.",
 
+  choose: {
+    restore: "Choose the bucket to restore",
+    undelete: "Choose the deleted bucket",
+    window: "Choose the bucket for the recovery window",
+  },
+  noDeletedBuckets: "No recovery window keeps a deleted bucket.",
   deletedBuckets: "Deleted buckets",
   deletedBucketsText: "Their recovery windows still keep them. Open one to look at it or to bring it back.",
   deleted: "Deleted",

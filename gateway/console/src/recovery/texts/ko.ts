@@ -105,6 +105,12 @@ export const ko: typeof en = {
   runsOnServer: "서버에서 실행되므로 이 페이지를 떠나도 됩니다.",
   unfinished: "지금까지의 변경은 유지되며 나머지는 복원되지 않았습니다.",
 
+  choose: {
+    restore: "복원할 버킷 선택",
+    undelete: "삭제된 버킷 선택",
+    window: "복구 기간을 설정할 버킷 선택",
+  },
+  noDeletedBuckets: "복구 기간에 보관된 삭제된 버킷이 없습니다.",
   deletedBuckets: "삭제된 버킷",
   deletedBucketsText: "복구 기간 동안 아직 보관되어 있습니다. 버킷을 열어 살펴보거나 복구하세요.",
   deleted: "삭제",

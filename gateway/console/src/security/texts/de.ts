@@ -170,6 +170,19 @@ export const de: typeof en = {
     pair: "Der zweite Standort",
   },
   andMore: (more: number) => `und ${more} weitere`,
-  settings: "Einstellungen",
+  advice: {
+    alarms: "Richten Sie einen Webhook oder E-Mail ein, und senden Sie einen Test.",
+    approvals: "Schalten Sie nach allen anderen Schritten die Freigaben ein, mit einer Wartezeit wie 3d.",
+    auditLog: "Senden Sie das Audit-Protokoll an einen Syslog-Server oder Webhook auf einem anderen Rechner.",
+    keyRights:
+      "Die Seite jedes Kontos nennt die zu prüfenden Schlüssel. Deaktivieren Sie ungenutzte, und ersetzen Sie die anderen durch Schlüssel, die auf ihre Buckets begrenzt sind.",
+    newBuckets: "Geben Sie neuen Buckets ein Fenster, zum Beispiel von 14 Tagen.",
+    operatorKeys: "Geben Sie jedem Programm einen eigenen Schlüssel, der auf seinen Zweck begrenzt ist.",
+    secondFactor:
+      "Root braucht ein Passwort, und Root und alle Operatoren brauchen ein Gerät. Richten Sie Ihres oben auf dieser Seite ein, und verlangen Sie dann den zweiten Faktor in den Schutzvorkehrungen.",
+    targets: "Folgen Sie den Hinweisen ihrer Alarme.",
+    windows:
+      "Geben Sie jedem dieser Buckets ein Fenster, zum Beispiel von 14 Tagen. Das Speichern der jetzigen Länge nimmt eine Verkürzung zurück.",
+  },
   goTo: (page: string) => `${page} öffnen`,
 };

@@ -142,7 +142,7 @@ export const en = {
   checks: {
     alarms: "A destination for alarms",
     "audit-log": "An outside audit log",
-    backups: "Metadata backups in another place",
+    backups: "Metadata backups in another location",
     "recovery-key": "A recovery key for the backup on the data disks",
     "recovery-windows": "Recovery windows",
     "backup-targets": "Backup targets that are fit",
@@ -158,6 +158,19 @@ export const en = {
     pair: "The other site of the pair",
   },
   andMore: (more: number) => `and ${more} more`,
-  settings: "Settings",
+  advice: {
+    alarms: "Set up a webhook or e-mail, and send a test.",
+    approvals: "After all other steps, switch approvals on, with a waiting time such as 3d.",
+    auditLog: "Send the audit log to a syslog server or a webhook on another machine.",
+    keyRights:
+      "The page of each account lists its keys to review. Deactivate unused keys, and replace the others with keys that are limited to their buckets.",
+    newBuckets: "Give new buckets a window, for example of 14 days.",
+    operatorKeys: "Give each program its own key, which is limited to its purpose.",
+    secondFactor:
+      "The root needs a password, and the root and every operator need a device. Set up yours at the top of this page, and then require the second factor in the safeguards.",
+    targets: "Follow the remedies of their alarms.",
+    windows:
+      "Give each of these buckets a window, for example of 14 days. Saving its present length withdraws a shortening.",
+  },
   goTo: (page: string) => `Go to ${page}`,
 };

@@ -143,7 +143,7 @@ export const ko: typeof en = {
   checks: {
     alarms: "경보 전송 대상",
     "audit-log": "외부 감사 로그",
-    backups: "다른 장소의 메타데이터 백업",
+    backups: "다른 위치의 메타데이터 백업",
     "recovery-key": "데이터 디스크 백업의 복구 키",
     "recovery-windows": "복구 기간",
     "backup-targets": "정상 상태의 백업 대상",
@@ -159,6 +159,18 @@ export const ko: typeof en = {
     pair: "연결된 다른 사이트",
   },
   andMore: (more: number) => `외 ${more}개`,
-  settings: "설정",
+  advice: {
+    alarms: "웹훅이나 이메일을 설정하고 테스트를 보내세요.",
+    approvals: "다른 모든 단계를 마친 뒤 3d 같은 대기 시간과 함께 승인을 켜세요.",
+    auditLog: "감사 로그를 다른 컴퓨터의 syslog 서버나 웹훅으로 보내세요.",
+    keyRights:
+      "각 계정 페이지에 검토할 키가 나와 있습니다. 쓰지 않는 키는 비활성화하고 나머지는 해당 버킷으로 제한된 키로 교체하세요.",
+    newBuckets: "새 버킷에 14일 등의 기간을 설정하세요.",
+    operatorKeys: "프로그램마다 용도가 제한된 전용 키를 주세요.",
+    secondFactor:
+      "루트에는 비밀번호가, 루트와 모든 운영자에게는 기기가 필요합니다. 이 페이지 위쪽에서 내 기기를 등록한 다음 안전장치에서 2단계 인증을 필수로 설정하세요.",
+    targets: "각 경보의 조치를 따르세요.",
+    windows: "각 버킷에 14일 등의 기간을 설정하세요. 현재 길이를 저장하면 단축이 취소됩니다.",
+  },
   goTo: (page: string) => `${page} 열기`,
 };

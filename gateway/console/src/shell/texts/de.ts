@@ -28,7 +28,7 @@ export const de: typeof en = {
   protection: "Redundanz",
   requests: "Anfragen",
   pair: "Zweiter Standort",
-  encryptionKeys: "Verschlüsselungsschlüssel",
+  encryptionKeys: "Hauptschlüssel",
   verification: "Prüfung",
   keys: "Schlüssel",
   people: "Zugriff",

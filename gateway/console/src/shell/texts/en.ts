@@ -26,7 +26,7 @@ export const en = {
   protection: "Protection",
   requests: "Requests",
   pair: "Second site",
-  encryptionKeys: "Encryption keys",
+  encryptionKeys: "Master keys",
   verification: "Verification",
   keys: "Keys",
   people: "Access",

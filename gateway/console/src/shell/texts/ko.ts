@@ -28,7 +28,7 @@ export const ko: typeof en = {
   protection: "보호 정책",
   requests: "요청",
   pair: "두 번째 사이트",
-  encryptionKeys: "암호화 키",
+  encryptionKeys: "마스터 키",
   verification: "검증",
   keys: "키",
   people: "접근 관리",

@@ -4,11 +4,13 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -58,6 +60,55 @@ class BucketsConsoleIT {
             console.button("Delete bucket").click();
             await().until(() -> account.s3().listBuckets().buckets().isEmpty());
         }
+    }
+
+    @Test
+    void aNewBucketGetsItsWindowAndAFailureOfThatStepIsReported(Store store) {
+        try (Store account = store.newAccount();
+                Console console = CHROMIUM.signedIn(account)) {
+            assertThat(createWithWindow(console, account, "Off", "")).isZero();
+            assertThat(createWithWindow(console, account, "Off", "7d"))
+                    .isEqualTo(Duration.ofDays(7).toSeconds());
+
+            console.page().route("**/window", route -> route.fulfill(new Route.FulfillOptions().setStatus(503)));
+            assertThat(createWithWindow(console, account, "Off", "7d")).isZero();
+            assertThat(console.text("was created, but setting its recovery window failed"))
+                    .isVisible();
+        }
+    }
+
+    @Test
+    void theWindowOfTheProfileIsTheShortestChoice(Store store) {
+        try (Store account = store.newAccount();
+                Console console = CHROMIUM.signedIn(account)) {
+            admin(
+                    store,
+                    "PUT",
+                    "accounts/" + account.accountId() + "/profile",
+                    "{'switches':{'s3.recovery-window-days':'30'}}");
+            assertThat(console.go("/buckets?do=create").field("Recovery window").locator("option"))
+                    .hasText(new String[] {"30 days (default)", "60 days", "90 days"});
+            console.button("Cancel").click();
+            assertThat(createWithWindow(console, account, "30 days (default)", ""))
+                    .isEqualTo(Duration.ofDays(30).toSeconds());
+        }
+    }
+
+    /** Returns the seconds of the window that the new bucket has. */
+    private static long createWithWindow(Console console, Store account, String preset, String choice) {
+        String bucket = account.freshName();
+        console.go("/buckets?do=create").field("Name").fill(bucket);
+        assertThat(console.field("Recovery window").locator("option:checked")).hasText(preset);
+        console.field("Recovery window").selectOption(choice);
+        console.assertAccessible();
+        console.button("Create").click();
+        assertThat(console.find(AriaRole.HEADING, bucket)).isVisible();
+        return JsonMapper.shared()
+                .readTree(account.admin("GET", "/v1/buckets/" + bucket + "/window")
+                        .send()
+                        .text())
+                .get("lengthSeconds")
+                .asLong();
     }
 
     @Test

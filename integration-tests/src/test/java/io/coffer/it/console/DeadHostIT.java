@@ -78,7 +78,10 @@ final class DeadHostIT {
 
                 assertThat(console.go("/system/certificates").text("have not answered: node-3"))
                         .isVisible();
-                console.go("/hardware");
+                console.go("/hardware").link("Replace the host").click();
+                assertThat(console.button("Create a join line")).isVisible();
+                console.button("Cancel").click();
+                console.button("Close").click();
 
                 readInGerman(german.signIn(store.accessKey(), store.secretKey()));
                 replaceAndCancel(console, cluster);

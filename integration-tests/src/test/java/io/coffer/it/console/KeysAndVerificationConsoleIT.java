@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator manages an encryption key, and verifies objects and metadata backups. */
+/** An operator manages a master key, and verifies objects and metadata backups. */
 @OwnStore
 @Tag(Suite.CONSOLE)
 final class KeysAndVerificationConsoleIT {
@@ -44,17 +44,17 @@ final class KeysAndVerificationConsoleIT {
             verifyABackup(console, store, temp.resolve("backups"));
             assertThat(store.admin("GET", "/v1/audit?outcome=refused").send().text())
                     .doesNotContain("GetVerification");
-            assertThat(console.go("/audit").row("DisableMasterKey")).containsText("Encryption key staff");
+            assertThat(console.go("/audit").row("DisableMasterKey")).containsText("Master key staff");
             assertThat(console.row("CreateBucket")).containsText("Bucket payroll");
         }
     }
 
     private static void manageAKey(Console console, Store store) {
-        console.go("/encryption-keys").button("Create encryption key").click();
+        console.go("/encryption-keys").button("Create master key").click();
         console.field("Name").fill("staff");
         console.button("Create").click();
         assertThat(console.row("alias/staff")).containsText("Enabled");
-        assertThat(console.text("No root key is configured")).isVisible();
+        assertThat(console.text("No encryption key is configured")).isVisible();
         console.assertAccessible();
         store.request("PUT", "/payroll/may")
                 .header("x-amz-server-side-encryption", "aws:kms")

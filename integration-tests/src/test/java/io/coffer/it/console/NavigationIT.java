@@ -131,6 +131,58 @@ final class NavigationIT {
     }
 
     @Test
+    void thePaletteOpensTheDialogsOfTasks(Store root) {
+        String bucket = root.newBucket();
+        try (Console console = CHROMIUM.signedIn(root).go("/keys")) {
+            console.link("Buckets").waitFor();
+            for (String[] task : new String[][] {
+                {"rollback", "Restore a bucket", "Choose the bucket to restore"},
+                {"undelete", "Bring a deleted bucket back", "Choose the deleted bucket"},
+                {"replace disk", "Replace a disk", "Open the disk on this page"},
+                {"add disk", "Add a disk", "A disk is added on its host"},
+                {"add host", "Add a host", "Add a host"},
+                {"set quota", "Set a quota", "quota"},
+                {"schedule backup", "Schedule metadata backups", "Backup location"},
+                {"default window", "Set the default recovery window", "s3.recovery-window-days"},
+                {"syslog audit", "Send the audit log to syslog", "audit.syslog"}
+            }) {
+                jump(console, task[0], task[1]);
+                assertThat(console.page().locator("[role=dialog]:not(:has([role=combobox][aria-label^=Search]))"))
+                        .containsText(task[2]);
+                console.assertAccessible();
+                console.button("Close").click();
+            }
+            jump(console, "harden", "Harden the store");
+            assertThat(console.find(AriaRole.HEADING, "Hardening")).isInViewport();
+
+            jump(console, "restore", "Restore a bucket");
+            console.page()
+                    .getByRole(AriaRole.DIALOG)
+                    .getByRole(AriaRole.SEARCHBOX)
+                    .fill(bucket);
+            console.link(bucket).click();
+            assertThat(console.find(AriaRole.REGION, "Recovery window")).isVisible();
+        }
+    }
+
+    @Test
+    void thePaletteOffersOnlyThePermittedTasks(Store root) {
+        try (Store account = root.newAccount();
+                Console console = CHROMIUM.signedIn(account).go("/keys")) {
+            console.link("Buckets").waitFor();
+            console.page().keyboard().press("Control+k");
+            console.field("Search or jump to").fill("ransomware");
+            assertThat(console.page().getByRole(AriaRole.OPTION)).containsText(new String[] {
+                "Set up a backup target", "Restore a bucket", "Bring a deleted bucket back", "Set a recovery window"
+            });
+            for (String task : List.of("harden the store", "replace disk", "add host", "upgrade")) {
+                console.field("Search or jump to").fill(task);
+                assertThat(console.page().getByRole(AriaRole.OPTION)).hasCount(0);
+            }
+        }
+    }
+
+    @Test
     void sortingIncludesThePagesThatWereNotYetLoaded(Store root) {
         try (Store store = root.newAccount();
                 Console console = CHROMIUM.signedIn(store)) {

@@ -118,7 +118,7 @@ class OperatorIT {
         String target = temp.resolve("backups").toString();
         console.link("Metadata backups").click();
         console.button("Schedule backups").click();
-        console.field("Target").fill(target);
+        console.field("Backup location").fill(target);
         console.field("Passphrase").fill(PASSPHRASE);
         console.field("Repeat the passphrase").fill(PASSPHRASE);
         console.assertAccessible();

@@ -74,6 +74,19 @@ final class OverviewIT {
             missing.getByRole(AriaRole.LINK).last().click();
             assertThat(console.page().url())
                     .endsWith("#/hardware?disk=" + alarm.path("diskId").asString());
+
+            console.go("/overview").link("Replace the disk").click();
+            assertThat(console.button("Declare the old disk lost")).isVisible();
+            console.assertAccessible();
+            console.button("Cancel").click();
+            console.go("/hardware?do=replace-disk");
+            assertThat(console.button("Declare the old disk lost")).isVisible();
+            console.button("Cancel").click();
+
+            console.go("/overview").link("Schedule metadata backups").waitFor();
+            assertThat(console.text("coffer admin backup schedule")).isHidden();
+            console.link("Schedule metadata backups").click();
+            assertThat(console.field("Backup location")).isVisible();
         }
     }
 

@@ -93,6 +93,36 @@ final class RecoveryConsoleIT {
     }
 
     @Test
+    void theButtonsOfRemediesSetAWindowAndWithdrawItsEnd() {
+        String window = "buckets/" + bucket + "/window";
+        try (Console console = CHROMIUM.signedIn(store).go("/security")) {
+            console.link("Change the safeguards").click();
+            assertThat(console.button("Save")).isDisabled();
+            console.button("Cancel").click();
+            assertThat(console.text("coffer admin bucket window BUCKET")).isHidden();
+            assertThat(console.text("tls.enabled")).isVisible();
+            console.assertAccessible();
+            console.link(bucket).click();
+            submit(console, "Save");
+            assertThat(console.find(AriaRole.REGION, "Recovery window")).containsText("14 days");
+
+            admin(account, "PUT", window, "{'length':'off'}");
+            Locator keep = console.go("/overview")
+                    .page()
+                    .getByRole(AriaRole.LISTITEM)
+                    .filter(new Locator.FilterOptions().setHasText(bucket))
+                    .getByText("Keep 14 days");
+            keep.click(
+                    new Locator.ClickOptions().setTimeout(Duration.ofMinutes(3).toMillis()));
+            assertThat(keep).isHidden();
+            assertThat(admin(account, "GET", window, "")
+                            .get("nextLengthSeconds")
+                            .asLong())
+                    .isEqualTo(Duration.ofDays(14).toSeconds());
+        }
+    }
+
+    @Test
     void thePastIsReadAndRestoredAndARestoreIsUndone() throws IOException {
         suffersAnAttack();
         admin(account, "PUT", "buckets/" + bucket + "/quota", "{'bytes':1000}");
@@ -144,6 +174,12 @@ final class RecoveryConsoleIT {
             assertThat(console.go("/buckets").find(AriaRole.REGION, "Deleted buckets"))
                     .containsText(bucket);
             console.assertAccessible();
+            console.go("/buckets?do=undelete")
+                    .find(AriaRole.HEADING, "Choose the deleted bucket")
+                    .waitFor();
+            String chosen = console.link(bucket).getAttribute("href");
+            console.button("Close").click();
+            assertThat(console.link(bucket)).hasAttribute("href", chosen);
             console.link(bucket).click();
             console.button(BEFORE).click();
             try (ZipFile zip = new ZipFile(download(console, "Download as ZIP").toFile())) {

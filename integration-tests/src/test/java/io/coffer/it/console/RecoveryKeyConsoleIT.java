@@ -41,6 +41,11 @@ final class RecoveryKeyConsoleIT {
                 assertThat(section).containsText("node-1");
                 console.assertAccessible();
 
+                console.go("/overview").link("Set up the recovery key").click();
+                assertThat(console.find(AriaRole.HEADING, "Create the recovery key"))
+                        .isVisible();
+                console.button("Cancel").click();
+
                 String first = show(console, "Create the recovery key");
                 assertThat(section).containsText("Not confirmed");
                 confirm(console, first);

@@ -68,6 +68,9 @@ public record BackupTargetRoutes(
     record TargetOptions(
             @Meaning("The default recovery window.") long windowSeconds,
 
+            @Meaning("The window that the profile gives every new bucket; 0 for none.")
+            long profileSeconds,
+
             @Meaning("The longest window that the caller can give the bucket; 0 for none.")
             long longestSeconds,
 
@@ -150,6 +153,7 @@ public record BackupTargetRoutes(
                 steps.isOpen(caller, SET_WINDOW, bucket) && parts.metadata().hasReached(KnownVersions.RELEASE_0_4);
         return new TargetOptions(
                 usual(given).toSeconds(),
+                given.toSeconds(),
                 (sets ? longest : given).toSeconds(),
                 steps.isOpen(caller, SET_QUOTA, bucket),
                 targets.areBounded(),
