@@ -5,6 +5,9 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -60,11 +63,47 @@ final class TimelineCommand implements Callable<Integer> {
                     Map.of(
                             "steps",
                             List.of("time", "writes", "writtenBytes", "losses", "lostBytes", "before", "actor")));
+            if (!admin.printsJson()) {
+                printRuns(timeline);
+            }
             if (unusual != null && !unusual.isEmpty()) {
                 admin.print("\nUnusual losses:");
                 admin.print(unusual, List.of("before", "losses", "lostBytes", "actors"));
             }
         }
         return 0;
+    }
+
+    /** The moment of a later step lies amid an attack that spans several steps, so this names the one before the first. */
+    private void printRuns(JsonNode timeline) {
+        Duration length = Duration.ofSeconds(timeline.path("stepSeconds").asLong(0));
+        List<List<JsonNode>> runs = new ArrayList<>();
+        for (JsonNode step : timeline.path("steps")) {
+            if (step.path("losses").asLong(0) > 0) {
+                if (runs.isEmpty() || !continues(step, runs.getLast().getLast(), length)) {
+                    runs.add(new ArrayList<>());
+                }
+                runs.getLast().add(step);
+            }
+        }
+        runs.stream()
+                .filter(run -> run.size() > 1)
+                .forEach(run -> buckets.admin.print(
+                        "\nThe losses of the steps from %s to %s may belong together. The moment before all of them is %s."
+                                .formatted(
+                                        instant(run.getFirst(), "time"),
+                                        instant(run.getLast(), "time"),
+                                        run.getFirst().path("before").asString(""))));
+    }
+
+    /** Whether a step follows another at once, and has losses in its first minute. */
+    private static boolean continues(JsonNode step, JsonNode earlier, Duration length) {
+        Instant start = instant(step, "time");
+        return instant(earlier, "time").plus(length).equals(start)
+                && instant(step, "before").isBefore(start.plus(Duration.ofMinutes(1)));
+    }
+
+    private static Instant instant(JsonNode step, String member) {
+        return Instant.parse(step.path(member).asString(""));
     }
 }
