@@ -57,7 +57,10 @@ public final class GroupCommand extends Noun {
             @Parameters(paramLabel = "USER") String user,
             @Mixin AccountOption account)
             throws AdminFailure {
-        return tell("DELETE", account.path("groups", group, "members", user));
+        return removeFrom(
+                account.path("users", user),
+                "the user was not a member of this group, so nothing has changed",
+                account.path("groups", group, "members", user));
     }
 
     @Command(name = "delete", description = "Delete a group that has no members.")

@@ -126,9 +126,22 @@ public final class KeyCommand extends Noun {
                     ((ObjectNode) made).remove("warning");
                 }
             }
+            if (user != null && hasNoPermission(client, String.valueOf(key.get("account")), user)) {
+                admin.warn(
+                        "the user has no policy and no group, and a key has at most the rights of its user. Unless a bucket policy names the user,"
+                                + " grant some with 'coffer admin policy attach POLICY --user USER'");
+            }
             admin.print(made);
         }
         return 0;
+    }
+
+    private static boolean hasNoPermission(AdminClient client, String account, String user) {
+        return lookUp(client, "accounts", account, "users", user)
+                .filter(shown -> shown.path("operator").asString("").equals("NONE"))
+                .filter(shown -> Stream.of("policies", "inlinePolicies", "groups")
+                        .allMatch(list -> shown.path(list).isEmpty()))
+                .isPresent();
     }
 
     @Command(name = "list", description = "List the keys that the caller may see.")
@@ -165,7 +178,13 @@ public final class KeyCommand extends Noun {
 
     @Command(name = "set", description = "Change only the given attributes. An empty value removes one.")
     int set(@Parameters(paramLabel = "ID") String accessKey, @Mixin Settings settings) throws AdminFailure {
-        return send("PATCH", settings.given(), "keys", accessKey);
+        try (AdminClient client = admin.client()) {
+            if (client.send("PATCH", settings.given(), "keys", accessKey) instanceof ObjectNode changed) {
+                Optional.ofNullable(changed.remove("warning")).ifPresent(warning -> admin.warn(warning.asString("")));
+                admin.print(changed);
+            }
+        }
+        return 0;
     }
 
     @Command(name = "rename", description = "Rename a key.")

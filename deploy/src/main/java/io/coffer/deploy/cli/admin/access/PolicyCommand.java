@@ -8,6 +8,7 @@ import io.coffer.deploy.cli.admin.shared.TextFile;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -35,13 +36,11 @@ public final class PolicyCommand extends Noun {
         @Option(names = "--role", paramLabel = "NAME", required = true)
         private @Nullable String role;
 
-        String[] path(AccountOption account, String list, String policy) {
-            if (user != null) {
-                return account.path("users", user, list, policy);
-            }
-            return group != null
-                    ? account.path("groups", group, list, policy)
-                    : account.path("roles", Objects.requireNonNull(role), list, policy);
+        String[] path(AccountOption account, String... inside) {
+            Stream<String> holder = user != null
+                    ? Stream.of("users", user)
+                    : group != null ? Stream.of("groups", group) : Stream.of("roles", Objects.requireNonNull(role));
+            return account.path(Stream.concat(holder, Stream.of(inside)).toArray(String[]::new));
         }
     }
 
@@ -130,7 +129,10 @@ public final class PolicyCommand extends Noun {
             @ArgGroup(multiplicity = "1") Holder holder,
             @Mixin AccountOption account)
             throws AdminFailure {
-        return tell("DELETE", holder.path(account, "policies", name));
+        return removeFrom(
+                holder.path(account),
+                "the policy was not attached there, so nothing has changed. It may be an inline policy, or come from a group",
+                holder.path(account, "policies", name));
     }
 
     @Command(name = "put-inline", description = "Create or replace an inline policy of a user, group or role.")

@@ -10,6 +10,8 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,6 +20,7 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 
 /** A noun of {@code coffer admin}: a command with subcommands, which by default asks for one of them. {@code Subcommands} adds those that are methods. */
 @Command(addMethodSubcommands = false)
@@ -134,6 +137,27 @@ public abstract class Noun implements Callable<Integer> {
             }
         }
         return members;
+    }
+
+    /** Removes a part of something, and warns if that has changed nothing, because the user then meant another part. */
+    public final int removeFrom(String[] whole, String warning, String... part) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            Optional<JsonNode> before = lookUp(client, whole);
+            client.tell("DELETE", part);
+            if (before.isPresent() && before.equals(lookUp(client, whole))) {
+                admin.warn(warning);
+            }
+        }
+        return 0;
+    }
+
+    /** A look-up that only serves a warning. It is empty if it fails, because the caller may lack the right to it. */
+    public static Optional<JsonNode> lookUp(AdminClient client, String... path) {
+        try {
+            return Optional.of(Objects.requireNonNullElse(client.ask("GET", Map.of(), path), NullNode.getInstance()));
+        } catch (AdminFailure _) {
+            return Optional.empty();
+        }
     }
 
     public final int tell(String method, String... path) throws AdminFailure {

@@ -56,6 +56,13 @@ abstract class LimitsNoun extends Noun {
         }
     }
 
+    final int removeLimits(String noun, String[] path) throws AdminFailure {
+        return removeFrom(
+                path,
+                "it had no " + noun + " of its own, so nothing has changed. That of another level may still apply",
+                path);
+    }
+
     private int print(String noun, @Nullable JsonNode limits) {
         if (limits == null) {
             admin.print(

@@ -96,6 +96,6 @@ public final class QuotaCommand extends LimitsNoun {
 
     @Command(name = "delete", description = "Remove a quota.")
     int delete(@ArgGroup(multiplicity = "1") LevelOptions holder) throws AdminFailure {
-        return tell("DELETE", holder.path(QUOTA));
+        return removeLimits("quota", holder.path(QUOTA));
     }
 }

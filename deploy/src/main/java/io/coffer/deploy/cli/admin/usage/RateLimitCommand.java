@@ -91,7 +91,7 @@ public final class RateLimitCommand extends LimitsNoun {
 
     @Command(name = "delete", description = "Remove a rate limit.")
     int delete(@ArgGroup @Nullable LevelOptions level, @Mixin UserOption user) throws AdminFailure {
-        return tell("DELETE", path(level, user));
+        return removeLimits("rate limit", path(level, user));
     }
 
     private String[] path(@Nullable LevelOptions level, UserOption user) {

@@ -61,6 +61,7 @@ final class LimitCommandsTest extends AdminCommandFixture {
         assertThat(run("rate-limit", "delete", "--user", "ann")).isZero();
 
         assertThat(out.toString()).contains("2.00 KiB", "1.00 KiB");
-        assertThat(requests).endsWith("DELETE /v1/accounts/-/users/ann/rate-limit");
+        assertThat(requests)
+                .endsWith("DELETE /v1/accounts/-/users/ann/rate-limit", "GET /v1/accounts/-/users/ann/rate-limit");
     }
 }

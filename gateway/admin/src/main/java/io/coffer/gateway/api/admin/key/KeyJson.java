@@ -66,8 +66,17 @@ final class KeyJson {
             @Meaning("The buckets of its purpose.") List<String> buckets,
 
             @Meaning("Whether the store is started with it, so that it cannot be limited or rotated.")
-            boolean configured) {
+            boolean configured,
+
+            @Meaning("After a change, names the buckets of the purpose that do not exist.")
+            @JsonInclude(JsonInclude.Include.NON_NULL)
+            @Nullable
+            String warning) {
         static ListedKey of(OwnedKey owned) {
+            return of(owned, null);
+        }
+
+        static ListedKey of(OwnedKey owned, @Nullable String warning) {
             AccessKey key = owned.key();
             KeyUse use = owned.lastUse();
             return new ListedKey(
@@ -87,7 +96,8 @@ final class KeyJson {
                     use == null ? "" : use.service(),
                     owned.reach(),
                     owned.buckets(),
-                    owned.isConfigured());
+                    owned.isConfigured(),
+                    warning);
         }
     }
 

@@ -101,6 +101,9 @@ final class KeyOperations {
         if (request.has("expires") && expires == 0) {
             request.note("expires", "never");
         }
+        String warning = hasPurpose(request)
+                ? KeyBuckets.read(request, owned.account(), metadata).warning()
+                : null;
         AccessKey changed = keys.change(
                 request.caller(),
                 owned.key(),
@@ -109,7 +112,7 @@ final class KeyOperations {
                         .withPolicy(setsPolicy ? policy : key.policy())
                         .withExpiresMillis(request.has("expires") ? expires : key.expiresMillis()));
 
-        return KeyJson.ListedKey.of(new OwnedKey(changed, owned.account(), owned.user(), owned.lastUse()));
+        return KeyJson.ListedKey.of(new OwnedKey(changed, owned.account(), owned.user(), owned.lastUse()), warning);
     }
 
     KeyJson.CreatedKey rotate(AdminRequest request) throws AdminException, RefusedException, RequestException {
