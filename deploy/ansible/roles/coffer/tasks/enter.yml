@@ -53,5 +53,5 @@
 # Only standard output has secrets.
 - name: Report a failure
   ansible.builtin.fail:
-    msg: "{{ coffer_entry.stderr | default(coffer_line.stderr) | default('coffer is not installed') }}"
+    msg: "{{ coffer_entry.stderr | default(coffer_line.stderr) | default('Coffer is not installed') }}"
   when: coffer_entry.rc | default(1) != 0

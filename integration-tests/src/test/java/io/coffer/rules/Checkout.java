@@ -24,7 +24,7 @@ public final class Checkout {
     }
 
     /** The checkout that the tests run in. */
-    static Checkout here() {
+    public static Checkout here() {
         return new Checkout(Sources.root());
     }
 
@@ -34,7 +34,7 @@ public final class Checkout {
     }
 
     /** Files whose path from the root, with {@code /}, satisfies {@code wanted}; sorted. Fails if there is none, because a rule would then check nothing. */
-    List<Path> files(Predicate<String> wanted) {
+    public List<Path> files(Predicate<String> wanted) {
         List<Path> found = new ArrayList<>();
         try {
             Files.walkFileTree(root, new SimpleFileVisitor<>() {
@@ -70,7 +70,7 @@ public final class Checkout {
     }
 
     /** The path from the root, with {@code /}. */
-    String name(Path file) {
+    public String name(Path file) {
         return root.relativize(file).toString().replace('\\', '/');
     }
 

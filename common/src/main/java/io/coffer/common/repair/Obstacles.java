@@ -35,9 +35,10 @@ final class Obstacles {
                 .filter(volume -> !RepairStatus.isReadable(map, volume))
                 .count();
         if (unreadable > 0) {
-            found.add("too few members are left to rebuild " + volumesInWords(unreadable)
-                    + ": bring nodes or disks back; 'admin verify' lists the affected objects."
-                    + " If the disks will not return, run 'admin disk lost' and then 'admin volume lost'");
+            found.add(
+                    "too few members are left to rebuild " + volumesInWords(unreadable)
+                            + ": bring nodes or disks back; 'coffer admin verify' lists the affected objects."
+                            + " If the disks will not return, run 'coffer admin disk lost DISK' and then 'coffer admin volume lost'");
         }
         String awaited = diskNames(
                 map,
@@ -45,8 +46,9 @@ final class Obstacles {
                         .flatMap(volume -> awaitedDisks(map, volume))
                         .map(Member.Location::disk));
         if (!awaited.isEmpty()) {
-            found.add("the remaining copies cannot prove that they missed no write without disk " + awaited
-                    + ": bring the disks back, or call them lost with 'admin disk lost' and run 'admin verify'");
+            found.add(
+                    "the remaining copies cannot prove that they missed no write without disk " + awaited
+                            + ": bring the disks back, or declare them lost with 'coffer admin disk lost DISK' and run 'coffer admin verify'");
         }
         String targets = diskNames(
                 map,
@@ -55,8 +57,9 @@ final class Obstacles {
                                 .filter(member -> Completeness.isAwaitedTarget(map, volume, member)))
                         .map(Member::disk));
         if (!targets.isEmpty()) {
-            found.add("members were moving to disk " + targets + ", which may have chunks that are needed:"
-                    + " bring the disks back, or call them lost with 'admin disk lost' and run 'admin verify'");
+            found.add(
+                    "members were moving to disk " + targets + ", which may have chunks that are needed:"
+                            + " bring the disks back, or declare them lost with 'coffer admin disk lost DISK' and run 'coffer admin verify'");
         }
         withoutDisk(map, unsettled).ifPresent(found::add);
         String maintained = awayNodes(map, unsettled, true);
@@ -175,7 +178,7 @@ final class Obstacles {
         if (!homeless.isEmpty()) {
             return Optional.of(noDisk(map, homeless) + " to rebuild " + volumesInWords(homeless.size())
                     + " on: add a node or a disk;"
-                    + " a new disk at the path of a failed one is used after 'admin disk lost'");
+                    + " a new disk at the path of a failed one is used after 'coffer admin disk lost DISK'");
         }
         if (gone.isEmpty() || unsettled.stream().anyMatch(member -> member.state() == State.REBUILDING)) {
             return Optional.empty();

@@ -71,7 +71,7 @@ class RepairOutlookTest {
         assertHeldUpBy("no answer from n2");
         nodes.put(2, Node.State.LOST);
         assertHeldUpBy("no disk to rebuild 1 volume on: add a node");
-        assertThat(outlook().describe()).contains("'admin disk lost'");
+        assertThat(outlook().describe()).contains("'coffer admin disk lost DISK'");
         current(3);
         assertHeldUpBy("no disk has been chosen yet for 1 volume");
         nodes.put(1, Node.State.LOST);

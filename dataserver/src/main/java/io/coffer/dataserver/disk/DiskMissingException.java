@@ -12,7 +12,7 @@ public final class DiskMissingException extends IOException {
 
     DiskMissingException(String path, DiskId expected) {
         super("disk " + expected + " isn't at " + path
-                + ": mount it there, or call it lost with 'coffer admin disk lost " + expected + "'");
+                + ": mount it there, or declare it lost with 'coffer admin disk lost " + expected + "'");
     }
 
     DiskMissingException(String path, String whyUnmounted) {

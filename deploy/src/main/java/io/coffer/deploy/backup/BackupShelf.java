@@ -127,7 +127,8 @@ public final class BackupShelf implements AutoCloseable {
         try (BackupTarget target = at.open()) {
             // The running store may need the same disk.
             if (new File(scratch).getUsableSpace() / 2 < backup.bytes()) {
-                throw new IOException(scratch + " has too little room: run 'coffer admin backup verify --scratch DIR'");
+                throw new IOException(scratch
+                        + " has too little room: run 'coffer admin backup verify PLACE --key-file FILE --scratch DIR'");
             }
             new BackupProof(target, scratch, check).verify(at.toChange(target).read(backup.id()));
             return backup.with(State.VERIFIED, "");

@@ -109,7 +109,7 @@ public final class RoleCommands {
         process.madeCredentials()
                 .ifPresent(root -> root.introduction(
                                 new File(config.node().directory(), "keys/root"),
-                                "coffer admin token create, with which other nodes join")
+                                "'coffer admin token create', with which other nodes join")
                         .forEach(System.out::println));
     }
 

@@ -133,7 +133,8 @@ final class CredentialItems {
             return Finding.skip("it cannot be compared, because the key is refused. " + answer.reason());
         }
         if (!mayReplaceSecret.test(key)) {
-            return Finding.conflict("the key has another secret; 'coffer admin apply --replace-secrets' replaces it");
+            return Finding.conflict(
+                    "the key has another secret; 'coffer admin apply FILE --replace-secrets' replaces it");
         }
         store.requireS3();
         return Finding.set(

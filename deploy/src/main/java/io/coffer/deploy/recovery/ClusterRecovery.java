@@ -341,7 +341,7 @@ public final class ClusterRecovery {
                             "The lost objects may be on the disks that are missing. If you can bring those, answer no.");
                 }
                 steps.add("Disks that are still missing: " + awaited
-                        + ". Bring them back, or call each lost with 'coffer admin disk lost'.");
+                        + ". Bring them back, or declare each lost with 'coffer admin disk lost'.");
             }
             long now = WallClock.SYSTEM.millis();
             Invitation token = hosts.line.token();
@@ -395,7 +395,7 @@ public final class ClusterRecovery {
                     .schedule()
                     .ifPresent(schedule -> steps.add("The outside backups in "
                             + Redaction.forLog(schedule.order().location(), MAX_PLACE)
-                            + " resume after one 'coffer admin backup create --take-over' with that location and its key."
+                            + " resume after one 'coffer admin backup create PLACE --key-file FILE --take-over' with that location and its key."
                             + " A hardened cluster needs an approval for it."));
         }
         if (SourceSeed.value(states, ValueNames.TIER_STATES).hasRemaining()) {

@@ -299,7 +299,7 @@ public final class ClusterCommand implements Callable<Integer> {
     private static String launcher() throws StartException {
         String launcher = System.getProperty("coffer.launcher", "");
         if (launcher.isEmpty()) {
-            throw new StartException("coffer cluster is run by the program coffer only");
+            throw new StartException("'coffer cluster' works only through the launcher script coffer");
         }
         return launcher;
     }

@@ -56,7 +56,7 @@ public final class RepairWatch implements Step, Measured {
                 outlook -> outlook.state() == RepairOutlook.State.DONE ? 0 : 1);
         gauge(
                 "coffer.cluster.repair.obstacles",
-                "Obstacles to repair, which 'admin repair status' lists",
+                "Obstacles to repair, which 'coffer admin repair status' lists",
                 outlook -> outlook.obstacles().size());
         gauge(
                 "coffer.cluster.repair.left.bytes",

@@ -293,7 +293,7 @@ final class ChangedBehaviour {
         addNamed(
                 "0.5.0",
                 names("name", ChangedBehaviour::getsFloor, "quotas"),
-                "after 'upgrade finish', the quotas of %s allow a million metadata entries. 'coffer admin quota set --entries' sets a lower limit");
+                "after 'upgrade finish', the quotas of %s allow a million metadata entries. 'coffer admin quota set --bucket NAME --entries N' sets a lower limit");
     }
 
     private static boolean getsFloor(JsonNode quota) {

@@ -75,7 +75,7 @@ public final class VerificationCommand extends Noun {
             status.path("objects").forEach(object -> admin.print(VerifyText.object(object)));
             summary.disks().forEach(disk -> admin.print(VerifyText.disk(disk)));
             if (status.path("truncated").asBoolean(false)) {
-                admin.print("Only the worst findings are listed. 'admin verify' lists all.");
+                admin.print("Only the worst findings are listed. 'coffer admin verify' lists all.");
             }
             admin.print(summary.toText());
         }

@@ -122,7 +122,7 @@ final class VerifySummary {
         }
         if (count("skippedUploads") > 0) {
             lines.add("Not checked: the parts of " + VerifyText.count(count("skippedUploads"), "open upload")
-                    + ". That needs 'admin upgrade finish'.");
+                    + ". That needs 'coffer admin upgrade finish'.");
         }
         return lines.toString();
     }

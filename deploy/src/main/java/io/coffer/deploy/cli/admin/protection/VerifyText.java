@@ -61,7 +61,7 @@ final class VerifyText {
         String chunks = count(disk.path("chunks").asLong(0), "chunk") + " of "
                 + size(disk.path("bytes").asLong(0));
         String what = switch (kind) {
-            case "UNNAMED" -> chunks + " that no metadata name; see 'admin orphan list'";
+            case "UNNAMED" -> chunks + " that no metadata name; see 'coffer admin orphan list'";
             case "YOUNG" -> chunks + " that no metadata name yet; uploads may be under way";
             case "MISPLACED" -> chunks + " of volumes that have no such member here; repair removes them after a move";
             case "UNLISTED" -> "no answer, so its chunks were not compared with the metadata";

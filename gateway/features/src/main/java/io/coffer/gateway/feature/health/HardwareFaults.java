@@ -232,16 +232,17 @@ final class HardwareFaults {
                 .replace("The disk has failed", named + " failed at " + time(fault))
                 .replace("The disk is missing", named + " has been missing since " + time(fault));
         if (alarm.kind() == AlarmKind.DISK_FAILED || alarm.kind() == AlarmKind.DISK_MISSING) {
-            String replace = "put in a new drive, and run 'coffer disk add --format SERIAL --replace %s' on its host."
-                    .formatted(fault.subject);
-            if (!isSingleNode()) {
-                fault.remedy = alarm.kind() == AlarmKind.DISK_MISSING
-                        ? "Mount it again. If it is broken, " + replace
-                        : "Check the drive and its connection. If it is broken, " + replace;
-            } else {
+            String replaced = isSingleNode() ? disk.path().replaceFirst("/disk$", "") : fault.subject;
+            fault.remedy =
+                    "%s If it is broken, put in a new drive, and run 'coffer disk add --format SERIAL --replace %s' on its host."
+                            .formatted(
+                                    alarm.kind() == AlarmKind.DISK_MISSING
+                                            ? "Mount it again."
+                                            : "Check the drive and its connection.",
+                                    replaced);
+            if (isSingleNode()) {
                 fault.remedy +=
-                        " With the package's service, 'coffer disk add --format SERIAL --replace %s' replaces it."
-                                .formatted(disk.path().replaceFirst("/disk$", ""));
+                        " Without the package's service, mount the new disk at the same path, and run 'coffer admin disk lost DISK'.";
             }
             fault.remedy += fateOfData(fault);
         }

@@ -141,7 +141,7 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
         Fault fault = new Fault(AlarmKind.NO_REDUNDANCY, "the store");
         fault.problem = survival;
         fault.remedy =
-                "Add disks or hosts, and choose a protection that uses them. 'coffer admin protection plan' shows the choices.";
+                "Add disks or hosts, and choose a protection that uses them. 'coffer admin protection plan' rates the present protection, or a scheme that you append, such as replica-2.";
         return fault.toCause("", 0, 0);
     }
 
@@ -151,7 +151,7 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
                 ? "The metadata have no backup outside the cluster. The one on the data disks has only their newest state, and is lost with those disks."
                 : "The metadata have no backup. If all their copies are lost, no object can be read again.";
         fault.remedy =
-                "Schedule backups with 'coffer admin backup schedule PLACE --every 1h --last 24 --key-file FILE', where the file has a passphrase that you also keep elsewhere.";
+                "Schedule backups with 'coffer admin backup schedule PLACE --every 1h --last 24 --key-file FILE'. PLACE is a directory on another disk, or a bucket of another store. FILE holds a passphrase that you also keep elsewhere.";
         return fault.toCause("", 0, 0);
     }
 }

@@ -58,7 +58,7 @@ final class WindowAlarms {
                                                 + Wording.time(releaseMillis) + '.'
                                         : "The first of these objects have already left the window.",
                                 bucket.isLive() ? "" : " The bucket is deleted, and a rollback brings it back."),
-                ("If this was not intended, disable the key or login and check the lifecycle rules. Inspect the data with 'coffer admin bucket view create %1$s --at %2$s --as NAME',"
+                ("If this was not intended, disable the key with 'coffer admin key disable ID', or disable the login, or correct the lifecycle rules. Inspect the data with 'coffer admin bucket view create %1$s --at %2$s --as NAME',"
                                 + " and restore them with 'coffer admin bucket rollback %1$s --to %2$s'. End the alarm with 'coffer admin alarm acknowledge %1$s'.")
                         .formatted(bucket.qualifiedName(), before));
     }

@@ -90,7 +90,7 @@ public final class Drains {
                         || volume.members().stream().anyMatch(isAway));
         return allWait
                 ? Optional.of(
-                        "the remaining volumes wait for nodes or disks that are away: 'admin repair status' names them")
+                        "the remaining volumes wait for nodes or disks that are away: 'coffer admin repair status' names them")
                 : Optional.empty();
     }
 
