@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -52,6 +53,7 @@ final class Suggestions {
     /** A pattern for the first words, and the commands that do that job under another name. */
     private static final Map<String, List<String>> ELSEWHERE = Map.ofEntries(
             Map.entry("info|(alarm|alert)s? (list|ls|show|status)|alarms|alerts?", List.of("admin status")),
+            Map.entry("cluster (health|info|status)", List.of("admin status")),
             Map.entry("ls|list", List.of("admin bucket list")),
             Map.entry("mb", List.of("admin bucket create")),
             Map.entry("rb", List.of("admin bucket delete")),
@@ -168,7 +170,8 @@ final class Suggestions {
         CommandSpec command = Tree.COFFER;
         List<String> words = new ArrayList<>(List.of(line.split(" ", -1)));
         while (!words.isEmpty() && command.subcommands().containsKey(words.getFirst())) {
-            command = command.subcommands().get(words.removeFirst()).getCommandSpec();
+            command = Objects.requireNonNull(command.subcommands().get(words.removeFirst()))
+                    .getCommandSpec();
         }
         words.addAll(rest);
         return candidate(count, -1, command, words);

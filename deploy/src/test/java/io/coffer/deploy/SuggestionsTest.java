@@ -47,6 +47,8 @@ final class SuggestionsTest {
             admin node udrain n1 | admin node undrain n1
             admin config get | admin config show
             admin key revoke AKIA1 | admin key disable AKIA1
+            admin cluster status | admin status
+            admin usage --acounts | admin usage --accounts
             admin alarm list | admin status
             admin alarm ack backups | admin alarm acknowledge backups
             admin approval reject 3f | admin approval veto 3f
@@ -79,8 +81,12 @@ final class SuggestionsTest {
                 .toList();
         assertThat(lines).as(answer.err()).isEqualTo(meant == null ? List.of() : List.of(meant.split("; ")));
         for (String line : lines) {
-            String[] words = Printed.words(line);
-            assertThat(Coffer.runnable(words).parseArgs(words).unmatched()).isEmpty();
+            String[] words = Printed.words(line.replace("TIME", "1h"));
+            assertThat(Coffer.runnable(words)
+                            .setCaseInsensitiveEnumValuesAllowed(true)
+                            .parseArgs(words)
+                            .unmatched())
+                    .isEmpty();
         }
     }
 
