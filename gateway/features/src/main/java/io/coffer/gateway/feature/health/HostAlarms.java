@@ -52,7 +52,7 @@ final class HostAlarms {
                     .at(node));
         }
         String remedy = health.condition() == Condition.FAILING
-                ? "Drain the disk now, and replace it."
+                ? "Put in a new drive now, and run 'coffer disk add --format SERIAL --replace DISK' on its host. Until you have one, drain the disk with 'coffer admin disk drain DISK'."
                 : "Plan its replacement, and drain it if it gets worse.";
         return used.filter(disk -> disk.state() != Disk.State.FAILED)
                 .map(disk -> AlarmKind.DISK_FAILING

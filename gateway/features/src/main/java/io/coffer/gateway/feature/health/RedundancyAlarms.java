@@ -45,7 +45,7 @@ final class RedundancyAlarms {
                 subject,
                 "The metadata cannot be reached, so requests fail."
                         + (silent.isEmpty() ? "" : " There is no answer from " + names + "."),
-                "Start the metaservers that are down, and check their logs and the network.");
+                "Start the metaservers that are down, and check their logs and the network. If most of them are lost, 'coffer recover' restores the cluster from a backup.");
     }
 
     /** An obstacle has the form "cause: remedy", unless it concerns a server that does not answer. */
@@ -61,7 +61,7 @@ final class RedundancyAlarms {
                 AlarmKind.VOLUMES_UNAVAILABLE,
                 status.unavailable(),
                 "Some objects may be unreadable.",
-                "Bring back the nodes and disks that are down. 'coffer admin verify' lists the affected objects. If the disks are lost, declare them lost and run 'coffer admin volume lost'.");
+                "Bring back the nodes and disks that are down. 'coffer admin verify' lists the affected objects. If the disks are lost, declare them lost with 'coffer admin disk lost DISK', and run 'coffer admin volume lost'.");
         volumes(
                 AlarmKind.VOLUMES_AT_RISK,
                 status.atRisk(),

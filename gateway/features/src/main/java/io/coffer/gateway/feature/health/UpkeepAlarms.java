@@ -54,10 +54,11 @@ final class UpkeepAlarms {
         BackupHealth backups = found.backups();
         if (!backups.problem().isEmpty()) {
             AlarmKind kind = backups.overdue() ? AlarmKind.BACKUP_OVERDUE : AlarmKind.BACKUP_FAILED;
-            alarms.add(kind.of(
-                    "metadata backup",
-                    Wording.sentence(backups.problem()),
-                    "Check the backup location and the schedule, and create a backup."));
+            alarms.add(
+                    kind.of(
+                            "metadata backup",
+                            Wording.sentence(backups.problem()),
+                            "Check the backup location. Then run 'coffer admin backup now', or 'coffer admin backup create' if there is no schedule."));
         }
     }
 
