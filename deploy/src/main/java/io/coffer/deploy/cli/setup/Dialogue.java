@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.setup;
 
+import io.coffer.common.text.SavedText;
 import io.coffer.deploy.cli.admin.shared.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -40,7 +41,8 @@ final class Dialogue {
                 throw new SetupException("the input has ended; nothing was changed");
             }
             try {
-                return reading.of(reply.isBlank() ? fallback : reply.strip());
+                String answer = SavedText.strip(reply);
+                return reading.of(answer.isEmpty() ? fallback : answer);
             } catch (SetupException | IllegalArgumentException e) {
                 say("Try again: " + e.getMessage());
             }

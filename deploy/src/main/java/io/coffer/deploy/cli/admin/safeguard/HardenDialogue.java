@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin.safeguard;
 
 import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.common.text.SavedText;
 import io.coffer.common.unit.Durations;
 import io.coffer.deploy.backup.S3Location;
 import io.coffer.deploy.cli.admin.client.AdminClient;
@@ -34,7 +35,6 @@ import tools.jackson.databind.node.MissingNode;
  * The safeguards come last, because most other steps would then need approval.
  */
 final class HardenDialogue {
-    private static final String DAYS = "(?i)\\s*d(ays?)?$";
     private static final int PASSPHRASE_BYTES = 32;
 
     private final Invocation admin;
@@ -201,11 +201,16 @@ final class HardenDialogue {
     }
 
     private String days() throws AdminFailure {
-        String days = ask("Its length in days", "14").replaceFirst(DAYS, "");
-        if (!days.matches("[1-9]\\d{0,4}")) {
-            throw new AdminFailure("the length must be a number of days, such as 14");
+        String typed = ask("Its length in days", "14");
+        try {
+            Duration length = Durations.parse(typed.matches("\\d+") ? typed + 'd' : typed);
+            if (length.isPositive() && length.equals(Duration.ofDays(length.toDays()))) {
+                return String.valueOf(length.toDays());
+            }
+        } catch (IllegalArgumentException e) {
+            // Refused below, like a part of a day.
         }
-        return days;
+        throw new AdminFailure("the length must be a number of days, such as 14");
     }
 
     private void operators() throws AdminFailure {
@@ -307,7 +312,7 @@ final class HardenDialogue {
                 String wait = ask("Waiting time, in which you will certainly read an alarm", "3d");
                 BareMinutes.check(admin, wait, false);
                 rule.put("approvals", true);
-                rule.put("waitingTime", wait.replaceFirst(DAYS, "d"));
+                rule.put("waitingTime", wait);
             }
         }
         if (!rule.isEmpty() && agrees("Switch this on now? Switching it off will be protected in the same way.")) {
@@ -386,9 +391,8 @@ final class HardenDialogue {
     /** @param usual empty if an answer is needed */
     private String ask(String question, String usual) throws AdminFailure {
         String fallback = answers.getOrDefault(question, usual);
-        String answer = admin.terminal()
-                .ask(question + (fallback.isEmpty() ? "" : " [" + fallback + ']') + ": ")
-                .strip();
+        String answer = SavedText.strip(
+                admin.terminal().ask(question + (fallback.isEmpty() ? "" : " [" + fallback + ']') + ": "));
         if (answer.isEmpty() && fallback.isEmpty()) {
             throw new AdminFailure("no answer was given");
         }
