@@ -45,7 +45,7 @@ final class TypedValuesTest extends AdminCommandFixture {
                 "domain add --bucket b",
                 "quota delete a --bucket b",
                 "quota delete a --account b",
-                "key create b"
+                "key create b --purpose read --own"
             })
     void anUnclearBucketIsWrongUsage(String line) {
         assertThat(run(line.split(" "))).isEqualTo(2);
