@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
-import io.coffer.rules.Checkout;
+import io.coffer.it.release.ManualPage;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -194,13 +194,11 @@ class ClusterRestoreIT {
 
     /** Runs the command of a page that has these words, with the paths of this test. */
     private String run(ClusterProcesses cluster, String page, String words) throws Exception {
-        String line = Files.readString(
-                        Checkout.directory().resolve("docs/operate").resolve(page))
-                .lines()
-                .map(String::strip)
-                .filter(text -> text.startsWith("./coffer ") && text.contains(words))
-                .findFirst()
-                .orElseThrow();
+        String line = new ManualPage("docs/operate/" + page)
+                .calls().stream()
+                        .filter(text -> text.contains(words))
+                        .findFirst()
+                        .orElseThrow();
         Map<String, Path> paths = Map.of(
                 "/backup/coffer", temp.resolve("backups"),
                 "/etc/coffer/backup.key", temp.resolve("passphrase"),

@@ -8,7 +8,7 @@ import io.coffer.deploy.cli.RestoreCommand;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
-import io.coffer.rules.Checkout;
+import io.coffer.it.release.ManualPage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -72,13 +72,14 @@ class RestoreIT {
     private static List<String> commands() throws IOException {
         List<String> commands = new ArrayList<>();
         for (String page : List.of("backup.md", "restore.md")) {
-            Files.readString(Checkout.directory().resolve("docs/operate").resolve(page))
-                    .lines()
-                    .map(String::strip)
-                    .filter(line -> line.startsWith("./coffer "))
-                    // ClusterRestoreIT runs the others.
-                    .filter(line -> !line.contains(" --config ") && !line.contains(" cluster "))
-                    .forEach(commands::add);
+            new ManualPage("docs/operate/" + page)
+                    .calls().stream()
+                            // The pages also mention commands of other features.
+                            .filter(line -> line.contains(" /backup/coffer")
+                                    || (page.equals("backup.md") && line.contains(" backup ")))
+                            // ClusterRestoreIT runs the others.
+                            .filter(line -> !line.contains(" --config ") && !line.contains(" cluster "))
+                            .forEach(commands::add);
         }
         return commands;
     }
