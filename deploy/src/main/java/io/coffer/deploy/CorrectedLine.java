@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -17,7 +18,15 @@ import picocli.CommandLine.Model.OptionSpec;
 /** A whole line for one command, from the arguments that were typed: it corrects options, and has a placeholder for each missing value. */
 final class CorrectedLine {
     /** Their values are not repeated, because error output ends up in logs. */
-    private static final Set<String> SECRETS = Set.of("--secret-key", "--session-token", "--code");
+    private static final Set<String> SECRETS = Set.of("--secret-key", "--session-token", "--code", "--remote-code");
+
+    /** The labels of the parameters that are secrets: the line for joining, a code, and the address of a webhook. */
+    private static final Set<String> SECRET_PARAMETERS = Set.of("LINE", "CODE", "URL");
+
+    /** The assignment of a setting that may be a secret. */
+    private static final Pattern SECRET_SETTING = Pattern.compile("(?is)^([\\w.-]*(?:password|secret|token|url))=.+");
+
+    private static final Pattern ADDRESS_WITH_PASSWORD = Pattern.compile("(?s)\\w+://[^/]*@.*");
 
     /** The options of other programs, with the ones that do their job here. */
     private static final Map<String, List<String>> HABITS = Map.of(
@@ -47,10 +56,15 @@ final class CorrectedLine {
             if (word.matches("(?s)-.+")) {
                 readOption(word, rest);
             } else {
-                parameters.add(quoted(word));
+                parameters.add(quoted(SECRET_SETTING.matcher(word).replaceFirst("$1=VALUE")));
             }
         }
         fitParameters();
+        hideSecretParameters();
+        if (misfits > 0) {
+            // The omitted words may have limited the command, so the user must see its question.
+            options.remove("--yes");
+        }
         command.options().stream()
                 .filter(option -> option.required() && option.group() == null && !given.contains(option))
                 .forEach(option -> options.add(HelpPages.spelling(option)));
@@ -70,9 +84,11 @@ final class CorrectedLine {
             if (option.arity().max() == 0 || option.typeInfo().isBoolean()) {
                 options.add(option.longestName() + (nameAndValue.length == 2 ? "=" + quoted(rest.removeFirst()) : ""));
             } else {
-                String value = isFollowed ? quoted(rest.removeFirst()) : option.paramLabel();
-                options.add(option.longestName() + " "
-                        + (SECRETS.contains(option.longestName()) ? option.paramLabel() : value));
+                String value = isFollowed ? rest.removeFirst() : "";
+                boolean isSecret = SECRETS.contains(option.longestName())
+                        || ADDRESS_WITH_PASSWORD.matcher(value).matches();
+                options.add(
+                        option.longestName() + " " + (isFollowed && !isSecret ? quoted(value) : option.paramLabel()));
             }
         } else if (!namesParameter(nameAndValue[0])) {
             misfits++;
@@ -121,6 +137,15 @@ final class CorrectedLine {
                 .skip(parameters.size())
                 .filter(parameter -> parameter.arity().min() > 0)
                 .forEach(parameter -> parameters.add(parameter.paramLabel()));
+    }
+
+    private void hideSecretParameters() {
+        List<? extends ArgSpec> declared = command.positionalParameters();
+        for (int i = 0; i < Math.min(declared.size(), parameters.size()); i++) {
+            if (SECRET_PARAMETERS.contains(declared.get(i).paramLabel())) {
+                parameters.set(i, declared.get(i).paramLabel());
+            }
+        }
     }
 
     private static String quoted(String word) {

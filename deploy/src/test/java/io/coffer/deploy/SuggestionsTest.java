@@ -65,6 +65,11 @@ final class SuggestionsTest {
             admin user create --name ann | admin user create ann
             admin status --endpoint-url https://s:9001 | admin status --admin https://s:9001
             admin status --secret-ky hunter2 | admin status --secret-key SECRET
+            admin join hunter2 | join LINE
+            admin config set federation.ldap password=hunter2 timeout=5s --jsn | admin config set federation.ldap password=VALUE timeout=5s --json
+            admin status --url https://ann:hunter2@s:9001 | admin status --admin URL
+            admin bucket rm old --yes | admin bucket delete old --yes
+            admin bucket restore b --to 1h --folder a/ --yes | admin bucket rollback b --to 1h
             admin bucket delte |
             admin bucket delete b --forc |
             admin bucket frobnicate |
