@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.config;
 
+import io.coffer.common.unit.Durations;
 import io.coffer.gateway.core.audit.Redaction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +18,9 @@ public record SettingKey(
     public static final String ANY_ITEM = "NAME";
 
     private static final Pattern ORIGIN = Pattern.compile("https?://[\\w.:\\[\\]-]+(?=[/?]|$)");
+
+    /** The spellings of a duration that all releases read. */
+    private static final Pattern PLAIN_DURATION = Pattern.compile("[0-9.]+ ?(m|(?i:d|h|min|s|ms|us|ns))");
 
     /** The form of a value. */
     public enum Kind {
@@ -36,6 +40,23 @@ public record SettingKey(
 
     SettingKey in(String item) {
         return new SettingKey(item, name, kind, directsSecrets, defaultValue, meaning);
+    }
+
+    /**
+     * A value as it is stored. A node of an earlier release ignores a whole component if it cannot read one value, so a duration such as
+     * {@code 2 minutes} gets its plain spelling.
+     */
+    String stored(String value) {
+        if (!PLAIN_DURATION.matcher(defaultValue).matches()
+                || PLAIN_DURATION.matcher(value.strip()).matches()) {
+            return value;
+        }
+        try {
+            return Durations.print(Durations.parse(value));
+        } catch (IllegalArgumentException _) {
+            // The component refuses it, and names the key.
+            return value;
+        }
     }
 
     /** A value as operators and logs may see it. A secret address keeps its host. */

@@ -43,7 +43,7 @@ public record SettingsChange(Map<String, String> set, List<String> unset, boolea
         }
         for (Map.Entry<String, String> given : set.entrySet()) {
             SettingKey key = keys.require(given.getKey());
-            String text = given.getValue();
+            String text = key.stored(given.getValue());
             if (key.isSecret() && (text.isEmpty() || text.endsWith(Redaction.HIDDEN))) {
                 throw SettingsException.invalid(key.path() + " needs its real value; unset it to remove it");
             }

@@ -38,6 +38,7 @@ final class ClusterSettingsTest {
     private static final SettingKeys KEYS = new SettingKeys(List.of(
             new SettingKey("log", "url", SettingKey.Kind.TEXT, true, "", ""),
             new SettingKey("log", "label", SettingKey.Kind.TEXT, false, "", ""),
+            new SettingKey("log", "timeout", SettingKey.Kind.TEXT, false, "5 s", ""),
             new SettingKey("log", "token", SettingKey.Kind.SECRET, false, "", "")));
 
     private static final Map<String, String> FIRST = Map.of("log.url", "one", "log.token", "hush-hush");
@@ -100,6 +101,21 @@ final class ClusterSettingsTest {
                         new StoredSettings.Value("a b\nü", false)));
         assertThat(StandardCharsets.UTF_8.decode(settings.encode()).toString()).isEqualTo(text);
         assertThat(StoredSettings.decode(StandardCharsets.UTF_8.encode(text))).isEqualTo(settings);
+    }
+
+    @Test
+    void aDurationIsStoredInASpellingThatEarlierReleasesRead() throws Exception {
+        TestNode node = open();
+        Map<String, String> typed = Map.of("log.timeout", "1,5 minutes", "log.label", "2 weeks");
+        node.set(typed);
+        assertThat(node.settings.stored()).isEqualTo(Map.of("log.timeout", "90 s", "log.label", "2 weeks"));
+        assertThat(node.settings
+                        .compare(new SettingsChange(typed, List.of(), false))
+                        .changes())
+                .isEmpty();
+
+        node.set(Map.of("log.timeout", "120s"));
+        assertThat(node.settings.stored()).containsEntry("log.timeout", "120s");
     }
 
     @Test
