@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.inspect;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.gateway.store.peer.Omission;
 import io.coffer.gateway.store.peer.Peers;
 import java.time.Instant;
@@ -132,8 +133,16 @@ public final class LiveRequests {
     }
 
     private static boolean matches(RecentRequests.Noted noted, Filter filter) {
-        return (filter.bucket().isEmpty() || (noted.target() + '/').startsWith('/' + filter.bucket() + '/'))
+        return (filter.bucket().isEmpty() || isFor(noted, filter.bucket()))
                 && (!filter.errors() || noted.status() >= 400 || !noted.why().isEmpty())
                 && noted.nanos() / 1_000_000 >= filter.slowerThanMillis();
+    }
+
+    /** Operators name a bucket with its tenant, whereas the tenant's own clients name it without. */
+    private static boolean isFor(RecentRequests.Noted noted, String bucket) {
+        BucketName wanted = BucketName.parse(bucket);
+        String target = noted.target() + '/';
+        return target.startsWith('/' + bucket + '/')
+                || (wanted.tenant().equals(noted.tenant()) && target.startsWith('/' + wanted.name() + '/'));
     }
 }

@@ -92,6 +92,18 @@ class RecentRequestsTest {
     }
 
     @Test
+    void aTraceFindsTheBucketOfATenantUnderBothNames() {
+        Account web = new Account(new AccountId("000000000003"), "e".repeat(64), "web", "", false, true, 0, "acme");
+        String start = LiveRequests.start(now);
+        note(there, new Identity.Signed(web, "AKIAWEB"), "/b/own", 200, "", 1, 0);
+        note(there, LAB, "/acme:b/shared", 200, "", 1, 0);
+        note(there, LAB, "/b/other", 200, "", 1, 0);
+
+        assertThat(targets(trace(start, "acme:b", false, 0))).containsExactly("/b/own", "/acme:b/shared");
+        assertThat(targets(trace(start, "zeta:b", false, 0))).isEmpty();
+    }
+
+    @Test
     void aTraceCountsTheRequestsThatItWasTooSlowFor() {
         LiveRequests.Batch batch = trace(LiveRequests.start(now), "", false, 0);
         for (int i = 0; i < RecentRequests.TRACED + 7; i++) {
