@@ -3,6 +3,7 @@ package io.coffer.deploy;
 import static java.util.stream.Collectors.joining;
 
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Invocation;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -107,10 +108,64 @@ final class Mistakes {
                 .replaceFirst("cannot convert ('.*?') to \\w+ \\(.*", "$1 cannot be read");
     }
 
-    /** The reason of a failure. Where the store refuses a field of the request, it names the option that gave the field. */
+    /** The command that lists the things of which one was not found, unless the message has its own advice. */
+    private static String listing(AdminFailure refusal) {
+        String reason = reason(refusal);
+        // Users, groups and roles share one code.
+        String kind =
+                refusal.code().equals("NoSuchEntity") ? reason.replaceFirst("(?s) with name .*", "") : refusal.code();
+        String command = switch (kind) {
+            case "The user" -> "'coffer admin user list'";
+            case "The group" -> "'coffer admin group list'";
+            case "The role" -> "'coffer admin role list'";
+            case "NoSuchAccessKey" -> "'coffer admin key list'";
+            case "NoSuchAccount" -> "'coffer admin account list'";
+            case "NoSuchApproval" -> "'coffer admin approval list'";
+            case "NoSuchBucket" -> "'coffer admin bucket list'";
+            case "NoSuchDisk" -> "'coffer admin disk list'";
+            case "NoSuchDomain" -> "'coffer admin domain list'";
+            case "NoSuchHost" -> "'coffer admin host list'";
+            case "NoSuchNode" -> "'coffer admin node list'";
+            case "NoSuchToken" -> "'coffer admin token list'";
+            case "NoSuchVolume" -> "'coffer admin volume list'";
+            default -> "";
+        };
+        return command.isEmpty() || reason.contains("'coffer ")
+                ? reason
+                : reason.replaceFirst("\\.$", "") + (reason.endsWith("?") ? " " : "; ") + command
+                        + " shows those that exist";
+    }
+
+    /** Whether the failure is that of the S3 address which an admin command assumes without {@code --s3}. */
+    private static boolean missedAssumedS3(Throwable failure, List<CommandLine> commands) {
+        OptionSpec s3 = commands.getLast().getCommandSpec().optionsMap().get("--s3");
+        for (CommandLine command : commands) {
+            if (s3 != null
+                    && s3.stringValues().isEmpty()
+                    && command.getCommandSpec().userObject() instanceof Invocation admin) {
+                try {
+                    return admin.connection()
+                            .s3Address(null)
+                            .filter(assumed -> reason(failure).contains("can't reach " + assumed + ":"))
+                            .isPresent();
+                } catch (AdminFailure _) {
+                    return false;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** The reason of a failure, with the next step. Where the store refuses a field of the request, it names the option that gave the field. */
     static String reason(Throwable failure, ParseResult parsed) {
-        if (!(failure instanceof AdminFailure refusal && refusal.code().equals("InvalidArgument"))) {
+        if (missedAssumedS3(failure, parsed.asCommandLineList())) {
+            return reason(failure) + ". If the store serves S3 at another address, give that with --s3 URL";
+        }
+        if (!(failure instanceof AdminFailure refusal)) {
             return reason(failure);
+        }
+        if (!refusal.code().equals("InvalidArgument")) {
+            return listing(refusal);
         }
         CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
         return FIELD.matcher(reason(failure))

@@ -3,6 +3,7 @@ package io.coffer.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.coffer.deploy.cli.admin.client.AdminFailure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -116,6 +117,33 @@ final class SuggestionsTest {
         assertThat(answer.exitCode()).isEqualTo(2);
         assertThat(answer.err().lines().map(line -> line.replaceFirst("^coffer: ", "")))
                 .contains(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            NoSuchBucket | there is no bucket 'b' | ; 'coffer admin bucket list' shows those that exist
+            NoSuchAccessKey | there is no access key 'b' | ; 'coffer admin key list' shows those that exist
+            NoSuchHost | there is no host 'b'; 'coffer admin host list' shows the names | ""
+            NoSuchEntity | The user with name b cannot be found | ; 'coffer admin user list' shows those that exist
+            AccessDenied | this is not allowed | ""
+            """)
+    void aMissingThingLeadsToItsList(String code, String message, String added) {
+        String[] typed = {"admin", "status"};
+
+        assertThat(Mistakes.reason(
+                        new AdminFailure(message, code), Coffer.commands(typed).parseArgs(typed)))
+                .isEqualTo(message + added);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 9000, true", "'', 9001, false", "--s3 http://127.0.0.1:9000, 9000, false"})
+    void onlyAnAssumedS3AddressLeadsToItsOption(String option, int silentPort, boolean advised) {
+        String[] typed = ("admin bucket create b --admin http://127.0.0.1:9001 " + option).split(" ");
+        IOException failure = new IOException("can't reach http://127.0.0.1:" + silentPort + ": nothing answers there");
+
+        assertThat(Mistakes.reason(failure, Coffer.commands(typed).parseArgs(typed))
+                        .endsWith("--s3 URL"))
+                .isEqualTo(advised);
     }
 
     @Test

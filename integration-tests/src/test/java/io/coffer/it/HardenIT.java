@@ -114,7 +114,16 @@ final class HardenIT {
                 terminal.answer(
                         "a key | y\n besides ann | n\n second factor | y\n second person | y\n Waiting time |\n Switch this on | y");
                 assertThat(terminal.exitCode()).isEqualTo(3);
-                assertThat(terminal.screen()).doesNotContain("a long password", "sessionToken");
+                assertThat(terminal.screen())
+                        .doesNotContain("a long password", "sessionToken", "- a mail server")
+                        .containsSubsequence(
+                                "- an authenticator app",
+                                "every unprotected bucket",
+                                "keep working",
+                                "Require the second factor?",
+                                "alarm acknowledge --weakened",
+                                "Switch this on",
+                                "lasts for an hour");
             }
             assertThat(missing()).contains("tls").isSubsetOf("tls", "operator-keys", "key-rights");
             assertThat(admin("bucket window photos").path("lengthSeconds").asLong())

@@ -140,11 +140,13 @@ public final class CommonCommands {
                       coffer admin backup-target backups --for restic --existing
                     """),
             Map.entry("coffer admin harden", """
-                    Run it when all hosts have joined, with an authenticator app at hand. You can
-                    skip any step, and run it again:
+                    Run it when all hosts have joined. It needs an authenticator app, a mail server
+                    or webhook for alarms, a syslog server or webhook for the audit log, and
+                    another S3 store or a network mount for metadata backups. You can skip any
+                    step, and run it again:
                       coffer admin harden
-                    Afterwards, changes ask for a one-time code, and destructive acts wait for an
-                    approval:
+                    Afterwards, changes ask for a one-time code, which lasts for an hour, and
+                    destructive acts wait for an approval:
                       coffer admin approval list
                     """),
             Map.entry("coffer admin key disable", """

@@ -70,6 +70,18 @@ final class AdminCommandTest extends AdminCommandFixture {
     }
 
     @Test
+    void aBackupTargetWarnsOnlyOfTrustForAWholeSystem() {
+        answers.put("POST /v1/backup-targets", "{\"lines\":[\"export RCLONE_CA_CERT=ca.pem\"]}");
+        assertThat(run("backup-target", "b", "--for", "rclone")).isZero();
+        assertThat(err.toString()).isEmpty();
+
+        answers.put("POST /v1/backup-targets", "{\"lines\":[\"update-ca-certificates\"]}");
+        assertThat(run("backup-target", "b", "--for", "proxmox")).isZero();
+        assertThat(err.toString()).contains("impersonate", "your own certificate");
+        assertThat(out.toString()).doesNotContain("impersonate");
+    }
+
+    @Test
     void aTokenIsMadeForARole() {
         String token = "{\"token\":\"a.b.c\",\"id\":\"a\",\"role\":\"gateway\",\"expires\":\"2026-01-01T00:00:00Z\"}";
         answers.put("POST /v1/tokens", token);
@@ -106,13 +118,17 @@ final class AdminCommandTest extends AdminCommandFixture {
     }
 
     @Test
-    void changesPrintNothing() {
+    void changesPrintNothingButTheConfirmationOfAKeyOnStandardError() {
         for (String verb : List.of("disable", "enable", "delete")) {
             assertThat(run("account", verb, "alice", "--json")).isZero();
             assertThat(run("key", verb, "AKIA")).isZero();
         }
         assertThat(out.toString()).isEmpty();
-        assertThat(err.toString()).isEmpty();
+        assertThat(err.toString().lines())
+                .containsExactly(
+                        "The key AKIA is disabled. Its requests are refused within two seconds.",
+                        "The key AKIA is enabled.",
+                        "The key AKIA is deleted.");
         assertThat(requests)
                 .containsExactly(
                         "POST /v1/accounts/alice/disable",

@@ -250,17 +250,23 @@ public final class KeyCommand extends Noun {
             aliases = "deactivate",
             description = "Disable a key, so that its requests are refused within two seconds.")
     int disable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
-        return tell("POST", "keys", accessKey, "disable");
+        tell("POST", "keys", accessKey, "disable");
+        admin.note("The key " + accessKey + " is disabled. Its requests are refused within two seconds.");
+        return 0;
     }
 
     @Command(name = "enable", description = "Enable a disabled key.")
     int enable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
-        return tell("POST", "keys", accessKey, "enable");
+        tell("POST", "keys", accessKey, "enable");
+        admin.note("The key " + accessKey + " is enabled.");
+        return 0;
     }
 
     @Command(name = "delete", description = "Delete a key.")
     int delete(@Parameters(paramLabel = "ID") String accessKey, @Mixin Confirmation confirmation) throws AdminFailure {
         confirmation.ask(admin, "Delete the key " + accessKey + "?");
-        return tell("DELETE", "keys", accessKey);
+        tell("DELETE", "keys", accessKey);
+        admin.note("The key " + accessKey + " is deleted.");
+        return 0;
     }
 }

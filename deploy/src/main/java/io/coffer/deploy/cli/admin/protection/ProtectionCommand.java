@@ -142,10 +142,7 @@ public final class ProtectionCommand extends Noun {
         try (AdminClient client = admin.client()) {
             admin.print(client.post(Map.of("policy", policy), "buckets", name, "convert"));
         } catch (AdminFailure e) {
-            throw e.code().equals("NoSuchBucket")
-                    ? new AdminFailure(
-                            "there is no bucket '" + name + "'; 'coffer admin bucket list' shows the names", e.code())
-                    : e;
+            throw e.code().equals("NoSuchBucket") ? new AdminFailure("there is no bucket '" + name + "'", e.code()) : e;
         }
         return 0;
     }

@@ -22,6 +22,20 @@ public final class HardenCommand extends Noun {
     private static final int INCOMPLETE = 3;
     private static final int SHOWN_NAMES = 10;
 
+    static final String LIMITED_KEYS =
+            "Keys from 'coffer admin backup-target', and other keys with their own policy or expiry, keep working when the second factor is required.";
+    static final String EXPECTED_ALARM =
+            "Switching approvals on raises the alarm PROTECTION_WEAKENED, because an approval can purge a recovery window early.\n"
+                    + "This also tests the alarm messages: check that one reaches you, and then run 'coffer admin alarm acknowledge --weakened'.";
+
+    /** The things outside the cluster that a step needs, by the id of its check. */
+    private static final Map<String, String> NEEDS = Map.of(
+            "alarms", "a mail server or a webhook, for alarms",
+            "audit-log", "a syslog server or a webhook, for the audit log",
+            "recovery-key", "a safe place for the recovery key",
+            "backups", "another S3 store or a network mount, for metadata backups",
+            "second-factor", "an authenticator app, for the second factor");
+
     @Option(names = "--check", description = "Only show the list, and ask nothing.")
     private boolean check;
 
@@ -36,18 +50,23 @@ public final class HardenCommand extends Noun {
             if (boundTargets) {
                 client.post(Map.of(), "backup-target-bounds");
             }
-            boolean missing = show(client);
-            if (missing && !check && !admin.printsJson() && admin.terminal().isPresent()) {
-                new HardenDialogue(admin, client).run();
-                admin.print("");
-                missing = show(client);
+            JsonNode checks = show(client);
+            if (!missing(checks).isEmpty()) {
+                noteNeeds(checks);
+                if (!check && !admin.printsJson() && admin.terminal().isPresent()) {
+                    new HardenDialogue(admin, client).run();
+                    admin.print("");
+                    checks = show(client);
+                } else if (missing(checks).contains("approvals")) {
+                    admin.note("\n" + EXPECTED_ALARM);
+                }
             }
-            return missing ? INCOMPLETE : 0;
+            return missing(checks).isEmpty() ? 0 : INCOMPLETE;
         }
     }
 
-    /** Returns whether anything is missing. */
-    private boolean show(AdminClient client) throws AdminFailure {
+    /** Returns the checks. */
+    private JsonNode show(AdminClient client) throws AdminFailure {
         JsonNode checks = client.list(Map.of(), "hardening");
         if (admin.printsJson()) {
             admin.print(checks);
@@ -57,7 +76,30 @@ public final class HardenCommand extends Noun {
                 BackupTargetCommand.showTargets(admin, client.list(Map.of(), "backup-targets"));
             }
         }
-        return checks.valueStream().anyMatch(one -> is(one, "MISSING"));
+        if (checks.valueStream()
+                .anyMatch(one -> one.path("id").asString("").equals("operator-keys") && !is(one, "MET"))) {
+            admin.note("\n" + LIMITED_KEYS);
+        }
+        return checks;
+    }
+
+    private void noteNeeds(JsonNode checks) {
+        List<String> needs = missing(checks).stream()
+                .filter(NEEDS::containsKey)
+                .map(NEEDS::get)
+                .toList();
+        if (!needs.isEmpty()) {
+            admin.note(
+                    "\nThe missing steps need the following outside the cluster. You can skip a step, and return to it later.\n  - "
+                            + String.join("\n  - ", needs));
+        }
+    }
+
+    private static List<String> missing(JsonNode checks) {
+        return checks.valueStream()
+                .filter(one -> is(one, "MISSING"))
+                .map(one -> one.path("id").asString(""))
+                .toList();
     }
 
     static boolean is(JsonNode check, String state) {

@@ -216,7 +216,7 @@ final class HardenDialogue {
     private void operators() throws AdminFailure {
         if (!isEnrolled("")) {
             offer(
-                    "Set up an authenticator app for the root? Commands on the hosts will ask for its codes.",
+                    "Set up an authenticator app for the root? Commands on the hosts will ask for a code, and then not again for an hour.",
                     () -> enrol(""));
         }
         for (String name : operatorNames()) {
@@ -305,6 +305,7 @@ final class HardenDialogue {
         if (isMissing("approvals")) {
             admin.print(
                     "\nApprovals also delay new join lines, operators and destinations, so let all hosts join first.");
+            admin.print(HardenCommand.EXPECTED_ALARM);
             if (isMissing("alarms")) {
                 admin.warn("alarms do not reach you, so a thief's request could wait out its time unnoticed");
             }
@@ -317,6 +318,9 @@ final class HardenDialogue {
         }
         if (!rule.isEmpty() && agrees("Switch this on now? Switching it off will be protected in the same way.")) {
             admin.print(client.sendWith("PATCH", Map.of(), rule, "safeguards"));
+            if (rule.containsKey("secondFactor")) {
+                admin.print("A code lasts for an hour, so commands ask for none within an hour of your last one.");
+            }
         }
     }
 
@@ -334,7 +338,9 @@ final class HardenDialogue {
         if (!without.isEmpty()) {
             admin.warn("these operators have no device, and could then only read: " + String.join(", ", without));
         }
-        return agrees("Require the second factor? Programs with the root's or an operator's key then stop writing.");
+        admin.print(HardenCommand.LIMITED_KEYS);
+        return agrees(
+                "Require the second factor? Programs with an unlimited key of the root or an operator then stop writing.");
     }
 
     private JsonNode check(String id) throws AdminFailure {

@@ -155,9 +155,20 @@ public abstract class Invocation {
 
     /** Writes to standard error, so that it also appears beside JSON. */
     public void warn(String warning) {
+        printError("coffer: warning: " + warning);
+    }
+
+    /** A sentence for a person. It goes to standard error, and is left out beside JSON. */
+    public void note(String sentence) {
+        if (!json) {
+            printError(sentence);
+        }
+    }
+
+    private void printError(String line) {
         progress("");
         PrintWriter err = spec.commandLine().getErr();
-        err.println("coffer: warning: " + warning);
+        err.println(line);
         err.flush();
     }
 
