@@ -127,8 +127,7 @@ final class AdminCommandTest extends AdminCommandFixture {
         assertThat(err.toString().lines())
                 .containsExactly(
                         "The key AKIA is disabled. Its requests are refused within two seconds.",
-                        "The key AKIA is enabled.",
-                        "The key AKIA is deleted.");
+                        "The key AKIA is enabled.");
         assertThat(requests)
                 .containsExactly(
                         "POST /v1/accounts/alice/disable",

@@ -265,8 +265,6 @@ public final class KeyCommand extends Noun {
     @Command(name = "delete", description = "Delete a key.")
     int delete(@Parameters(paramLabel = "ID") String accessKey, @Mixin Confirmation confirmation) throws AdminFailure {
         confirmation.ask(admin, "Delete the key " + accessKey + "?");
-        tell("DELETE", "keys", accessKey);
-        admin.note("The key " + accessKey + " is deleted.");
-        return 0;
+        return tell("DELETE", "keys", accessKey);
     }
 }
