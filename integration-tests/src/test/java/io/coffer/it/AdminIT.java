@@ -81,10 +81,10 @@ final class AdminIT {
             assertThat(s3(store, StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY, "GET", "/alice-bucket"))
                     .as("another account, the root's too")
                     .isEqualTo(403);
-            assertThat(admin(store, "key", "disable", access, "--json")).isEqualTo(new Ended(0, ""));
+            assertThat(admin(store, "key", "disable", access)).isEqualTo(new Ended(0, ""));
             await().untilAsserted(() -> assertThat(s3(store, access, secret, "GET", "/alice-bucket"))
                     .isEqualTo(403));
-            assertThat(admin(store, "key", "enable", access, "--json")).isEqualTo(new Ended(0, ""));
+            assertThat(admin(store, "key", "enable", access)).isEqualTo(new Ended(0, ""));
             await().untilAsserted(() -> assertThat(s3(store, access, secret, "GET", "/alice-bucket"))
                     .isEqualTo(200));
 

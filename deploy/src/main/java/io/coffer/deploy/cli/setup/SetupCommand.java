@@ -43,9 +43,6 @@ public final class SetupCommand extends HostCommand {
             description = "The number of hosts to plan for, including this one. Default: 3")
     private String hosts = "";
 
-    /** Whether this run has planned a cluster of one host. */
-    private boolean staysAlone;
-
     @Option(
             names = "--protection",
             paramLabel = "SCHEME",
@@ -100,7 +97,6 @@ public final class SetupCommand extends HostCommand {
         int inDefaultClass = ProtectionScheme.countedDisks(drives.size(), drives);
 
         int count = hostCount(answers, dialogue);
-        staysAlone = count == 1;
         ProtectionScheme scheme = dialogue.ask(
                 protection.isEmpty() ? answers.protection() : protection,
                 "Protection (replica-N or ec-K+M)",
@@ -266,8 +262,7 @@ public final class SetupCommand extends HostCommand {
 
     @Override
     void afterFirstRun(Dialogue dialogue) {
-        // With approvals on, a further host whose join line has expired would wait for an approval.
-        if (staysAlone && dialogue.agrees("\nRun 'coffer admin harden' now?")) {
+        if (dialogue.agrees("\nRun 'coffer admin harden' now? Further hosts can join meanwhile.")) {
             // The variables might name another store than the one that was just founded.
             machine.without("COFFER_")
                     .admin()
@@ -279,6 +274,8 @@ public final class SetupCommand extends HostCommand {
                         return CommandLine.ExitCode.SOFTWARE;
                     })
                     .execute("harden");
+            dialogue.say("\nThe line for further hosts is still:\n\n"
+                    + dialogue.document().path("joinLine").asString());
         }
     }
 }

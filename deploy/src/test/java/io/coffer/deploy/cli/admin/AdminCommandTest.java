@@ -118,16 +118,20 @@ final class AdminCommandTest extends AdminCommandFixture {
     }
 
     @Test
-    void changesPrintNothingButTheConfirmationOfAKeyOnStandardError() {
+    void aPersonIsToldThatAKeyIsDisabled() {
+        type("");
+        assertThat(run("key", "disable", "AKIA")).isZero();
+        assertThat(out.toString()).isEmpty();
+        assertThat(err.toString()).startsWith("The key AKIA is disabled.");
+    }
+
+    @Test
+    void changesPrintNothing() {
         for (String verb : List.of("disable", "enable", "delete")) {
             assertThat(run("account", verb, "alice", "--json")).isZero();
             assertThat(run("key", verb, "AKIA")).isZero();
         }
-        assertThat(out.toString()).isEmpty();
-        assertThat(err.toString().lines())
-                .containsExactly(
-                        "The key AKIA is disabled. Its requests are refused within two seconds.",
-                        "The key AKIA is enabled.");
+        assertThat(out.toString() + err).isEmpty();
         assertThat(requests)
                 .containsExactly(
                         "POST /v1/accounts/alice/disable",

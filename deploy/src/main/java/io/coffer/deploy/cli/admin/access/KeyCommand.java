@@ -251,14 +251,14 @@ public final class KeyCommand extends Noun {
             description = "Disable a key, so that its requests are refused within two seconds.")
     int disable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
         tell("POST", "keys", accessKey, "disable");
-        admin.note("The key " + accessKey + " is disabled. Its requests are refused within two seconds.");
+        admin.reassure("The key " + accessKey + " is disabled. Its requests are refused within two seconds.");
         return 0;
     }
 
     @Command(name = "enable", description = "Enable a disabled key.")
     int enable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
         tell("POST", "keys", accessKey, "enable");
-        admin.note("The key " + accessKey + " is enabled.");
+        admin.reassure("The key " + accessKey + " is enabled.");
         return 0;
     }
 

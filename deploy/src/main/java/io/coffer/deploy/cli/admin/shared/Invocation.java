@@ -158,6 +158,13 @@ public abstract class Invocation {
         printError("coffer: warning: " + warning);
     }
 
+    /** Confirms a success to a person at a terminal. A script gets no output, since it may take any for a failure. */
+    public void reassure(String sentence) {
+        if (terminal.isPresent()) {
+            note(sentence);
+        }
+    }
+
     /** A sentence for a person. It goes to standard error, and is left out beside JSON. */
     public void note(String sentence) {
         if (!json) {
