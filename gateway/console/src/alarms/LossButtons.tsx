@@ -1,9 +1,8 @@
 import { Button, Text } from "@mantine/core";
 import { Link } from "react-router";
-import { admin, type Schema, useAdmin } from "../api/admin";
+import { admin, type Schema } from "../api/admin";
 import { recoveryAddress } from "../buckets/useBuckets";
 import { Acknowledge } from "../recovery/Acknowledge";
-import { about } from "../recovery/queries";
 import { RestoreDialog } from "../recovery/RestoreDialog";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
@@ -16,15 +15,8 @@ import { t } from "./texts";
 export default function LossButtons({ of: cause }: { of: Schema["ListedCause"] }) {
   const [dialog, open] = useDialog();
   const { may } = useSession();
-  const { bucket, at } = partsOf(cause);
-  const losses = useAdmin(
-    "get",
-    "/v1/buckets/{bucket}/timeline",
-    { params: { ...about(bucket ?? "").params, query: { from: "1min" } } },
-    { enabled: !!bucket },
-  ).data?.unusualLosses.find(({ before }) => at && Date.parse(before) === Date.parse(at));
-  if (!bucket || !at) return null;
-  const keys = losses?.actors.flatMap((actor) => /^the access key (\S+) \((?!deleted\))/.exec(actor)?.[1] ?? []) ?? [];
+  const { bucket, at, keys } = partsOf(cause);
+  if (!bucket) return null;
   const disable = (accessKey: string) => (close: () => void) => (
     <FormDialog
       title={t.disableKey(accessKey)}
@@ -47,10 +39,12 @@ export default function LossButtons({ of: cause }: { of: Schema["ListedCause"] }
             {t.disableKey(key)}
           </Button>
         ))}
-      <Button component={Link} to={recoveryAddress(bucket, at)} variant="default" size="xs">
-        {t.lookBefore}
-      </Button>
-      {may("StartRollback") && (
+      {at && (
+        <Button component={Link} to={recoveryAddress(bucket, at)} variant="default" size="xs">
+          {t.lookBefore}
+        </Button>
+      )}
+      {at && may("StartRollback") && (
         <Button
           variant="default"
           size="xs"

@@ -1,11 +1,20 @@
 import { type Schema, useAdmin } from "../api/admin";
 import { useSession } from "../session/useSession";
 
-/** The parts of an alarm about unusual losses. Only the command in its remedy has the exact moment, and tells a deleted bucket from its successor. */
+/**
+ * The parts of an alarm about unusual losses. Its remedy has a command for each remaining step. Only those have the exact moment, and tell a deleted
+ * bucket from its successor.
+ */
 export function partsOf({ remedy }: Pick<Schema["ListedCause"], "remedy">) {
-  const [, bucket, at] = /'coffer admin bucket rollback (\S+) --to ([^\s']+)/.exec(remedy) ?? [];
-  return { bucket, at };
+  const bucket = /'coffer admin (?:bucket rollback|bucket timeline|alarm acknowledge) ([^\s']+)/.exec(remedy)?.[1];
+  const at = / --to ([^\s']+)/.exec(remedy)?.[1];
+  const keys = [...remedy.matchAll(/'coffer admin key disable ([^\s']+)/g)].flatMap(([, key]) => key ?? []);
+  return { bucket, at, keys };
 }
+
+/** The remedy of an acknowledged alarm no longer has this step. */
+export const awaitsAcknowledgement = ({ remedy }: Pick<Schema["ListedCause"], "remedy">) =>
+  remedy.includes("'coffer admin alarm acknowledge ");
 
 /** The bucket that an alarm's id names. An id is neither reworded nor translated. */
 export const bucketOf = ({ id }: Pick<Schema["ListedCause"], "id">) => /^\w+ bucket (\S+)/.exec(id)?.[1];

@@ -10,7 +10,7 @@ import { AcknowledgeWeakenings } from "../security/AcknowledgeWeakenings";
 import { useSession } from "../session/useSession";
 import { act } from "../ui/notices";
 import { address } from "../ui/useParameter";
-import { bucketOf, partsOf } from "./attack";
+import { awaitsAcknowledgement, bucketOf, partsOf } from "./attack";
 import type { Offer } from "./Remedy";
 import { t } from "./texts";
 
@@ -102,7 +102,8 @@ const OFFERS: Partial<Record<Cause["kind"], (cause: Cause, facts: Facts) => Offe
     tasks: [...room(cause, facts).tasks, PROTECTION],
   }),
   NODE_IN_MAINTENANCE: () => ({ advice: t.advice.maintenance }),
-  PROTECTION_WEAKENED: () => ({ advice: t.advice.weakened, buttons: <AcknowledgeWeakenings /> }),
+  PROTECTION_WEAKENED: (cause) =>
+    awaitsAcknowledgement(cause) ? { advice: t.advice.weakened, buttons: <AcknowledgeWeakenings /> } : undefined,
   RACK_DOWN: (cause) => outage(cause, t.advice.hostsDown),
   REBUILDING: ({ consequences }) => ({
     advice: consequences.every(({ kind }) => kind === "NODE_DOWN") ? t.advice.formerNodes : t.advice.rebuilding,
@@ -113,9 +114,9 @@ const OFFERS: Partial<Record<Cause["kind"], (cause: Cause, facts: Facts) => Offe
   STORE_FULL_SOON: room,
   TIER_OBJECTS_UNREADABLE: () => ({ tasks: [TASKS.verify] }),
   UNUSUAL_LOSSES: (cause) =>
-    partsOf(cause).at
+    awaitsAcknowledgement(cause)
       ? {
-          advice: t.advice.losses,
+          advice: partsOf(cause).at && t.advice.losses,
           buttons: (
             <Suspense>
               <LossButtons of={cause} />
@@ -127,7 +128,7 @@ const OFFERS: Partial<Record<Cause["kind"], (cause: Cause, facts: Facts) => Offe
   VOLUMES_UNAVAILABLE: () => ({ advice: t.advice.unavailable, tasks: [TASKS.verify] }),
   WINDOW_SHORTENING: (cause) => {
     const bucket = bucketOf(cause);
-    if (!bucket) return undefined;
+    if (!bucket || !awaitsAcknowledgement(cause)) return undefined;
     const buttons = (
       <Suspense>
         <KeepLength bucket={bucket} />

@@ -84,6 +84,15 @@ public record WindowState(
         return rollback != null && rollback.state() == Rollback.State.RUNNING ? rollback : null;
     }
 
+    /** The last rollback, if it has changed objects in place after a moment; otherwise null. */
+    public @Nullable Rollback rollbackAfter(long micros) {
+        return rollback != null
+                        && rollback.progress().undoMicros() > micros
+                        && rollback.progress().changes() > 0
+                ? rollback
+                : null;
+    }
+
     /** The earliest moment that is in use; 0 for none. */
     public long pinnedMicros() {
         return LongStream.concat(

@@ -41,7 +41,7 @@ final class RollbackWatch {
             if (!problem.isEmpty() && !problem.equals(told)) {
                 admin.warn("the rollback waits. " + problem
                         + " It goes on when the cause has ended; 'coffer admin bucket cancel-rollback "
-                        + text(first, "exactName") + "' stops it.");
+                        + text(status, "bucket") + "' stops it.");
                 told = problem;
             }
             admin.progress("Made " + text(status, "changes") + " changes, " + text(status, "restoredBytes"));
@@ -93,7 +93,7 @@ final class RollbackWatch {
         }
         if (!isRunning(status) && !text(status, "undoTo").isEmpty()) {
             admin.print("To undo its changes to objects, and all later ones:\n  coffer admin bucket rollback "
-                    + text(status, "exactName") + " --to " + text(status, "undoTo") + option(status, "prefix")
+                    + text(status, "bucket") + " --to " + text(status, "undoTo") + option(status, "prefix")
                     + option(status, "key"));
         }
     }
@@ -122,7 +122,7 @@ final class RollbackWatch {
                 && status.path("restoredBytes").asLong(0) > 0) {
             admin.print(
                     "The objects have their earlier dates. If a program mirrors the bucket by dates alone, give them new ones:\n  coffer admin bucket rollback "
-                            + text(status, "exactName") + " --new-dates --to " + text(status, "to")
+                            + text(status, "bucket") + " --new-dates --to " + text(status, "to")
                             + option(status, "prefix") + option(status, "key"));
         }
     }

@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.admin.monitoring;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.gateway.core.error.RequestError;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -53,8 +54,37 @@ public final class AlarmCommand extends Noun {
         if (weakened != bucket.isEmpty()) {
             throw misuse("give either a bucket or --weakened");
         }
-        return weakened
-                ? send("POST", Map.of(), "safeguards", "acknowledge")
-                : send("POST", Map.of(), "buckets", bucket, "acknowledge");
+        try (AdminClient client = admin.client()) {
+            JsonNode answer = weakened
+                    ? client.post(Map.of(), "safeguards", "acknowledge")
+                    : client.post(Map.of(), "buckets", bucket, "acknowledge");
+            if (admin.printsJson()) {
+                admin.print(answer);
+            } else {
+                admin.print(outcome(
+                        answer,
+                        weakened
+                                ? "weakened protection"
+                                : "the bucket " + answer.path("bucket").asString("")));
+            }
+        } catch (AdminFailure e) {
+            throw e.is(RequestError.NO_SUCH_BUCKET)
+                    ? new AdminFailure(
+                            e.getMessage()
+                                    + ". Give the bucket that the alarm names, or --weakened for PROTECTION_WEAKENED. Other alarms end with their causes",
+                            e.code())
+                    : e;
+        }
+        return 0;
+    }
+
+    private static String outcome(JsonNode answer, String topic) {
+        int alarms = answer.path("alarms").asInt(0);
+        return "Acknowledged %s about %s. %s at %s. An alarm lasts for at least 30 minutes, so that its messages go out."
+                .formatted(
+                        alarms == 1 ? "the alarm" : alarms + " alarms",
+                        topic,
+                        alarms == 1 ? "It ends by itself" : "The last one ends by itself",
+                        answer.path("end").asString(""));
     }
 }

@@ -86,10 +86,20 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     void leftKeysFailTheCommandAndTheUndoIsQuoted() {
         answers.put(
                 "GET /v1/buckets/b/rollback",
-                "{\"exactName\":\"b~1\",\"state\":\"done\",\"failed\":1,\"failedKeys\":[\"k\"],\"undoTo\":\"T\",\"prefix\":\"it's $x\\n\"}");
+                "{\"bucket\":\"b\",\"exactName\":\"b~1\",\"state\":\"done\",\"failed\":1,\"failedKeys\":[\"k\"],\"undoTo\":\"T\",\"prefix\":\"it's $x\\n\"}");
         assertThat(run("bucket", "rollback-status", "b")).isOne();
         assertThat(out.toString())
-                .contains("Failed: 1, such as k", "rollback b~1 --to T --prefix='it'\\''s $x'$'\\u000a'''\n");
+                .contains("Failed: 1, such as k", "rollback b --to T --prefix='it'\\''s $x'$'\\u000a'''\n");
+    }
+
+    @Test
+    void anAcknowledgementSaysWhenTheAlarmsEnd() {
+        answers.put("POST /v1/buckets/b/acknowledge", "{\"bucket\":\"b\",\"alarms\":1,\"end\":\"T\"}");
+        answers.put("POST /v1/safeguards/acknowledge", "{\"alarms\":2,\"end\":\"U\"}");
+        assertThat(run("alarm", "acknowledge", "b")).isZero();
+        assertThat(out.toString()).contains("Acknowledged the alarm about the bucket b. It ends by itself at T.");
+        assertThat(run("alarm", "acknowledge", "--weakened")).isZero();
+        assertThat(out.toString()).contains("2 alarms about weakened protection. The last one ends by itself at U.");
     }
 
     @Test

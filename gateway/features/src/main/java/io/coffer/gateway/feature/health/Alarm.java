@@ -53,6 +53,18 @@ public record Alarm(
         return kind + " " + Redaction.forLog(subject, MAX_SUBJECT);
     }
 
+    /** An alarm about an act after its acknowledgement. It keeps its facts, because a thief with an operator's key can acknowledge too. */
+    Alarm acknowledged(long endMillis, String inquiry) {
+        return new Alarm(
+                kind,
+                subject,
+                "This alarm is acknowledged, and ends by itself at " + Wording.time(endMillis) + ". " + problem,
+                "If one of your operators has acknowledged it, you need not do anything. Otherwise an operator's key or password may be stolen. "
+                        + inquiry,
+                node,
+                disk);
+    }
+
     Alarm at(Node affected) {
         return new Alarm(kind, subject, problem, remedy, affected.id(), null);
     }

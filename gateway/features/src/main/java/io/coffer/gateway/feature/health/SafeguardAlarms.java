@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.health;
 
+import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.safeguard.Approval;
 import io.coffer.gateway.access.safeguard.Approvals;
 import io.coffer.gateway.access.safeguard.Weakenings;
@@ -20,8 +21,8 @@ final class SafeguardAlarms {
     static List<Alarm> of(List<Approvals.Listed> requests, Weakenings.Book weakenings) {
         List<Alarm> alarms = new ArrayList<>();
         requests.forEach(one -> alarms.add(waiting(one)));
-        weakenings.acts().forEach(one -> alarms.add(weakened(one)));
-        weakenings.floods().forEach(one -> alarms.add(flood(one)));
+        weakenings.acts().forEach(one -> alarms.add(weakened(one, weakenings)));
+        weakenings.floods().forEach(one -> alarms.add(flood(one, weakenings)));
         return alarms;
     }
 
@@ -59,20 +60,29 @@ final class SafeguardAlarms {
                                         : "the key " + asked.accessKey()));
     }
 
-    private static Alarm weakened(Weakenings.Weakening done) {
-        return AlarmKind.PROTECTION_WEAKENED.of(
-                "call " + done.call() + " to " + done.act().words(),
-                describe(done),
-                "See the call with 'coffer admin audit search --request " + done.call() + "'." + ACKNOWLEDGE);
+    private static Alarm weakened(Weakenings.Weakening done, Weakenings.Book book) {
+        String inquiry = "See the call with 'coffer admin audit search --request " + done.call() + "'.";
+        Alarm alarm = done.act() == Act.CHANGE_SAFEGUARDS && done.subject().equals(Weakenings.APPROVALS_ON)
+                ? AlarmKind.PROTECTION_WEAKENED.of(
+                        "call " + done.call() + " to switch approvals on",
+                        "This is expected if you have just hardened the store, and is announced in case somebody else did it. "
+                                + describe(done),
+                        "If it was you, end the alarm with 'coffer admin alarm acknowledge --weakened'. Otherwise undo it and replace the sender's key or password. "
+                                + inquiry)
+                : AlarmKind.PROTECTION_WEAKENED.of(
+                        "call " + done.call() + " to " + done.act().words(), describe(done), inquiry + ACKNOWLEDGE);
+        return book.hasAcknowledged(done) ? alarm.acknowledged(book.endMillis(done), inquiry) : alarm;
     }
 
-    private static Alarm flood(Weakenings.Weakening first) {
-        return AlarmKind.PROTECTION_WEAKENED.of(
+    private static Alarm flood(Weakenings.Weakening first, Weakenings.Book book) {
+        String inquiry = "See the calls with 'coffer admin audit search --series changes --since 1d'.";
+        Alarm alarm = AlarmKind.PROTECTION_WEAKENED.of(
                 "call " + first.call() + " and others to " + first.act().words(),
                 describe(first)
                         + " There were more than %d such calls in %d minutes, so the next ones are not named."
                                 .formatted(Weakenings.MAX_OF_AN_ACT, Approvals.ANNOUNCED_FOR.toMinutes()),
-                "See the calls with 'coffer admin audit search --series changes --since 1d'." + ACKNOWLEDGE);
+                inquiry + ACKNOWLEDGE);
+        return book.hasAcknowledged(first) ? alarm.acknowledged(book.endMillis(first), inquiry) : alarm;
     }
 
     private static String describe(Weakenings.Weakening done) {

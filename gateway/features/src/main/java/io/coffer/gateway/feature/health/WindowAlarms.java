@@ -1,9 +1,11 @@
 package io.coffer.gateway.feature.health;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.recovery.Rollback;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.feature.health.window.Incident;
 import io.coffer.gateway.feature.health.window.Incidents;
+import io.coffer.gateway.feature.health.window.Response;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,10 +22,13 @@ final class WindowAlarms {
         for (Incidents.Named named : survey.named()) {
             Incident incident = named.incident();
             if (incident.losses() != null) {
-                alarms.add(losses(named.bucket(), incident.losses(), named.dueMillis(), nowMillis));
+                alarms.add(withState(named, losses(named, incident.losses(), nowMillis), "timeline"));
             }
             if (incident.shortening() != null) {
-                alarms.add(shortening(named.bucket(), incident.shortening().lengthMillis(), named.dueMillis()));
+                alarms.add(withState(
+                        named,
+                        shortening(named.bucket(), incident.shortening().lengthMillis(), named.dueMillis()),
+                        "window"));
             }
         }
         survey.others().stream()
@@ -37,30 +42,88 @@ final class WindowAlarms {
         return alarms;
     }
 
+    /** @param command the one that shows the affected part of the bucket */
+    private static Alarm withState(Incidents.Named named, Alarm alarm, String command) {
+        return named.incident().acknowledgedMicros() == 0
+                ? alarm
+                : alarm.acknowledged(
+                        named.incident().endMillis(),
+                        "Check the bucket with 'coffer admin bucket %s %s', and find the sender in the audit log."
+                                .formatted(command, named.bucket().qualifiedName()));
+    }
+
     /** The subject has the time, so that new losses are announced while the alarm about earlier ones lasts. */
-    private static Alarm losses(Bucket bucket, Incident.Losses losses, long releaseMillis, long nowMillis) {
-        Instant before = Instant.EPOCH.plus(losses.beforeMicros(), ChronoUnit.MICROS);
+    private static Alarm losses(Incidents.Named named, Incident.Losses losses, long nowMillis) {
+        Bucket bucket = named.bucket();
+        Instant before = moment(losses.beforeMicros());
         return AlarmKind.UNUSUAL_LOSSES.of(
                 "bucket " + bucket.nameIn("") + " at " + Wording.time(before.toEpochMilli()),
-                "The bucket has lost %s with %s%s through %s.%s The moment before it began is %s. %s%s"
+                "The bucket has lost %s with %s%s through %s.%s The moment before it began is %s.%s %s%s"
                         .formatted(
                                 Wording.count(losses.objects(), "object"),
                                 Wording.size(losses.bytes()),
                                 losses.vitalKey() == null ? ", far more than usual," : "",
                                 Wording.list(losses.actors().stream()),
-                                losses.vitalKey() == null
+                                losses.vitalKey() == null || named.response().isRestored()
                                         ? ""
                                         : " The file " + losses.vitalKey()
                                                 + " is among them, and no backup can be read without it.",
                                 before,
-                                releaseMillis > nowMillis
+                                lastRollback(named.response()),
+                                named.dueMillis() > nowMillis
                                         ? "The window keeps the first of these objects until about "
-                                                + Wording.time(releaseMillis) + '.'
+                                                + Wording.time(named.dueMillis()) + '.'
                                         : "The first of these objects have already left the window.",
                                 bucket.isLive() ? "" : " The bucket is deleted, and a rollback brings it back."),
-                ("If this was not intended, disable the key with 'coffer admin key disable ID', or disable the login, or correct the lifecycle rules. Inspect the data with 'coffer admin bucket view create %1$s --at %2$s --as NAME',"
-                                + " and restore them with 'coffer admin bucket rollback %1$s --to %2$s'. End the alarm with 'coffer admin alarm acknowledge %1$s'.")
-                        .formatted(bucket.qualifiedName(), before));
+                remainingSteps(bucket, losses, named.response()));
+    }
+
+    private static String lastRollback(Response response) {
+        Rollback rollback = response.rollback();
+        return rollback == null
+                ? ""
+                : " A rollback to %s was started at %s%s."
+                        .formatted(
+                                moment(rollback.order().momentMicros()),
+                                Wording.time(moment(rollback.id()).toEpochMilli()),
+                                response.isRestored()
+                                        ? ", and has restored the bucket"
+                                        : ", but may not have undone all these losses");
+    }
+
+    /** The console makes its buttons from these commands. */
+    private static String remainingSteps(Bucket bucket, Incident.Losses losses, Response response) {
+        List<String> steps = new ArrayList<>();
+        response.enabledKeys()
+                .forEach(key -> steps.add("Disable the key with 'coffer admin key disable " + key + "'."));
+        if (losses.involveLogin()) {
+            steps.add("Disable the login.");
+        }
+        if (losses.involveLifecycle()) {
+            steps.add("Correct the lifecycle rules.");
+        }
+        if (!response.isRestored()) {
+            steps.add(
+                    "Inspect the data with 'coffer admin bucket view create %1$s --at %2$s --as NAME', and restore them with 'coffer admin bucket rollback %1$s --to %2$s'."
+                            .formatted(bucket.qualifiedName(), moment(losses.beforeMicros())));
+        }
+        if (!steps.isEmpty()) {
+            steps.addFirst("If this was not intended, take these steps.");
+        }
+        if (!response.program().isEmpty()) {
+            steps.add(
+                    "If the backup program has no new key yet, make one with 'coffer admin backup-target %s --for %s%s --existing'."
+                            .formatted(
+                                    bucket.resourceName(),
+                                    response.program(),
+                                    response.account().isEmpty() ? "" : " --account " + response.account()));
+        }
+        steps.add("End the alarm with 'coffer admin alarm acknowledge " + bucket.qualifiedName() + "'.");
+        return String.join(" ", steps);
+    }
+
+    private static Instant moment(long micros) {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 
     private static Alarm shortening(Bucket bucket, long lengthMillis, long dueMillis) {

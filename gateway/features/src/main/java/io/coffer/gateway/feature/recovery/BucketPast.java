@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.recovery;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.recovery.HistoryReply;
+import io.coffer.common.metadata.recovery.Rollback;
 import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.gateway.core.error.RequestException;
@@ -62,6 +63,18 @@ public record BucketPast(WindowsReply reply, HistoryReply history, long nowMicro
                 : "the cluster's clock was ahead, so all changes since its correction are dated about "
                         + moment(history.clockMicros())
                         + "; the bucket's timeline has their real times and their moments";
+    }
+
+    /** Empty unless the bucket was rolled back after a moment. */
+    String rollbackWarning(long micros) {
+        Rollback last = state().rollbackAfter(micros);
+        return last == null
+                ? ""
+                : "%s already rolled back at %s, to %s. Another rollback also removes the objects that were written since then, such as new backups."
+                        .formatted(
+                                last.order().prefix().isEmpty() ? "The bucket was" : "A part of the bucket was",
+                                moment(last.id()),
+                                moment(last.order().momentMicros()));
     }
 
     /** Refuses a moment in the future or outside the window. */

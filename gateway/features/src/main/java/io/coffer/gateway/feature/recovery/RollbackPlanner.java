@@ -186,6 +186,7 @@ public final class RollbackPlanner {
                 order.undeletes() && changesNothing && past.history().keptVersions() > 0;
         return Stream.of(
                         past.warning(),
+                        order.isInPlace() ? past.rollbackWarning(order.momentMicros()) : "",
                         wasEmptied
                                 ? "The bucket was emptied before its deletion. Its window keeps the objects: find the moment with 'coffer admin bucket timeline', and roll back to it."
                                 : "",

@@ -73,7 +73,11 @@ final class SafeguardAlarmsTest extends AdminFixture {
                 .singleElement()
                 .asString()
                 .doesNotContain(id);
-        assertThat(weakened()).singleElement().asString().contains("approvals are now on");
+        assertThat(weakened())
+                .singleElement()
+                .asString()
+                .startsWith("This is expected if you have just hardened")
+                .contains("approvals are now on", "If it was you, end the alarm", "--request ");
     }
 
     @Test
@@ -97,6 +101,12 @@ final class SafeguardAlarmsTest extends AdminFixture {
         act(Act.LIFT_HOLD, "later", 200);
         now += 29 * MINUTE;
         assertThat(weakened()).hasSize(2);
+        assertThat(weakened().getFirst())
+                .contains("is acknowledged, and ends by itself at 2023-11-14 22:43 UTC", "earlier", "--request ")
+                .doesNotContain("undo it", "alarm acknowledge");
+        assertThat(weakened().getLast())
+                .contains("undo it", "alarm acknowledge")
+                .doesNotContain("is acknowledged");
         now += 2 * MINUTE;
         assertThat(weakened()).singleElement().asString().contains("later");
     }

@@ -64,9 +64,19 @@ final class TimelineRoutesTest extends WindowFixture {
     }
 
     @Test
+    void theDefaultRangeBeginsNoEarlierThanTheBucket() {
+        now += 10 * MINUTE;
+        assertThat(call("GET buckets/backups/timeline").get("stepSeconds").asLong())
+                .isEqualTo(60);
+        assertThat(steps("to=1d")).isEmpty();
+        now += 30 * DAY;
+        assertThat(call("GET buckets/backups/timeline").get("from").asString()).startsWith("2023-11-30");
+    }
+
+    @Test
     void refusesBadRanges() {
-        for (String query :
-                List.of("step=90s", "step=0m", "step=x", "step=1m", "from=1h&to=2h", "from=soon", "to=1900-01-01")) {
+        for (String query : List.of(
+                "step=90s", "step=0m", "step=x", "from=14d&step=1m", "from=1h&to=2h", "from=soon", "to=1900-01-01")) {
             refused(send("GET buckets/backups/timeline?" + query), 400, "InvalidArgument");
         }
         bucket("plain", "lab", 1);

@@ -198,14 +198,21 @@ final class WindowAlarmsTest extends WindowFixture {
         write("KEY", 20);
         runJobs();
         call("POST buckets/backups/acknowledge");
-        assertThat(problems()).hasSize(1);
+        assertThat(problems())
+                .singleElement()
+                .asString()
+                .contains("is acknowledged, and ends by itself at 2023-11-14 22:44 UTC", "20 objects", first);
+        assertThat(alarms(AlarmKind.UNUSUAL_LOSSES).getFirst().remedy())
+                .contains("may be stolen", "bucket timeline backups'")
+                .doesNotContain("rollback", "alarm acknowledge");
         now += 30 * MINUTE;
         write("KEY", 1);
         watch = new WindowWatch(metadata, bucketService, clock);
         assertThat(problems()).isEmpty();
 
         write("KEY", 20);
-        assertThat(problems()).singleElement().asString().contains(first);
+        assertThat(problems()).singleElement().asString().contains(first).doesNotContain("acknowledged");
+        assertThat(alarms(AlarmKind.UNUSUAL_LOSSES).getFirst().remedy()).contains("rollback backups --to " + first);
 
         now += 2 * DAY;
         write("KEY", 20);

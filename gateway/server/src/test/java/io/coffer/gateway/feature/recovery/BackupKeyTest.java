@@ -199,6 +199,61 @@ final class BackupKeyTest extends RecoveryFixture {
         assertThat(alarms("UNUSUAL_LOSSES")).singleElement().asString().contains("laptop", "a rollback");
     }
 
+    /** The problem and the remedy of the only alarm about losses. */
+    private String advice() throws Exception {
+        assertThat(alarms("UNUSUAL_LOSSES")).hasSize(1);
+        JsonNode health = call(operator, "GET health");
+        Translations.check(health);
+        return health.path("alarms")
+                .valueStream()
+                .filter(alarm -> alarm.path("kind").asString().equals("UNUSUAL_LOSSES"))
+                .map(alarm -> alarm.path("problem").asString() + " "
+                        + alarm.path("remedy").asString())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void theAlarmAdvisesOnlyTheStepsThatRemain() throws Exception {
+        restic.ok("PUT", "/laptop/restic/config", "the configuration");
+        moment();
+        restic.ok("PUT", "/laptop/restic/config", "a ransom note");
+        restic.ok("PUT", "/laptop/note", "pay");
+        String key = advice().replaceFirst(".*the access key (\\S+) .*", "$1");
+        String order = "{'to':'" + advice().replaceFirst(".* --to ([^']+)'.*", "$1") + "'}";
+        assertThat(advice())
+                .contains(
+                        "key disable " + key + "'",
+                        "backup-target laptop --for restic --account "
+                                + lab.account.id().value() + " --existing");
+        assertThat(call(operator, "POST buckets/laptop/rollback/plan " + order)
+                        .path("warning")
+                        .asString(""))
+                .isEmpty();
+
+        call(operator, "POST keys/" + key + "/disable");
+        assertThat(advice()).doesNotContain("key disable").contains("bucket rollback");
+        complete(operator, "POST buckets/laptop/rollback " + order.replace("}", ",'key':'note'}"));
+        assertThat(advice()).contains("may not have undone", "bucket rollback");
+        complete(operator, "POST buckets/laptop/rollback " + order);
+        assertThat(advice())
+                .contains("has restored the bucket", "alarm acknowledge laptop")
+                .doesNotContain("bucket rollback", "no backup can be read");
+        assertThat(call(operator, "POST buckets/laptop/rollback/plan " + order)
+                        .path("warning")
+                        .asString())
+                .contains("The bucket was already rolled back at 20");
+
+        call(operator, "POST buckets/laptop/acknowledge");
+        assertThat(advice())
+                .contains("is acknowledged", key, "The moment before")
+                .doesNotContain("--existing");
+        lab.ok("DELETE", "/laptop/restic/config", "");
+        assertThat(advice())
+                .contains("bucket rollback", "no backup can be read")
+                .doesNotContain("is acknowledged");
+    }
+
     @Test
     void eachFaultOfATargetHasItsAlarm() throws Exception {
         assertThat(alarms("BACKUP_TARGET_UNFIT")).isEmpty();

@@ -71,7 +71,7 @@ public final class Safeguards {
             weakenings.add(new Weakenings.Weakening(
                     Work.current().request(),
                     Act.CHANGE_SAFEGUARDS,
-                    "approvals are now on, which will allow the early purge of recovery windows",
+                    Weakenings.APPROVALS_ON,
                     by,
                     "",
                     parts.clock.millis()));

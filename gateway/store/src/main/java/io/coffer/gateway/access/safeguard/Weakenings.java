@@ -23,6 +23,10 @@ public final class Weakenings {
     /** The room of one kind of act for entries that are still being announced, and again for older ones. */
     public static final int MAX_OF_AN_ACT = 5;
 
+    /** The subject of the entry about the start of approvals. */
+    public static final String APPROVALS_ON =
+            "approvals are now on, which will allow the early purge of recovery windows";
+
     private static final Duration LONGEST = Duration.ofDays(1);
 
     /** An acknowledgement must not end an alarm before its messages have gone out. */
@@ -53,9 +57,13 @@ public final class Weakenings {
             return Stream.concat(acts.stream(), floods.stream());
         }
 
+        public boolean hasAcknowledged(Weakening entry) {
+            return entry.millis <= acknowledgedMillis;
+        }
+
         /** The time at which the alarm of an entry ends. */
         public long endMillis(Weakening entry) {
-            return entry.millis + (entry.millis <= acknowledgedMillis ? SHORTEST : LONGEST).toMillis();
+            return entry.millis + (hasAcknowledged(entry) ? SHORTEST : LONGEST).toMillis();
         }
 
         private Book at(long now) {

@@ -113,7 +113,7 @@ public final class TimelineRoutes {
                         .query(
                                 Field.name(
                                         "from",
-                                        "A time, or a duration before now. The default is one window before the end."),
+                                        "A time, or a duration before now. The default is one window before the end, or the bucket's creation if that is later."),
                                 Field.name("to", "A time, or a duration before now. The default is now."),
                                 Field.name(
                                         "step",
@@ -135,7 +135,10 @@ public final class TimelineRoutes {
         long fromMillis = Math.max(
                 0,
                 Times.past("from", request.parameter("from"), now)
-                        .orElse(toMillis - bucket.window().lengthMillis()));
+                        .orElse(Math.clamp(
+                                bucket.createdMillis(),
+                                toMillis - bucket.window().lengthMillis(),
+                                toMillis)));
         if (fromMillis > toMillis) {
             throw AdminException.invalid("'from' must not be later than 'to'");
         }

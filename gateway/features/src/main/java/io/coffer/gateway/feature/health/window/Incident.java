@@ -44,6 +44,25 @@ public record Incident(
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             String vitalKey) {
+        static final String KEY = "the access key ";
+        static final String LOGIN = "a login of ";
+        static final String LIFECYCLE = "a lifecycle rule";
+
+        List<String> accessKeys() {
+            return actors.stream()
+                    .filter(actor -> actor.startsWith(KEY))
+                    .map(actor -> actor.substring(KEY.length()).replaceFirst(" .*", ""))
+                    .toList();
+        }
+
+        public boolean involveLogin() {
+            return actors.stream().anyMatch(actor -> actor.startsWith(LOGIN));
+        }
+
+        public boolean involveLifecycle() {
+            return actors.contains(LIFECYCLE);
+        }
+
         boolean overlaps(Losses other) {
             return beforeMicros <= other.lastMicros && other.beforeMicros <= lastMicros;
         }

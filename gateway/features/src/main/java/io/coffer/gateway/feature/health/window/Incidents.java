@@ -10,6 +10,7 @@ import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,7 @@ public final class Incidents {
             .thenComparingLong(Incident::bucket);
 
     private final MetadataService metadata;
+    private final BucketService buckets;
     private final InstantSource clock;
     private final NamedValue<List<Incident>, RequestException> stored;
 
@@ -48,12 +50,13 @@ public final class Incidents {
     private volatile boolean exist;
 
     /** @param dueMillis the time of day at which a shortening is expected to apply, or the window lets the first of the lost objects go */
-    public record Named(Incident incident, Bucket bucket, long dueMillis) {}
+    public record Named(Incident incident, Bucket bucket, long dueMillis, Response response) {}
 
     /** The incidents that raise alarms. */
     public record Survey(List<Named> named, List<Incident> others) {}
 
-    Incidents(MetadataService metadata, InstantSource clock) {
+    Incidents(MetadataService metadata, BucketService buckets, InstantSource clock) {
+        this.buckets = buckets;
         this.metadata = metadata;
         this.clock = clock;
         this.stored = new NamedValue<>(
@@ -110,7 +113,10 @@ public final class Incidents {
                     ? Optional.of(new Named(
                             incident,
                             window.bucket(),
-                            incident.losses() != null ? releaseMillis(incident.losses(), reply) : dueMillis(reply)))
+                            incident.losses() != null ? releaseMillis(incident.losses(), reply) : dueMillis(reply),
+                            incident.losses() != null
+                                    ? Response.read(metadata, buckets, incident.losses(), window)
+                                    : Response.NONE))
                     : Optional.empty();
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_BUCKET) {

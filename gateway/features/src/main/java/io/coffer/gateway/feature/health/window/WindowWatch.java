@@ -76,7 +76,7 @@ public final class WindowWatch implements Step {
         this.buckets = buckets;
         this.windows = new RecoveryWindows(metadata, buckets);
         this.clock = clock;
-        this.incidents = new Incidents(metadata, clock);
+        this.incidents = new Incidents(metadata, buckets, clock);
     }
 
     public Incidents incidents() {
@@ -281,13 +281,13 @@ public final class WindowWatch implements Step {
         return switch (actor) {
             case "" -> "replication or other senders";
             case "anonymous" -> "anonymous requests";
-            case BucketActivity.LIFECYCLE -> "a lifecycle rule";
+            case BucketActivity.LIFECYCLE -> Incident.Losses.LIFECYCLE;
             case BucketActivity.ROLLBACK -> "a rollback";
             case BucketActivity.FORCED_DELETION -> "the forced deletion of the bucket";
             default ->
                 actor.startsWith("arn:")
-                        ? "a login of " + actor
-                        : "the access key " + actor + " (" + holder(actor) + ")";
+                        ? Incident.Losses.LOGIN + actor
+                        : Incident.Losses.KEY + actor + " (" + holder(actor) + ")";
         };
     }
 
