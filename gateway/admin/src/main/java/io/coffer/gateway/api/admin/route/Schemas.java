@@ -82,7 +82,9 @@ final class Schemas {
             for (RecordComponent member : record.getRecordComponents()) {
                 ObjectNode property = of(member.getGenericType());
                 boolean nullable = member.getAnnotatedType().isAnnotationPresent(Nullable.class);
-                if (!nullable || !record.isAnnotationPresent(JsonInclude.class)) {
+                boolean omitsNull = record.isAnnotationPresent(JsonInclude.class)
+                        || member.getAccessor().isAnnotationPresent(JsonInclude.class);
+                if (!nullable || !omitsNull) {
                     schema.withArrayProperty("required").add(member.getName());
                     if (nullable) {
                         property.put("nullable", true);
