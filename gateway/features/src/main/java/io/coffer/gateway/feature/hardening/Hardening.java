@@ -30,7 +30,6 @@ import io.coffer.gateway.feature.health.DiskBackupAlarms;
 import io.coffer.gateway.feature.health.DiskBackupHealth;
 import io.coffer.gateway.feature.replication.pair.Pairs;
 import io.coffer.gateway.feature.upgrade.FactorPolicies;
-import io.coffer.gateway.store.backup.KnownTarget;
 import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.bucket.RecoveryWindows;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -152,20 +151,12 @@ public record Hardening(
                                         && (bucket.window().lengthMillis() == 0
                                                 || shrinking.contains(
                                                         bucket.id().value()))
-                                        && bucket.settings().partition().lock().defaultRetention() == null
-                                        && !locksItself(bucket))
+                                        && bucket.settings().partition().lock().defaultRetention() == null)
                                 .map(Bucket::qualifiedName)
                                 .toList(),
                         "These buckets have no default retention, and their recovery window is missing or about to be shortened.",
                         page.truncated() ? "Only the first " + page.buckets().size() + " buckets were checked." : "",
                         "Every bucket has a recovery window or a default retention.");
-    }
-
-    /** Veeam needs no window. Any other target without one has a fault. */
-    private static boolean locksItself(Bucket bucket) {
-        return KnownTarget.isTarget(bucket)
-                && bucket.settings().partition().lock().enabled()
-                && !bucket.window().isOn();
     }
 
     private Check newBuckets() throws RequestException {
