@@ -72,6 +72,7 @@ final class HardenIT {
                         "backups",
                         "recovery-windows",
                         "new-buckets",
+                        "longest-retention",
                         "second-factor",
                         "approvals");
         try (Webhook hook = new Webhook();
@@ -102,7 +103,8 @@ final class HardenIT {
             String seed;
             try (PseudoTerminal terminal = new PseudoTerminal(home, environment, "admin harden")) {
                 terminal.answer(
-                        "every unprotected bucket | y\n days | 0\n again | y\n days | 7\n new buckets | y\n days |\n app for the root | y");
+                        "every unprotected bucket | y\n days | 0\n again | y\n days | 7\n new buckets | y\n days |");
+                terminal.answer("long retentions | y\n Longest retention [400d] |\n app for the root | y");
                 seed = terminal.expect("Seed: +(\\w+)\\s");
                 assertThat(scan(terminal.screen()))
                         .startsWith("otpauth://totp/")
@@ -155,6 +157,10 @@ final class HardenIT {
                     passphrase | ~/backup.key
                     new buckets | y
                     days | 7 days
+                    long retentions | y
+                    Longest retention [400d] | 2y
+                    again | y
+                    Longest retention [2y] | 730
                     app for the root | n
                     named operator | n
                     password for the root | y
@@ -167,7 +173,11 @@ final class HardenIT {
             assertThat(terminal.exitCode()).isEqualTo(3);
         }
         assertThat(home.resolve("backup.key")).exists();
-        assertThat(missing()).doesNotContain("backups", "new-buckets", "approvals");
+        assertThat(missing()).doesNotContain("backups", "new-buckets", "longest-retention", "approvals");
+        assertThat(admin("config show locks.longest-retention")
+                        .at("/items/0/value")
+                        .asString())
+                .isEqualTo("730d");
         try (PseudoTerminal terminal = new PseudoTerminal(home, environment, "admin harden")) {
             terminal.answer(
                     "destination for alarms | n\n audit log | n\n app for the root | n\n named operator | y\n Name | ann");

@@ -25,7 +25,7 @@ public final class StorableKeys {
     public static final String PROVIDERS = "federation.openid";
 
     private static final Pattern STORABLE = Pattern.compile(
-            "(federation\\.(?:ldap|keystone|openid\\[])|tls\\.acme|audit\\.(?:syslog|webhook)|audit(?=\\.deletions)|alarms(?:\\.email|\\.webhook)?)\\.(.+)");
+            "(federation\\.(?:ldap|keystone|openid\\[])|tls\\.acme|audit\\.(?:syslog|webhook)|audit(?=\\.deletions)|locks(?=\\.longest-retention$)|alarms(?:\\.email|\\.webhook)?)\\.(.+)");
 
     /** The keys that name files or programs, and the name of a provider, which is a part of its stored keys. */
     private static final Pattern OF_HOST =

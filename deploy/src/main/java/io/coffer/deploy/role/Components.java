@@ -28,7 +28,9 @@ import io.coffer.gateway.feature.config.Component;
 import io.coffer.gateway.feature.config.HostSettings;
 import io.coffer.gateway.feature.config.NodeSettings;
 import io.coffer.gateway.feature.config.SettingsException;
+import io.coffer.gateway.store.tier.LockSettings;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +68,7 @@ final class Components {
         this.presentAudit = host.audit();
     }
 
-    /** A metaserver runs only the audit log. */
+    /** A metaserver runs only the audit log, and the bound on locks for its admin API. */
     HostSettings describe(Sealer sealer) {
         boolean serves = !(host.configuration() instanceof MetaserverConfig);
         String role = host.configuration() instanceof ServerConfig ? "server" : serves ? "gateway" : "metaserver";
@@ -95,7 +97,9 @@ final class Components {
                         serves,
                         gives("tls\\.acme\\.(?!dns-hook).*"),
                         checked(this::acme),
-                        () -> gateway.acme().jobs(context.node())));
+                        () -> gateway.acme().jobs(context.node())),
+                new Component(
+                        "locks", true, host.locks().longestRetention().isPresent(), checked(this::locks), List::of));
         return new HostSettings(
                 host.clusterSettings(),
                 StorableKeys::all,
@@ -212,6 +216,14 @@ final class Components {
             providers.add(ConfigLoader.loadSection(ProviderSettings.class, list + name, values));
         }
         return providers;
+    }
+
+    /** The other keys of the section always come from the host, and none of them affects this bound. */
+    private Component.Candidate locks(Map<String, String> stored) throws ConfigException {
+        Duration longest = ConfigLoader.loadSection(LockSettings.class, "locks", stored)
+                .longestRetention()
+                .orElse(null);
+        return new Component.Candidate(Map.of(), _ -> gateway.locks().configure(longest));
     }
 
     /** The DNS hook is a program, so it always comes from the host. */

@@ -31,6 +31,11 @@ final class StorableKeysTest {
     }
 
     @Test
+    void onlyTheLongestRetentionIsStorableAmongTheKeysOfLocks() {
+        assertThat(paths(key -> key.path().startsWith("locks"))).containsExactly("locks.longest-retention");
+    }
+
+    @Test
     void noKeyNamesAFileOrAProgramOrLimitsTheAuditLog() {
         assertThat(paths(key -> key.meaning().isEmpty() || key.meaning().matches("(?s).*\\b(file|program)\\b.*")))
                 .isEmpty();

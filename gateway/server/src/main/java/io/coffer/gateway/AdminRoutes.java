@@ -159,7 +159,8 @@ final class AdminRoutes {
                 store.protections,
                 parts.clock(),
                 features.targets,
-                features.quotas);
+                features.quotas,
+                store.objects.locks());
         routes.addAll(new KnownTargetRoutes(admin, reach, targets).routes());
         routes.addAll(new BackupTargetRoutes(
                         admin,

@@ -48,6 +48,7 @@ import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.inspect.ScrapeTargets;
 import io.coffer.gateway.feature.verify.Verifier;
+import io.coffer.gateway.store.bucket.LockBounds;
 import io.coffer.gateway.store.extent.RepairRequests;
 import io.coffer.gateway.store.extent.StandInRounds;
 import io.coffer.gateway.store.kms.RootKeys;
@@ -233,6 +234,10 @@ public final class Gateway implements Measured {
 
     public KeystoneLogins keystone() {
         return access.cloud;
+    }
+
+    public LockBounds locks() {
+        return store.objects.locks();
     }
 
     /** Applies the settings that the cluster stores to the components that the process gives it. */

@@ -126,6 +126,33 @@ class ClusterSettingsIT {
     }
 
     @Test
+    void theLongestRetentionIsStoredUnlessTheHostHasItsOwn() throws Exception {
+        String s3 = "s3.address: 127.0.0.1:" + Daemon.freePort();
+        String target = "backup-target veeam --accept --longest-lock ";
+        startServer(s3 + "\nlocks: {longest-window: 30d, allow-holds: false}");
+        admin("backup-target veeam --for veeam");
+        refused("config set locks rescue-key=ROOTKEY", "cannot store locks.rescue-key");
+        refused("config set locks longest-retention=", "longest-retention");
+        refused("config set locks longest-retention=0d", "such as 400d");
+        admin("config set locks longest-retention=500d");
+        admin(target + "500d");
+        refused(target + "501d", "locks.longest-retention of the cluster");
+
+        stop();
+        startServer(s3);
+        refused(target + "501d", "at most 500 d");
+        admin("config unset locks --yes");
+        admin(target + "501d");
+        admin("config set locks longest-retention=501d");
+
+        stop();
+        startServer(s3 + "\nlocks.longest-retention: 600d");
+        admin(target + "600d");
+        refused(target + "601d", "in the configuration of this host");
+        refused("config set locks longest-retention=700d", "fixed by the file");
+    }
+
+    @Test
     void loginsAndCertificatesAreSetAndRemovedWithoutARestart() throws Exception {
         Daemon.assumeInstalled("/usr/bin/pebble", "pebble");
         int s3 = Daemon.freePort();

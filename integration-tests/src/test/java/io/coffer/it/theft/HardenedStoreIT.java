@@ -137,6 +137,7 @@ class HardenedStoreIT {
         for (Site site : sites.both) {
             site.root.command("config set alarms.webhook url=" + site.alarms.url());
             site.root.command("config set audit.webhook url=" + site.audit.url());
+            site.root.command("config set locks longest-retention=400d");
         }
         Device device = enrol(sites.east(), "");
         Awaitility.await("the devices have followed")
@@ -159,7 +160,7 @@ class HardenedStoreIT {
             assertThat(site.root.list("hardening").stream()
                             .filter(check -> check.path("state").asString().equals("MET"))
                             .map(check -> check.path("id").asString()))
-                    .contains("second-factor", "approvals");
+                    .contains("longest-retention", "second-factor", "approvals");
         }
         return sessions;
     }

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "config",
         description =
-                "The settings of all hosts, and those that the cluster stores: logins, ACME, and destinations of alarms and the audit log.",
+                "The settings of all hosts, and those that the cluster stores: logins, ACME, the longest retention, and destinations of alarms and the audit log.",
         synopsisSubcommandLabel = "COMMAND")
 public final class ConfigCommand extends Noun {
     private static final String FORCE = "Store the change although hosts ignore it because of their own configuration.";

@@ -27,6 +27,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -36,6 +38,7 @@ import tools.jackson.databind.node.MissingNode;
  */
 final class HardenDialogue {
     private static final int PASSPHRASE_BYTES = 32;
+    private static final Pattern PROPOSED_RETENTION = Pattern.compile("longest-retention=(\\d+d)");
 
     private final Invocation admin;
     private final AdminClient client;
@@ -77,6 +80,7 @@ final class HardenDialogue {
                 "target-bounds",
                 "Give backup targets a quota, and refuse holds and locks of more than 400 days in them? You can change both for each target.",
                 () -> client.post(Map.of(), "backup-target-bounds"));
+        longestRetention();
         if (isMissing("second-factor") || isMissing("approvals")) {
             operators();
             attempt(this::safeguards);
@@ -211,6 +215,28 @@ final class HardenDialogue {
             // Refused below, like a part of a day.
         }
         throw new AdminFailure("the length must be a number of days, such as 14");
+    }
+
+    /** The remedy has a command only if the bound is missing and the cluster can store it. */
+    private void longestRetention() throws AdminFailure {
+        JsonNode check = check("longest-retention");
+        Matcher proposal = PROPOSED_RETENTION.matcher(check.path("remedy").asString(""));
+        if (!proposal.find()) {
+            return;
+        }
+        offer(
+                "Refuse very long retentions in all buckets, so that a thief cannot lock the store's space for good?",
+                () -> {
+                    admin.print(
+                            "Archives with longer retentions need a longer value, and raising it later is a protected act.");
+                    String typed = ask("Longest retention", proposal.group(1));
+                    BareMinutes.check(admin, typed, false);
+                    command(
+                            "config",
+                            "set",
+                            "locks",
+                            "longest-retention=" + (typed.matches("\\d+") ? typed + 'd' : typed));
+                });
     }
 
     private void operators() throws AdminFailure {

@@ -45,7 +45,8 @@ public record KnownTargets(
         Protections protections,
         InstantSource clock,
         TargetSurvey survey,
-        Quotas quotas) {
+        Quotas quotas,
+        LockBounds locks) {
     /** A yearly backup, with the month by which Veeam lengthens its locks. */
     public static final Duration USUAL_LONGEST_LOCK = Duration.ofDays(400);
 

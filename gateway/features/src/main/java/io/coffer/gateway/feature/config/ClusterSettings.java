@@ -12,6 +12,7 @@ import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.peer.Peers;
+import io.coffer.gateway.store.tier.LockSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -168,6 +169,9 @@ public final class ClusterSettings {
 
     private Draft draft(SettingsChange change, String author) throws SettingsException, RequestException {
         metadata.requireVersion(KnownVersions.RELEASE_0_4, "Settings in the cluster");
+        if (change.set().containsKey(LockSettings.LONGEST_RETENTION)) {
+            metadata.requireVersion(KnownVersions.RELEASE_0_5, "Bounds on locks in the cluster's settings");
+        }
         requireOpen(change);
         NamedValue.Stored<StoredSettings> present = stored.read();
         StoredSettings next = change.applyTo(present.value(), keys(), sealer, author);

@@ -87,6 +87,7 @@ public record Hardening(
             checks.add(checks.indexOf(outside), recoveryKey(onDisks));
         }
         if (targets.areOffered()) {
+            checks.add(checks.indexOf(newBuckets) + 1, RetentionReview.of(hosts, settings, targets));
             checks.addAll(checks.indexOf(newBuckets) + 1, TargetReview.of(targets, identities));
         }
         hosts.trustedNetworks().ifPresent(checks::add);

@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.hardening;
 import io.coffer.gateway.feature.config.NodeSettings;
 import io.coffer.gateway.feature.config.SettingsSurvey;
 import io.coffer.gateway.feature.hardening.Check.Item;
+import io.coffer.gateway.store.tier.LockSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -85,6 +86,15 @@ record SettingsReview(SettingsSurvey survey) {
                         "No host exempts a key.");
     }
 
+    /** A metaserver has this setting too, but stores no locks. */
+    List<String> gatewaysWithoutLongestRetention() {
+        List<SettingsSurvey.Report> gateways = survey.reports().stream()
+                .filter(report -> !report.settings().role().equals("metaserver"))
+                .toList();
+        return new SettingsReview(new SettingsSurvey(gateways, List.of()))
+                .hostsWhere(String::isEmpty, LockSettings.LONGEST_RETENTION);
+    }
+
     /** The hosts with a node that knows these keys, and on which all their values meet the condition. */
     private List<String> hostsWhere(Predicate<String> condition, String... keys) {
         Set<String> wanted = Set.of(keys);
@@ -102,7 +112,8 @@ record SettingsReview(SettingsSurvey survey) {
                 .toList();
     }
 
-    private String gap() {
+    /** A sentence about the hosts whose settings are unknown; empty if there are none. */
+    String gap() {
         if (!survey.silent().isEmpty()) {
             return survey.silent().stream()
                     .map(SettingsSurvey.SilentNode::host)

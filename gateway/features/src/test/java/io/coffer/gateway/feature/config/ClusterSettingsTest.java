@@ -16,6 +16,7 @@ import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.peer.Peers;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.io.IOException;
@@ -116,6 +117,12 @@ final class ClusterSettingsTest {
 
         node.set(Map.of("log.timeout", "120s"));
         assertThat(node.settings.stored()).containsEntry("log.timeout", "120s");
+    }
+
+    @Test
+    void theBoundOnLocksWaitsForTheEndOfTheUpgrade() {
+        assertThatThrownBy(() -> open().set(Map.of(LockSettings.LONGEST_RETENTION, "400d")))
+                .hasMessageContaining("need version 8");
     }
 
     @Test

@@ -103,8 +103,8 @@ final class RequestRightsTest extends ActsFixture {
     @Test
     void weakeningATargetAndPausingTheReturnOfLockedBytesAreProtected() {
         requireApprovals();
-        call("PUT backup-targets/vault {'longestLock':'30d'}");
-        needsApproval(Act.CHANGE_BACKUP_TARGET, "PUT backup-targets/vault {'longestLock':'31d'}");
+        call("PUT backup-targets/vault {'longestLock':'29d'}");
+        needsApproval(Act.CHANGE_BACKUP_TARGET, "PUT backup-targets/vault {'longestLock':'30d'}");
         needsApproval(Act.CHANGE_BACKUP_TARGET, "DELETE backup-targets/vault");
         needsApproval(Act.CHANGE_TIER, "POST jobs/tier-locks/pause");
     }
@@ -143,7 +143,7 @@ final class RequestRightsTest extends ActsFixture {
                 "x-amz-object-lock-retain-until-date",
                 Instant.ofEpochMilli(now).plus(Duration.ofDays(days)).toString());
         assertThat(lock.apply(30).status()).isEqualTo(200);
-        assertThat(lock.apply(31).text()).contains("locks.longest-retention");
+        assertThat(lock.apply(31).text()).contains("locks.longest-retention in the configuration of this host");
         assertThat(s3("PUT /locked/a x", "x-amz-object-lock-legal-hold", "ON").text())
                 .contains("locks.allow-holds");
     }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *     docs/concepts/protection.md#locked-versions
  * @param longestWindow the longest recovery window of a bucket, and the longest lifetime of a view. See docs/use/recovery-window.md#the-window
  * @param longestRetention the longest time from now for which a request can lock a version, also by a default retention or after an event hold. See
- *     docs/use/backup-target.md#bounds-on-space
+ *     docs/operate/harden.md#the-longest-retention
  * @param allowHolds whether requests may set legal holds and event holds, which have no end
  * @param rescueKey the id of a key of the root that needs neither the second factor nor approval in this process. See docs/operate/harden.md#if-you-are-locked-out
  */
@@ -27,6 +27,9 @@ public record LockSettings(
         boolean allowHolds,
         String rescueKey) {
 
+    /** The only one of these keys that the cluster can store. */
+    public static final String LONGEST_RETENTION = "locks.longest-retention";
+
     private static final Pattern PLACE = Pattern.compile("https?://[^/\\s]+@[^/@\\s]+/[A-Za-z0-9][A-Za-z0-9._-]+");
 
     public LockSettings() {
@@ -37,6 +40,10 @@ public record LockSettings(
         if (longestWindow.isNegative() || longestWindow.compareTo(RecoveryWindow.LONGEST) > 0) {
             throw new IllegalArgumentException(
                     "longest-window must be 0 to " + RecoveryWindow.LONGEST.toDays() + " days");
+        }
+        if (longestRetention.filter(longest -> !longest.isPositive()).isPresent()) {
+            throw new IllegalArgumentException(
+                    "longest-retention must be a length such as 400d; remove the setting for no bound");
         }
         tiers = tiers.stream().map(String::strip).toList();
         for (String place : tiers) {

@@ -5,6 +5,7 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -20,6 +21,7 @@ import io.coffer.gateway.feature.config.SettingKeys;
 import io.coffer.gateway.feature.config.SettingsChange;
 import io.coffer.gateway.feature.config.SettingsException;
 import io.coffer.gateway.feature.config.SettingsSurvey;
+import io.coffer.gateway.store.tier.LockSettings;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -164,19 +166,35 @@ public final class ConfigRoutes {
                 change, request.caller().identity().principal().arn(), changes -> protect(request, changes)));
     }
 
-    /** Every stored setting decides who can sign in, how operators reach the store, or who learns of an attack. */
+    /** Apart from the bound on locks, every stored setting decides who can sign in, how operators reach the store, or who learns of an attack. */
     private static void protect(AdminRequest request, List<SettingsChange.ChangedSetting> changes)
             throws RequestException {
         Map<Act, List<String>> keys = new EnumMap<>(Act.class);
         for (SettingsChange.ChangedSetting one : changes) {
-            Act act = one.key().startsWith("federation.")
-                    ? Act.CHANGE_IDENTITY_PROVIDER
-                    : one.key().startsWith("tls.") ? Act.CHANGE_ENDPOINT : Act.CHANGE_DESTINATION;
-            keys.computeIfAbsent(act, _ -> new ArrayList<>()).add(one.key());
+            if (!tightensLocks(one)) {
+                keys.computeIfAbsent(actOf(one.key()), _ -> new ArrayList<>()).add(one.key());
+            }
         }
         for (Map.Entry<Act, List<String>> one : keys.entrySet()) {
             request.protect(one.getKey(), "settings " + String.join(", ", one.getValue()));
         }
+    }
+
+    private static Act actOf(String key) {
+        return switch (key.substring(0, key.indexOf('.'))) {
+            case "federation" -> Act.CHANGE_IDENTITY_PROVIDER;
+            case "tls" -> Act.CHANGE_ENDPOINT;
+            case "locks" -> Act.CHANGE_SAFEGUARDS;
+            default -> Act.CHANGE_DESTINATION;
+        };
+    }
+
+    /** Both values have passed the check of their component. */
+    private static boolean tightensLocks(SettingsChange.ChangedSetting change) {
+        return change.key().equals(LockSettings.LONGEST_RETENTION)
+                && !change.to().isEmpty()
+                && (change.from().isEmpty()
+                        || Durations.parse(change.to()).compareTo(Durations.parse(change.from())) <= 0);
     }
 
     private ClusterSettings.SettingsOutcome test(AdminRequest request)

@@ -7,7 +7,7 @@ import java.util.List;
 /** A {@link Check} in the admin API. */
 record HardeningCheck(
         @Meaning(
-                "alarms, audit-log, recovery-key, backups, recovery-windows, new-buckets, backup-targets, target-bounds, tls, operator-keys, key-rights, second-factor, factor-policies, approvals, rescue-key, trusted-networks or pair.")
+                "alarms, audit-log, recovery-key, backups, recovery-windows, new-buckets, backup-targets, target-bounds, longest-retention, tls, operator-keys, key-rights, second-factor, factor-policies, approvals, rescue-key, trusted-networks or pair.")
         String id,
 
         String title,

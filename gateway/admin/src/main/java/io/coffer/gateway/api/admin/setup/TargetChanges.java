@@ -13,6 +13,7 @@ import io.coffer.gateway.feature.backuptarget.KnownTargets;
 import io.coffer.gateway.feature.backuptarget.TargetException;
 import io.coffer.gateway.store.backup.KnownTarget;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the changes of backup targets that a request asks for, and translates their refusals. Blocks. */
@@ -30,6 +31,11 @@ record TargetChanges(KnownTargets targets, AdminRequest request) {
         Duration longest = text.equals("0") ? Duration.ZERO : Times.duration("longestLock", text, otherwise);
         if (longest.isZero() || longest.toNanosPart() != 0) {
             throw AdminException.invalid("'longestLock' must be a length such as 400d, or off for no bound");
+        }
+        Optional<String> objection = targets.locks().objectionTo(longest);
+        if (objection.isPresent()) {
+            throw AdminException.invalid(
+                    "the longest lock (--longest-lock) exceeds the bound of the store. " + objection.get());
         }
         return longest;
     }
