@@ -64,7 +64,8 @@ class EarlierStoresIT {
             later.add(new DataOfVersion7(store));
             assertThat(admin(process, "upgrade", "check").path("changes").toString())
                     .contains("changed in 0.5.0", "the quotas of target")
-                    .doesNotContain("changed in 0.4.0");
+                    .contains("the buckets target have backup keys", "have a recovery window: ", "windowed")
+                    .doesNotContain("changed in 0.4.0", "not checked", "nginx");
             write(store);
             process.kill();
         });

@@ -101,6 +101,11 @@ public final class Connection {
         return hostDefaults().isPresent();
     }
 
+    /** The directory that stands for {@code /} on this host. */
+    public File hostRoot() {
+        return HostDefaults.rootOf(configuration);
+    }
+
     /** The admin address with the caller's key, without a session of the second factor. */
     public StoreClient.Target ownKey(String region) throws AdminFailure {
         URI address = address();

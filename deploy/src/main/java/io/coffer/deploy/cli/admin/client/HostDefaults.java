@@ -46,15 +46,18 @@ public record HostDefaults(String address, String ca, String keyDirectory, boole
         }
         // Release 0.3.0 left the directory empty on a joining host, and the address on a host without a gateway.
         String named = values.getProperty("key-directory", "").strip();
-        File keys = named.isEmpty()
-                ? new File(directory.getAbsolutePath().replaceFirst(DIRECTORY + "$", "") + "/" + METASERVER)
-                : new File(named);
+        File keys = named.isEmpty() ? new File(rootOf(directory), METASERVER) : new File(named);
         String address = values.getProperty("address", "").strip();
         return Optional.of(new HostDefaults(
                 address.isEmpty() && keys.isDirectory() ? METASERVER_ADMIN : address,
                 values.getProperty("ca", "").strip(),
                 keys.getPath(),
                 Boolean.parseBoolean(values.getProperty("pinned", "").strip())));
+    }
+
+    /** The directory that stands for {@code /} on the host that has this directory of defaults. */
+    static File rootOf(File directory) {
+        return new File(directory.getAbsolutePath().replaceFirst(DIRECTORY + "$", "") + "/");
     }
 
     /** The content of the file. */

@@ -6,9 +6,12 @@ import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.client.StoreClient;
+import io.coffer.gateway.access.key.KeyPurpose;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -19,6 +22,9 @@ import tools.jackson.databind.JsonNode;
  */
 final class ChangedBehaviour {
     private static final int MAX_NAMES = 10;
+
+    /** The window of each bucket takes a request. */
+    private static final int MAX_BUCKETS = 1000;
 
     /** A disk with less free space takes no new data. */
     private static final double FULL_BELOW = 0.02;
@@ -45,8 +51,10 @@ final class ChangedBehaviour {
     /**
      * @param check the store's answer to the check of an upgrade
      * @param s3 the caller's key at the S3 address; null if that address is unknown
+     * @param hostRoot the directory that stands for {@code /} on this host
      */
-    static Notes affecting(AdminClient client, int clusterVersion, JsonNode check, StoreClient.@Nullable Target s3)
+    static Notes affecting(
+            AdminClient client, int clusterVersion, JsonNode check, StoreClient.@Nullable Target s3, File hostRoot)
             throws AdminFailure {
         if (clusterVersion >= KnownVersions.OWN.newest()) {
             return new Notes(List.of(), List.of());
@@ -77,7 +85,14 @@ final class ChangedBehaviour {
         }
         if (clusterVersion == KnownVersions.RELEASE_0_4) {
             changes.ofQuotas();
+            changes.ofWindows();
+            changes.ofBackupKeys();
+            changes.ofProxies();
         }
+        if (clusterVersion >= KnownVersions.RELEASE_0_3) {
+            changes.ofSharedDrives();
+        }
+        HostUnits.notes(hostRoot).forEach(note -> changes.add("0.5.0", note));
         return new Notes(changes.notes, changes.unaffected);
     }
 
@@ -294,6 +309,81 @@ final class ChangedBehaviour {
                 "0.5.0",
                 names("name", ChangedBehaviour::getsFloor, "quotas"),
                 "after 'upgrade finish', the quotas of %s allow a million metadata entries. 'coffer admin quota set --bucket NAME --entries N' sets a lower limit");
+    }
+
+    private void ofWindows() throws AdminFailure {
+        String change = "after 'upgrade finish', rollbacks give objects their earlier dates and locks."
+                + " Give --new-dates if a program mirrors the bucket by date.";
+        JsonNode page = client.getWith(Map.of("limit", MAX_BUCKETS), "buckets");
+        List<String> windowed = new ArrayList<>();
+        List<String> unread = new ArrayList<>();
+        for (JsonNode bucket : page.path("items")) {
+            String name = bucket.path("name").asString("");
+            try {
+                if (client.get("buckets", name, "window").path("lengthSeconds").asLong(0) > 0) {
+                    windowed.add(name);
+                }
+            } catch (AdminFailure e) {
+                if (!e.code().equals("NoSuchBucket")) {
+                    unread.add(name);
+                }
+            }
+        }
+        if (!page.path("next").asString("").isEmpty()) {
+            unread.addFirst("those after the first " + MAX_BUCKETS);
+        }
+        addNamed("0.5.0", windowed, change + " These buckets have a recovery window: %s");
+        addNamed("0.5.0", unread, change + " These buckets were not checked for a recovery window: %s");
+    }
+
+    /** No earlier release could limit the locks of a key, so each of these buckets lacks a bound. */
+    private void ofBackupKeys() throws AdminFailure {
+        List<String> programs =
+                KeyPurpose.PROGRAMS.stream().map(KeyPurpose::text).toList();
+        addNamed(
+                "0.5.0",
+                client.list(Map.of("users", "true"), "keys")
+                        .valueStream()
+                        .filter(key -> !isDisabled(key)
+                                && programs.contains(key.path("reach").asString("")))
+                        .flatMap(key -> texts(key.path("buckets")).stream())
+                        .distinct()
+                        .toList(),
+                "the buckets %s have backup keys, but are not watched or bounded as backup targets."
+                        + " After 'upgrade finish', 'coffer admin harden' offers that");
+    }
+
+    private void ofProxies() throws AdminFailure {
+        addNamed(
+                "0.5.0",
+                names("value", ChangedBehaviour::namesProxies, "config"),
+                "this store has proxies at %s. If they run nginx, copy its recipes from the manual again,"
+                        + " because the earlier ones dropped metadata with an underscore, and that for S3 refused bodies over 1 MiB");
+    }
+
+    private static boolean namesProxies(JsonNode setting) {
+        return setting.path("key").asString("").equals("s3.forwarded.from")
+                && !setting.path("value").asString("").isBlank();
+    }
+
+    /** Earlier releases report only the serial number, which directories of one file system and the drives of some enclosures share too. */
+    private void ofSharedDrives() throws AdminFailure {
+        Map<String, List<String>> byDrive = new TreeMap<>();
+        for (JsonNode disk : client.list(Map.of(), "disks")) {
+            String serial = disk.path("serial").asString("");
+            if (!serial.isEmpty() && !hasFailed(disk)) {
+                byDrive.computeIfAbsent(serial + " on " + disk.path("node").asString(""), _ -> new ArrayList<>())
+                        .add(disk.path("path").asString(""));
+            }
+        }
+        addNamed(
+                "0.5.0",
+                byDrive.entrySet().stream()
+                        .filter(drive -> drive.getValue().size() > 1)
+                        .map(drive -> drive.getKey() + " (" + String.join(", ", drive.getValue()) + ")")
+                        .toList(),
+                "several disks have the serial number of one drive: %s. If they are its partitions or namespaces, they fail together,"
+                        + " and may raise DISKS_SHARE_DRIVE after the restart. Then drain all but one of each drive");
     }
 
     private static boolean getsFloor(JsonNode quota) {

@@ -39,7 +39,7 @@ public final class UpgradeCommand extends Noun {
     @Command(
             name = "check",
             description =
-                    "List the obstacles to an upgrade to this release, and the changes that affect the store. The exit code is 1 if there is an obstacle.")
+                    "List the obstacles to an upgrade to this release, and the changes that affect the store or this host. The exit code is 1 if there is an obstacle.")
     int check(
             @Option(
                             names = "--s3",
@@ -58,7 +58,8 @@ public final class UpgradeCommand extends Noun {
                     client,
                     version.orElse(KnownVersions.FIRST),
                     check,
-                    address == null ? null : admin.target(AdminClient.REGION).at(address));
+                    address == null ? null : admin.target(AdminClient.REGION).at(address),
+                    admin.connection().hostRoot());
             notes.changes().forEach(check.putArray("changes")::add);
             notes.unaffected().forEach(check.putArray("unaffected")::add);
         }
@@ -218,7 +219,12 @@ public final class UpgradeCommand extends Noun {
             throws AdminFailure {
         confirmation.ask(admin, "Finish the upgrade? A rollback is then impossible.");
         try (AdminClient client = admin.client()) {
-            admin.print(client.post(ignoreAway ? Map.of("ignoreAway", true) : Map.of(), "upgrade", "finish"), TABLES);
+            JsonNode status = client.post(ignoreAway ? Map.of("ignoreAway", true) : Map.of(), "upgrade", "finish");
+            admin.print(status, TABLES);
+            if (status.path("finished").asBoolean(false)) {
+                admin.note(
+                        "The upgrade is finished. Now run 'coffer admin harden', which offers the protections that this store lacks.");
+            }
         }
         return 0;
     }

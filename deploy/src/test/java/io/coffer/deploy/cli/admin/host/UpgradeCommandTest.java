@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.deploy.cli.admin.AdminCommandFixture;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,26 +21,108 @@ final class UpgradeCommandTest extends AdminCommandFixture {
 
     @BeforeEach
     void haveNoPolicies() {
-        for (String list : List.of("keys?users=true", "accounts?limit=1000", "buckets", "quotas")) {
+        for (String list : List.of(
+                "keys?users=true",
+                "accounts?limit=1000",
+                "buckets",
+                "buckets?limit=1000",
+                "quotas",
+                "disks",
+                "config")) {
             answers.put("GET /v1/" + list, "{\"items\":[]}");
         }
         answers.put("GET /v1/whoami", "{}");
     }
 
-    @Test
-    void theCheckNamesTheQuotasThatGetMoreEntries() {
+    private String checkFourthRelease() {
         answers.put("GET /v1/upgrade", "{\"version\":7}");
         answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");
-        answers.put("GET /v1/status", "{\"nodes\":1}");
+        answers.put("GET /v1/status", "{\"nodes\":4}");
+        assertThat(run("upgrade", "check")).isZero();
+        return out.toString();
+    }
+
+    @Test
+    void aStoreThatNoChangeAffectsGetsNoNote() {
+        answers.put("GET /v1/config", """
+                {"items":[{"key":"s3.forwarded.from","value":""},{"key":"s3.address","value":"0.0.0.0:9000"}]}""");
+
+        assertThat(checkFourthRelease()).isEqualTo("nothing stands in the way of an upgrade\n");
+    }
+
+    @Test
+    void theCheckNamesTheBucketsWithWindowsAndThoseThatItCouldNotRead() {
+        answers.put("GET /v1/buckets?limit=1000", """
+                {"items":[{"name":"kept"},{"name":"plain"},{"name":"gone"},{"name":"busy"}],"next":"busy"}""");
+        answers.put("GET /v1/buckets/kept/window", "{\"lengthSeconds\":86400}");
+        answers.put("GET /v1/buckets/plain/window", "{\"lengthSeconds\":0}");
+        answers.put("GET /v1/buckets/gone/window", "!{\"error\":{\"code\":\"NoSuchBucket\",\"message\":\"no\"}}");
+        answers.put("GET /v1/buckets/busy/window", "!{\"error\":{\"code\":\"x\",\"message\":\"no\"}}");
+
+        assertThat(checkFourthRelease())
+                .contains("--new-dates", "have a recovery window: kept\n")
+                .contains("not checked for a recovery window: those after the first 1000, busy\n");
+    }
+
+    @Test
+    void theCheckNamesTheBucketsOfEnabledBackupKeys() {
+        answers.put("GET /v1/keys?users=true", """
+                {"items":[{"enabled":true,"reach":"restic","buckets":["laptop"]},
+                {"enabled":true,"reach":"veeam","buckets":["laptop","machines"]},
+                {"enabled":false,"reach":"restic","buckets":["retired"]},
+                {"enabled":true,"reach":"write","buckets":["photos"]}]}""");
+
+        assertThat(checkFourthRelease()).contains("the buckets laptop, machines have backup keys");
+    }
+
+    @Test
+    void theCheckNamesTheProxies() {
+        answers.put("GET /v1/config", "{\"items\":[{\"key\":\"s3.forwarded.from\",\"value\":\"10.0.0.5\"}]}");
+
+        assertThat(checkFourthRelease()).contains("proxies at 10.0.0.5. If they run nginx");
+    }
+
+    @Test
+    void theCheckNamesTheDisksOfOneDrive() {
+        answers.put("GET /v1/disks", """
+                {"items":[{"node":"a","serial":"S1","path":"/disks/1"},{"node":"a","serial":"S1","path":"/disks/2"},
+                {"node":"b","serial":"S1","path":"/disks/3"},
+                {"node":"b","serial":"S1","path":"/disks/4","state":"FAILED"},
+                {"node":"b","serial":"","path":"/disks/5"},{"node":"b","serial":"","path":"/disks/6"}]}""");
+
+        assertThat(checkFourthRelease()).contains("one drive: S1 on a (/disks/1, /disks/2). If");
+    }
+
+    @Test
+    void theCheckExaminesTheUnitsOfThisHost() throws IOException {
+        Path wanted = Files.createDirectories(working.resolve("etc/systemd/system/multi-user.target.wants"));
+        Files.createFile(wanted.resolve("coffer-node.service"));
+        Files.createFile(wanted.resolveSibling("coffer-node.service"));
+
+        assertThat(checkFourthRelease())
+                .contains("changed in 0.5.0: this host's /etc/systemd/system/coffer-node.service does not mount");
+    }
+
+    @Test
+    void aFinishedUpgradeNamesTheNextStep() {
+        answers.put("POST /v1/upgrade/finish", "{\"finished\":false}");
+        assertThat(run("upgrade", "finish")).isZero();
+        assertThat(err.toString()).isEmpty();
+
+        answers.put("POST /v1/upgrade/finish", "{\"finished\":true}");
+        assertThat(run("upgrade", "finish")).isZero();
+        assertThat(err.toString()).contains("Now run 'coffer admin harden'");
+    }
+
+    @Test
+    void theCheckNamesTheQuotasThatGetMoreEntries() {
         answers.put("GET /v1/quotas", """
                 {"items":[{"name":"small","automaticEntries":true,"objects":null,"entries":1100},
                 {"name":"large","automaticEntries":true,"objects":null,"entries":2000000},
                 {"name":"counted","automaticEntries":true,"objects":5,"entries":1010},
                 {"name":"given","automaticEntries":false,"objects":null,"entries":5}]}""");
 
-        assertThat(run("upgrade", "check")).isZero();
-
-        assertThat(out.toString())
+        assertThat(checkFourthRelease())
                 .contains("changed in 0.5.0: ", "the quotas of small allow")
                 .doesNotContain("0.4.0");
     }
