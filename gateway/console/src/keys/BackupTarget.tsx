@@ -48,9 +48,10 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
     name === "veeam" ? features?.objectLock !== false : options?.longestSeconds !== 0;
   const program = form.values.program || Object.keys(PROGRAMS).find(possible) || "restic";
   const locks = program === "veeam";
+  const hasWindow = !locks || (!!options?.bounded && options.longestSeconds > 0);
   const quotaBytes = options?.quota && quota.trim() ? parseSize(quota.trim()) : undefined;
   const badQuota = quotaBytes !== undefined && !quotaBytes;
-  const body = { bucket, program, account, window: (!locks && window) || undefined, quotaBytes, existing };
+  const body = { bucket, program, account, window: (hasWindow && window) || undefined, quotaBytes, existing };
   if (ready) {
     return (
       <ShownOnce title={t.targetReady} onClose={onClose}>
@@ -113,9 +114,8 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
         {...form.text("bucket")}
       />
       <Checkbox label={t.existing} description={existing && t.existingHint} {...form.flag("existing")} />
-      {locks ? (
-        <Text>{t.lockText}</Text>
-      ) : (
+      {locks && <Text>{t.lockText}</Text>}
+      {hasWindow && (
         <NativeSelect
           label={t.window}
           description={t.windowHint}

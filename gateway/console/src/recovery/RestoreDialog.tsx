@@ -156,7 +156,10 @@ function KeepPublic(props: { plan?: Plan; checked: boolean; onChange: (checked: 
 }
 
 const changesNothing = (plan: Plan) =>
-  !plan.undeletes && !plan.disabledRules.length && KINDS.every(([field]) => plan[field] === 0);
+  !plan.undeletes &&
+  !plan.removesLaterVersions &&
+  !plan.disabledRules.length &&
+  KINDS.every(([field]) => plan[field] === 0);
 
 function Changes({ plan, copies }: { plan: Plan; copies: boolean }) {
   if (changesNothing(plan))
@@ -178,6 +181,7 @@ function Changes({ plan, copies }: { plan: Plan; copies: boolean }) {
               <Keys keys={plan.examples.flatMap((one) => (one.kind === kind ? [one.key] : [])).slice(0, EXAMPLES)} />
             </div>
           ))}
+          {plan.removesLaterVersions && <Text>{t.removesLaterVersions}</Text>}
           <Text c="dimmed">
             {t.plannedBytes(bytes(plan.restoredBytes))} {!copies && t.undoable}
           </Text>

@@ -93,6 +93,8 @@ export const de: typeof en = {
     `Diese Einstellungen wurden nach dem Zeitpunkt geändert und werden nicht wiederhergestellt. Prüfen Sie sie: ${settings}.`,
   changedBeforeDeletion: (settings) =>
     `Diese Einstellungen wurden kurz vor dem Löschen geändert und werden nicht wiederhergestellt. Prüfen Sie sie: ${settings}.`,
+  removesLaterVersions:
+    "Spätere Uploads werden abgebrochen, und spätere Versionen werden entfernt, sobald ihre Sperren enden.",
   blocksPublicAccess:
     "Der öffentliche Zugriff wird gesperrt, weil eine dieser Änderungen den Bucket öffentlich gemacht haben könnte.",
   blockedPublicAccess:

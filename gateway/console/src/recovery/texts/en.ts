@@ -88,6 +88,7 @@ export const en = {
     `These settings were changed after that moment and are not restored, so check them: ${settings}.`,
   changedBeforeDeletion: (settings: string) =>
     `These settings were changed shortly before the deletion and are not restored, so check them: ${settings}.`,
+  removesLaterVersions: "Later uploads are aborted, and later versions are removed when their locks end.",
   blocksPublicAccess: "Public access is blocked, because one of these changes may have made the bucket public.",
   blockedPublicAccess: "Public access was blocked. Check the bucket's policy and ACL before you allow it again.",
   keepPublic: "Let the bucket be public again",

@@ -84,6 +84,7 @@ export const ko: typeof en = {
   disabledRules: (rules) => `파일을 다시 삭제할 수 있는 다음 수명 주기 규칙이 먼저 비활성화됩니다: ${rules}.`,
   changedSettings: (settings) => `다음 설정은 그 시점 이후 변경되었으며 복원되지 않으니 확인하세요: ${settings}.`,
   changedBeforeDeletion: (settings) => `다음 설정은 삭제 직전에 변경되었으며 복원되지 않으니 확인하세요: ${settings}.`,
+  removesLaterVersions: "이후의 업로드는 중단되고, 이후의 버전은 잠금이 끝나면 삭제됩니다.",
   blocksPublicAccess: "이 변경으로 버킷이 공개되었을 수 있어 퍼블릭 액세스를 차단합니다.",
   blockedPublicAccess: "퍼블릭 액세스가 차단되었습니다. 다시 허용하기 전에 버킷의 정책과 ACL을 확인하세요.",
   keepPublic: "버킷을 다시 공개",

@@ -24,7 +24,9 @@ public enum DocumentKind {
     SUBSCRIPTIONS,
     DEFAULT_STORAGE_CLASS,
     /** The program whose backups the bucket holds, and the bounds for its key. */
-    BACKUP_TARGET;
+    BACKUP_TARGET,
+    /** The periods whose writes the rollbacks of a backup target have abandoned. */
+    ABANDONED_PERIODS;
 
     public ValueMessages.DocumentKind toMessage() {
         return switch (this) {
@@ -40,6 +42,7 @@ public enum DocumentKind {
             case INVENTORY -> ValueMessages.DocumentKind.INVENTORY;
             case DEFAULT_STORAGE_CLASS -> ValueMessages.DocumentKind.DEFAULT_STORAGE_CLASS;
             case BACKUP_TARGET -> ValueMessages.DocumentKind.BACKUP_TARGET;
+            case ABANDONED_PERIODS -> ValueMessages.DocumentKind.ABANDONED_PERIODS;
             case SWIFT -> ValueMessages.DocumentKind.SWIFT;
             case KEEP_WHOLE -> ValueMessages.DocumentKind.KEEP_WHOLE;
             case CUTS_ALLOWED -> ValueMessages.DocumentKind.CUTS_ALLOWED;
@@ -61,6 +64,7 @@ public enum DocumentKind {
             case INVENTORY -> DocumentKind.INVENTORY;
             case DEFAULT_STORAGE_CLASS -> DocumentKind.DEFAULT_STORAGE_CLASS;
             case BACKUP_TARGET -> DocumentKind.BACKUP_TARGET;
+            case ABANDONED_PERIODS -> DocumentKind.ABANDONED_PERIODS;
             case SWIFT -> DocumentKind.SWIFT;
             case KEEP_WHOLE -> DocumentKind.KEEP_WHOLE;
             case CUTS_ALLOWED -> DocumentKind.CUTS_ALLOWED;

@@ -32,6 +32,7 @@ public record WindowState(
 
     public record SettingChange(String setting, long micros) {
         public static final String LIFECYCLE = "lifecycle";
+        public static final String BACKUP_TARGET = "backup-target";
     }
 
     public WindowState {

@@ -17,7 +17,7 @@ record LifecycleCursor(long dueMillis, Map<PartitionId, Position> positions) {
     private static final String COMPLETE = "-";
 
     /**
-     * @param revision the revision of the lifecycle rules
+     * @param revision the revision of the {@link LifecycleOrders}
      * @param day on which the scan began
      * @param key the last complete key; null if the scan is complete
      */

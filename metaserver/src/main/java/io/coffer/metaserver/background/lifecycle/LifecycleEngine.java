@@ -9,7 +9,6 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketQuery.ListBuckets;
 import io.coffer.common.metadata.bucket.BucketsReply;
-import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.metaserver.background.bucket.BucketJobLimits;
 import io.coffer.metaserver.background.step.Calls;
@@ -28,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies the lifecycle rules of buckets to the partitions of the groups that this server leads: each once a day, after midnight, and when its
  * bucket's rules change. The groups work side by side. They share a rate of removals, and go on reading while removals wait for it. Two servers
- * that both believe they lead do no harm, because every removal is conditional. Used by one thread, except for its lateness.
+ * that both believe they lead do no harm, because every removal is conditional. The same scans remove the versions and uploads that rollbacks have
+ * abandoned. Used by one thread, except for its lateness.
  */
 public final class LifecycleEngine implements Step, Resumable {
     private static final Duration DEADLINE = Duration.ofDays(1);
@@ -119,7 +119,7 @@ public final class LifecycleEngine implements Step, Resumable {
         BucketsReply page =
                 calls.ask(GroupId.SYSTEM, new ListBuckets(null, "", from, "", BucketJobLimits.BUCKETS_PER_STEP));
         for (Bucket bucket : page.buckets()) {
-            long revision = bucket.settings().revisionOf(DocumentKind.LIFECYCLE);
+            long revision = LifecycleOrders.revisionOf(bucket);
             for (Partition partition : bucket.partitions()) {
                 LifecycleQueue queue = queues.get(partition.group());
                 if (queue != null && revision != 0 && bucket.state() == Bucket.State.ACTIVE) {

@@ -1,27 +1,24 @@
 package io.coffer.metaserver.background.lifecycle;
 
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.job.Step;
-import io.coffer.common.lifecycle.LifecycleCodec;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketDocumentReply;
-import io.coffer.common.metadata.bucket.BucketQuery.GetBucketDocument;
-import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.recovery.AbandonedPeriods;
 import io.coffer.metaserver.background.lifecycle.LifecycleCursor.Position;
 import io.coffer.metaserver.background.step.Calls;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,7 +74,8 @@ final class LifecycleQueue {
 
     private record Task(Bucket bucket, Partition partition, long dueMillis) {}
 
-    private record Active(Task task, int magnitude, LifecycleScan scan, Position start, long sinceMillis) {}
+    private record Active(
+            Task task, int magnitude, LifecycleOrders orders, LifecycleScan scan, Position start, long sinceMillis) {}
 
     LifecycleQueue(Calls calls, LifecycleDay day, LifecycleTally tally, LifecycleCursor cursor) {
         this.calls = calls;
@@ -221,15 +219,17 @@ final class LifecycleQueue {
     private void begin(Task task, int magnitude) throws MetadataUnavailableException, InterruptedException {
         long now = calls.now();
         PartitionId id = task.partition().id();
-        Optional<BucketDocumentReply> document = document(task);
-        if (document.isEmpty()) {
+        LifecycleOrders orders = LifecycleOrders.read(calls, task.bucket());
+        if (orders.revision() == 0) {
             tasks.remove(id);
             return;
         }
-        Position start = new Position(document.get().revision(), day.of(now), "");
+        Position start = new Position(orders.revision(), day.of(now), "");
         LifecycleRules rules;
+        List<AbandonedPeriods.Period> abandoned;
         try {
-            rules = LifecycleCodec.decode(document.get().content());
+            rules = orders.rules();
+            abandoned = orders.periodsIn(task.partition());
         } catch (IllegalArgumentException e) {
             LOG.error(
                     "the lifecycle rules of bucket {} can't be read, and aren't applied",
@@ -245,18 +245,15 @@ final class LifecycleQueue {
             start = left;
         }
         LifecycleScan scan = new LifecycleScan(
-                calls, task.bucket(), task.partition(), rules, day, tally, Objects.requireNonNull(start.key()));
-        active.add(new Active(task, magnitude, scan, start, now));
-    }
-
-    private Optional<BucketDocumentReply> document(Task task)
-            throws MetadataUnavailableException, InterruptedException {
-        try {
-            return Optional.of(calls.ask(
-                    GroupId.SYSTEM, new GetBucketDocument(task.bucket().id(), DocumentKind.LIFECYCLE)));
-        } catch (RefusedException e) {
-            return Optional.empty();
-        }
+                calls,
+                task.bucket(),
+                task.partition(),
+                rules,
+                abandoned,
+                day,
+                tally,
+                Objects.requireNonNull(start.key()));
+        active.add(new Active(task, magnitude, orders, scan, start, now));
     }
 
     /** The rules are read before every step, because the job may have been paused with removals left. */
@@ -264,11 +261,16 @@ final class LifecycleQueue {
         active.remove(current);
         active.addLast(current);
         try {
-            if (document(current.task())
-                    .filter(rules -> rules.revision() == current.start().revision())
-                    .isPresent()) {
+            if (LifecycleOrders.read(calls, current.task().bucket()).isSameAs(current.orders())) {
                 if (current.scan().step() == Step.Progress.MORE) {
                     return;
+                }
+                if (current.scan().hasMetNothingAbandoned()) {
+                    current.orders()
+                            .clear(
+                                    calls,
+                                    current.task().bucket(),
+                                    current.task().partition());
                 }
                 finish(current);
             }

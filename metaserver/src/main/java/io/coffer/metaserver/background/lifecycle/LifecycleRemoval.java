@@ -9,12 +9,16 @@ record LifecycleRemoval(Kind kind, DeleteTarget target) {
         OBJECT,
         /** One that isn't. */
         VERSION,
+        /** One that a rollback has abandoned with an alarm. It does not count as a loss again. */
+        ANNOUNCED,
         /** A delete marker that is all there is of a key. */
-        MARKER
+        MARKER,
+        /** A delete marker that goes after all older versions of its key. */
+        COVER
     }
 
     /** Whether it deletes the newest version for good, which makes an older one current if there still is one. */
     boolean uncoversOlder() {
-        return kind == Kind.OBJECT && target.version() != null;
+        return kind == Kind.COVER || (kind == Kind.OBJECT && target.version() != null);
     }
 }

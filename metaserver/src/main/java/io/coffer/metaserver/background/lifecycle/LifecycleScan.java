@@ -15,6 +15,7 @@ import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.ObjectCommand.DeleteObjects;
@@ -22,6 +23,8 @@ import io.coffer.common.metadata.object.ObjectQuery.ListVersions;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.VersionsPage;
+import io.coffer.common.metadata.recovery.AbandonedPeriods;
+import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.replica.ReplicationRules;
 import io.coffer.common.metadata.tier.ClassChange;
 import io.coffer.common.metadata.tier.StorageClass;
@@ -41,7 +44,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One walk over a partition with a bucket's rules: all versions, then all uploads. Expired items are removed by the
+ * One walk over a partition with a bucket's rules and abandoned periods: all versions, then all uploads. Expired items are removed by the
  * commands that clients use, on the condition that they are unchanged. So a step whose outcome is unknown is simply
  * repeated, and newer writes survive. Used by one thread at a time.
  */
@@ -54,7 +57,9 @@ final class LifecycleScan {
     private final LifecycleDay day;
     private final LifecycleTally tally;
     private final VersionJudge judge;
+    private final AbandonmentJudge abandonmentJudge;
     private final TransitionJudge transitionJudge;
+    private final boolean isWhole;
     private final String prefix;
 
     /** The transitions of the page that was read last. They follow its removals, so that nothing is moved only to be deleted. */
@@ -91,11 +96,13 @@ final class LifecycleScan {
             Bucket bucket,
             Partition partition,
             LifecycleRules rules,
+            List<AbandonedPeriods.Period> abandoned,
             LifecycleDay day,
             LifecycleTally tally,
             String afterKey) {
         previousKey = afterKey;
         completeKey = afterKey;
+        isWhole = afterKey.isEmpty();
         this.calls = calls;
         this.bucket = bucket;
         this.partition = partition;
@@ -103,15 +110,26 @@ final class LifecycleScan {
         this.day = day;
         this.tally = tally;
         ref = new PartitionRef(bucket.id(), partition.id(), partition.epoch());
-        judge = new VersionJudge(
-                rules,
-                day,
-                version -> replication.isOutstanding(version),
-                removal -> (removal.uncoversOlder() ? lastRemovals : removals).add(removal));
+        judge = new VersionJudge(rules, day, this::isUnreplicated, this::enqueue);
+        abandonmentJudge = new AbandonmentJudge(abandoned, day, this::isUnreplicated, this::enqueue);
         transitionJudge = new TransitionJudge(rules, day, bucket.window().isOn());
-        prefix = rules.commonPrefix();
-        versionsDone = !rules.concernsVersions();
-        uploadsDone = !rules.concernsUploads();
+        prefix = abandoned.isEmpty() ? rules.commonPrefix() : "";
+        versionsDone =
+                !rules.concernsVersions() && (abandoned.isEmpty() || bucket.versioning() == Versioning.UNVERSIONED);
+        uploadsDone = !rules.concernsUploads() && abandoned.isEmpty();
+    }
+
+    private boolean isUnreplicated(ObjectVersion version) {
+        return replication.isOutstanding(version);
+    }
+
+    private void enqueue(LifecycleRemoval removal) {
+        (removal.uncoversOlder() ? lastRemovals : removals).add(removal);
+    }
+
+    /** Whether the finished scan has seen the whole partition, and nothing of the abandoned periods. */
+    boolean hasMetNothingAbandoned() {
+        return isWhole && !abandonmentJudge.hasFound();
     }
 
     /** The key behind which another scan can continue this one. The versions of a key are judged together, so it is never inside a key. */
@@ -186,6 +204,7 @@ final class LifecycleScan {
         for (Entry<ObjectVersion> entry : page.entries()) {
             if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)) {
                 judge.show(version, now);
+                abandonmentJudge.show(version, now);
                 transitionJudge.show(version, classes, forLocked, now).ifPresent(transitions::add);
                 if (lastVersion != null && !lastVersion.key().equals(version.key())) {
                     previousKey = lastVersion.key();
@@ -196,6 +215,7 @@ final class LifecycleScan {
         tally.looked(page.entries().size());
         if (!page.truncated()) {
             judge.end(now);
+            abandonmentJudge.end(now);
             versionsDone = true;
         }
         // Only the last key of the page before can go on in this one.
@@ -232,7 +252,7 @@ final class LifecycleScan {
             if (entry instanceof Entry.Item<Upload>(Upload upload)) {
                 lastUpload = upload;
                 LifecycleRules.Due due = rules.abort(upload.key(), upload.initiatedMillis(), day);
-                if (due != null && due.millis() <= now) {
+                if (abandonmentJudge.aborts(upload) || (due != null && due.millis() <= now)) {
                     aborts.add(upload);
                 }
             }
@@ -241,20 +261,24 @@ final class LifecycleScan {
         uploadsDone = !page.truncated();
     }
 
+    /** Announced removals go into separate commands, which are signed as those of a rollback. */
     private void remove(Deque<LifecycleRemoval> queue)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        List<LifecycleRemoval> some =
-                queue.stream().limit(LifecycleLimits.REMOVED_PER_STEP).toList();
+        boolean announced = queue.element().kind() == LifecycleRemoval.Kind.ANNOUNCED;
+        List<LifecycleRemoval> some = queue.stream()
+                .filter(one -> (one.kind() == LifecycleRemoval.Kind.ANNOUNCED) == announced)
+                .limit(LifecycleLimits.REMOVED_PER_STEP)
+                .toList();
         List<DeleteReply> replies = calls.tell(
                         partition.group(),
                         new DeleteObjects(
-                                ref,
+                                announced ? ref.signedBy(BucketActivity.ROLLBACK) : ref,
                                 some.stream().map(LifecycleRemoval::target).toList(),
                                 bucket.versioning(),
                                 bucket.owner()))
                 .replies();
         for (int i = 0; i < some.size(); i++) {
-            queue.remove();
+            queue.remove(some.get(i));
             if (replies.get(i).refusal() == null) {
                 tally.removed(some.get(i).kind());
             } else {

@@ -48,8 +48,8 @@ public final class LifecycleTally implements Measured {
     void removed(LifecycleRemoval.Kind kind) {
         switch (kind) {
             case OBJECT -> expired.increment();
-            case VERSION -> versions.increment();
-            case MARKER -> markers.increment();
+            case VERSION, ANNOUNCED -> versions.increment();
+            case MARKER, COVER -> markers.increment();
         }
     }
 

@@ -77,8 +77,7 @@ final class VersionJudge {
             return;
         }
         if (version.deleteMarker()) {
-            long arrived = version.provenance().arrivedMillis();
-            loneMarker = arrived == 0 || day.after(arrived, FOREIGN_MARKER_DAYS) <= nowMillis ? version : null;
+            loneMarker = isSettled(version, nowMillis, day) ? version : null;
             return;
         }
         if (rules.removesAllVersions(facts(version), nowMillis, day)) {
@@ -91,6 +90,12 @@ final class VersionJudge {
             removals.accept(new LifecycleRemoval(
                     LifecycleRemoval.Kind.OBJECT, DeleteTarget.newest(version.key(), version.version())));
         }
+    }
+
+    /** Whether no older version is expected to arrive below a delete marker. */
+    static boolean isSettled(ObjectVersion marker, long nowMillis, LifecycleDay day) {
+        long arrived = marker.provenance().arrivedMillis();
+        return arrived == 0 || day.after(arrived, FOREIGN_MARKER_DAYS) <= nowMillis;
     }
 
     private void showNoncurrent(ObjectVersion version, long nowMillis) {

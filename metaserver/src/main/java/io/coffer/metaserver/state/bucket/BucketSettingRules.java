@@ -112,7 +112,7 @@ final class BucketSettingRules {
                 return new BucketReply(stored.bucket());
             }
             tx.delete(BucketRows.BUCKET_DOCUMENTS, row);
-            WindowRules.noteChange(tx, stamp, stored.bucket(), nameOf(c.kind()));
+            noteChange(tx, stamp, stored.bucket(), c.kind());
             return put(tx, stored, settings.withDocument(c.kind(), false));
         }
         if (c.content().remaining() > StateLimits.MAX_BUCKET_DOCUMENT_BYTES) {
@@ -126,8 +126,15 @@ final class BucketSettingRules {
         }
         BucketSettings changed = settings.withDocument(c.kind(), true);
         tx.put(BucketRows.BUCKET_DOCUMENTS, row, new BucketDocumentReply(changed.revision(), c.content()));
-        WindowRules.noteChange(tx, stamp, stored.bucket(), nameOf(c.kind()));
+        noteChange(tx, stamp, stored.bucket(), c.kind());
         return put(tx, stored, changed);
+    }
+
+    /** Abandoned periods are no setting that somebody would have to check. */
+    private static void noteChange(Transaction tx, Stamp stamp, Bucket bucket, DocumentKind kind) {
+        if (kind != DocumentKind.ABANDONED_PERIODS) {
+            WindowRules.noteChange(tx, stamp, bucket, nameOf(kind));
+        }
     }
 
     /** Only as far as there are revisions, and never back. */

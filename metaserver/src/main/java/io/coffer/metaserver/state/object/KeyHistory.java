@@ -29,6 +29,9 @@ final class KeyHistory {
     private final long nowMicros;
     private final String actor;
 
+    /** Whether it removes abandoned versions, for which their rollback has raised the alarm already. */
+    private final boolean isAnnounced;
+
     /** The sequence of the version whose bytes another one takes over; 0 for none. */
     private long handedOn;
 
@@ -44,6 +47,8 @@ final class KeyHistory {
         this.key = key;
         this.keyBytes = Keys.utf8(key);
         this.nowMicros = scope.stamp().nowMicros();
+        this.isAnnounced =
+                cause == ObjectChange.Cause.BY_LIFECYCLE && scope.accessKey().equals(BucketActivity.ROLLBACK);
         this.actor = switch (cause) {
             case BY_CLIENT -> scope.accessKey();
             case BY_LIFECYCLE -> BucketActivity.LIFECYCLE;
@@ -100,7 +105,7 @@ final class KeyHistory {
 
     /** Counts a version that is removed or hidden. */
     void countLoss(StoredVersion version) {
-        if (!version.deleteMarker() && version.sequence() != handedOn && !isLockFile(version)) {
+        if (!version.deleteMarker() && version.sequence() != handedOn && !isAnnounced && !isLockFile(version)) {
             addLoss(version);
         }
     }

@@ -3,6 +3,7 @@ package io.coffer.metaserver.state.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.PartitionId;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.RefusedException;
@@ -12,6 +13,7 @@ import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.RecoveryWindow;
+import io.coffer.common.metadata.recovery.AbandonedPeriods;
 import io.coffer.common.metadata.recovery.KeyDifference;
 import io.coffer.common.metadata.recovery.RollBackKeys;
 import io.coffer.common.metadata.recovery.Rollback;
@@ -96,6 +98,16 @@ final class RecoveryWindowFormatTest {
                     BUCKETS 770000000000000001 = 0a0710fc87b3c19c33108080b3c19c331a130a0176108080b8f6de969003188580b3c19c33
                     """);
         }
+    }
+
+    @Test
+    void abandonedPeriodsKeepTheirFormat() {
+        AbandonedPeriods periods = AbandonedPeriods.NONE
+                .with(new AbandonedPeriods.Period(1, 2, 3, true))
+                .withCleared(new PartitionId(4));
+        ByteBuffer golden = ByteBuffer.wrap(HexFormat.of().parseHex("0a080801100218032001120104"));
+        assertThat(periods.encode()).isEqualTo(golden);
+        assertThat(AbandonedPeriods.decode(golden)).isEqualTo(periods);
     }
 
     @Test

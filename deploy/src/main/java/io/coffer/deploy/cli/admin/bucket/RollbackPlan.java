@@ -48,6 +48,7 @@ record RollbackPlan(JsonNode json) {
 
     boolean changesNothing() {
         return !is("undeletes")
+                && !is("removesLaterVersions")
                 && json.path("disabledRules").isEmpty()
                 && COUNTS.stream().allMatch(count -> json.path(count).asLong(0) == 0);
     }
@@ -68,6 +69,9 @@ record RollbackPlan(JsonNode json) {
             admin.print("  Older versions and delete markers to bring back: " + text("missingVersions"));
         }
         admin.print("  Data to restore: " + text("restoredBytes"));
+        if (is("removesLaterVersions")) {
+            admin.print("  Later uploads are aborted, and later versions are removed when their locks end.");
+        }
         if (!json.path("disabledRules").isEmpty()) {
             admin.print(
                     "  Lifecycle rules to disable, because they could delete the data again: " + text("disabledRules"));

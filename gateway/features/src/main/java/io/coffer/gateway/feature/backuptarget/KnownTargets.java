@@ -123,6 +123,10 @@ public record KnownTargets(
         if (before != null && (after == null || after.isWeakerThan(before))) {
             check.protect(Act.CHANGE_BACKUP_TARGET, bucket, after == null ? -1 : after.losses());
         }
+        if ((before == null || after == null) && bucket.settings().revisionOf(DocumentKind.ABANDONED_PERIODS) != 0) {
+            // The removals must not outlast the record, on which their alarm depends.
+            buckets.change(bucket, DocumentKind.ABANDONED_PERIODS, _ -> null);
+        }
         return buckets.change(bucket, DocumentKind.BACKUP_TARGET, stored -> {
             if (!Objects.equals(before, stored == null ? null : KnownTarget.decode(stored))) {
                 throw new RequestException(RequestError.CONCURRENT_MODIFICATION);

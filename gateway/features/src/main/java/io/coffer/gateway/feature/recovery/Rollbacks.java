@@ -132,7 +132,7 @@ public final class Rollbacks {
             return new Outcome(State.RUNNING, progress, "The deletion of the bucket has not ended yet.");
         }
         if (progress.undoMicros() == 0) {
-            return Outcome.of(prepare(bucket, order), false);
+            return Outcome.of(prepare(bucket, rollback), false);
         }
         if (!bucket.isLive()) {
             return new Outcome(State.FAILED, progress, Rollback.BUCKET_DELETED);
@@ -156,6 +156,9 @@ public final class Rollbacks {
         for (KeyDifference one : page.differences()) {
             after = lost.contains(one) ? after.plusFailed(one.key()) : after;
         }
+        if (page.nextKey().isEmpty()) {
+            new Abandonments(windows).end(bucket, rollback);
+        }
         return Outcome.of(after.at(page.nextKey(), page.below()), page.nextKey().isEmpty());
     }
 
@@ -176,12 +179,14 @@ public final class Rollbacks {
         return lost;
     }
 
-    private RollbackProgress prepare(Bucket found, RollbackOrder order) throws RefusedException, RequestException {
+    private RollbackProgress prepare(Bucket found, Rollback rollback) throws RefusedException, RequestException {
+        RollbackOrder order = rollback.order();
         require(found, order, List.of());
         Bucket bucket = found.isLive() ? found : windows.change(new WindowCommand.UndeleteBucket(found.id()));
         if (order.disablesLifecycle()) {
             new LifecycleThreats(buckets, objects).disable(bucket, order);
         }
+        new Abandonments(windows).begin(bucket, rollback);
         return RollbackProgress.readyAt(windows.history(bucket).rollbackMicros());
     }
 

@@ -9,16 +9,9 @@ import io.coffer.gateway.api.admin.language.Translations;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.FakeExchange;
 import io.coffer.gateway.core.http.server.HttpServer;
-import io.coffer.gateway.feature.health.fitness.TargetSurvey;
-import io.coffer.gateway.feature.health.window.WindowWatch;
-import io.coffer.gateway.feature.usage.StorageSampler;
-import io.coffer.gateway.store.bucket.BucketService;
-import io.coffer.gateway.store.metadata.ClusterMapCache;
-import io.coffer.gateway.store.metadata.MetadataService;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,45 +35,8 @@ final class BackupKeyTest extends RecoveryFixture {
         restic = target("laptop", "restic");
     }
 
-    private Client target(String bucket, String program) {
-        JsonNode made = call(lab, "POST backup-targets {'bucket':'%s','program':'%s'}".formatted(bucket, program));
-        moment();
-        return gateways.withKey(
-                lab.account,
-                made.path("accessKey").asString(),
-                made.path("secretKey").asString());
-    }
-
     private static String sha256(String text) {
         return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
-    }
-
-    private String inDays(long days) {
-        return Instant.ofEpochMilli(gateways.now()).plus(Duration.ofDays(days)).toString();
-    }
-
-    /** The subjects and problems of the alarms of a kind, after a round of the jobs. */
-    private List<String> alarms(String kind) throws Exception {
-        moment();
-        Wiring.find(gateways.gateway, TargetSurvey.class).pass();
-        MetadataService metadata = Wiring.find(gateways.gateway, MetadataService.class);
-        WindowWatch watch = Wiring.find(gateways.gateway, WindowWatch.class);
-        new StorageSampler(
-                        metadata,
-                        Wiring.find(gateways.gateway, BucketService.class),
-                        Wiring.find(gateways.gateway, ClusterMapCache.class),
-                        "replica-1",
-                        () -> Instant.ofEpochMilli(gateways.now()),
-                        watch::offer)
-                .sample(() -> _ -> true);
-        watch.run();
-        return call(operator, "GET health")
-                .path("alarms")
-                .valueStream()
-                .filter(alarm -> alarm.path("kind").asString().equals(kind))
-                .map(alarm -> alarm.path("subject").asString() + ": "
-                        + alarm.path("problem").asString())
-                .toList();
     }
 
     private FakeExchange inParts(String content) {
@@ -293,6 +249,28 @@ final class BackupKeyTest extends RecoveryFixture {
                         && one.path("longestLockSeconds").asLong()
                                 == Duration.ofDays(400).toSeconds());
         assertThat(call(operator, "GET hardening").toString()).contains("Every backup target has a quota");
+    }
+
+    @Test
+    void aTargetOfVeeamGetsAWindowInAStoreWithBounds() throws Exception {
+        String veeam = "POST backup-targets {'program':'veeam','bucket':'%s'}";
+        assertThat(values(call(lab, veeam.formatted("older")), "windowSeconds")).containsExactly("0");
+        assertThat(call(operator, "GET hardening").toString()).contains("\"names\":[\"older\"]");
+
+        call(operator, "POST backup-target-bounds");
+        Client server = target("vault", "veeam");
+        assertThat(values(call(lab, "GET buckets/vault/window"), "lengthSeconds"))
+                .containsExactly("1209600");
+        IntStream.range(0, 12).forEach(i -> server.ok("PUT", "/vault/" + i, "block"));
+        gateways.pass(Duration.ofHours(2));
+        IntStream.range(0, 12).forEach(i -> server.ok("DELETE", "/vault/" + i, ""));
+        assertThat(alarms("UNUSUAL_LOSSES")).singleElement().asString().contains("vault");
+
+        Client ann = lab.newUser("ann");
+        moment();
+        JsonNode limited = call(ann, veeam.formatted("limited"));
+        assertThat(values(limited, "windowSeconds")).containsExactly("0");
+        assertThat(limited.path("warnings").toString()).contains("has no recovery window");
     }
 
     @Test

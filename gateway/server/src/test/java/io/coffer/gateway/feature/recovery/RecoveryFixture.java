@@ -15,8 +15,12 @@ import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.MemoryGateways.Client;
 import io.coffer.gateway.Wiring;
 import io.coffer.gateway.core.http.FakeExchange;
+import io.coffer.gateway.feature.health.fitness.TargetSurvey;
+import io.coffer.gateway.feature.health.window.WindowWatch;
+import io.coffer.gateway.feature.usage.StorageSampler;
 import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.bucket.RecoveryWindows;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -158,6 +162,43 @@ abstract class RecoveryFixture {
         gateways.pass(Duration.ofDays(days));
         gateways.metadata.tell(
                 new WindowCommand.AdvanceWindow(gateways.metadata.bucket("data").id()));
+    }
+
+    Client target(String bucket, String program) {
+        JsonNode made = call(lab, "POST backup-targets {'bucket':'%s','program':'%s'}".formatted(bucket, program));
+        moment();
+        return gateways.withKey(
+                lab.account,
+                made.path("accessKey").asString(),
+                made.path("secretKey").asString());
+    }
+
+    String inDays(long days) {
+        return Instant.ofEpochMilli(gateways.now()).plus(Duration.ofDays(days)).toString();
+    }
+
+    /** The subjects and problems of the alarms of a kind, after a round of the jobs. */
+    List<String> alarms(String kind) throws Exception {
+        moment();
+        Wiring.find(gateways.gateway, TargetSurvey.class).pass();
+        MetadataService metadata = Wiring.find(gateways.gateway, MetadataService.class);
+        WindowWatch watch = Wiring.find(gateways.gateway, WindowWatch.class);
+        new StorageSampler(
+                        metadata,
+                        Wiring.find(gateways.gateway, BucketService.class),
+                        Wiring.find(gateways.gateway, ClusterMapCache.class),
+                        "replica-1",
+                        () -> Instant.ofEpochMilli(gateways.now()),
+                        watch::offer)
+                .sample(() -> _ -> true);
+        watch.run();
+        return call(operator, "GET health")
+                .path("alarms")
+                .valueStream()
+                .filter(alarm -> alarm.path("kind").asString().equals(kind))
+                .map(alarm -> alarm.path("subject").asString() + ": "
+                        + alarm.path("problem").asString())
+                .toList();
     }
 
     void setPolicy(String statement) {

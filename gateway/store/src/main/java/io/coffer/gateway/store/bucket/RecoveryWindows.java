@@ -5,10 +5,13 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaCommand;
 import io.coffer.common.metadata.quota.QuotaQuery;
+import io.coffer.common.metadata.recovery.AbandonedPeriods;
 import io.coffer.common.metadata.recovery.ActivityPage;
 import io.coffer.common.metadata.recovery.ActivitySteps;
 import io.coffer.common.metadata.recovery.BucketActivity;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -183,6 +187,25 @@ public final class RecoveryWindows {
             progress.updateAndGet(before -> count(before, some, reply));
         });
         return Objects.requireNonNull(progress.get());
+    }
+
+    /** Changes the abandoned periods of a bucket, unless the rollback has ended. A late gateway must not overrule the next one. */
+    public void changeAbandoned(Bucket bucket, Rollback rollback, UnaryOperator<AbandonedPeriods> change)
+            throws RefusedException, RequestException {
+        metadata.compareAndSet(() -> {
+            BucketDocumentReply stored = buckets.stored(bucket, DocumentKind.ABANDONED_PERIODS);
+            AbandonedPeriods before =
+                    stored == null ? AbandonedPeriods.NONE : AbandonedPeriods.decode(stored.content());
+            AbandonedPeriods after = change.apply(before);
+            Rollback running = state(bucket.id()).windows().getFirst().state().running();
+            return after.equals(before) || running == null || running.id() != rollback.id()
+                    ? bucket
+                    : buckets.replace(
+                            bucket,
+                            DocumentKind.ABANDONED_PERIODS,
+                            after.periods().isEmpty() ? null : after.encode(),
+                            stored == null ? 0 : stored.revision());
+        });
     }
 
     /**

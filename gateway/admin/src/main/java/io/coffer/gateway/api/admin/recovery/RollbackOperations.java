@@ -18,6 +18,7 @@ import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.recovery.Abandonments;
 import io.coffer.gateway.feature.recovery.BucketPast;
 import io.coffer.gateway.feature.recovery.RecoveryException;
 import io.coffer.gateway.feature.recovery.Requester;
@@ -85,6 +86,7 @@ final class RollbackOperations {
                 checked.disabledRules(),
                 order.blocksPublicAccess(),
                 order.keepsDates(),
+                Abandonments.follow(bucket, order),
                 preview.warning(),
                 tokens.after(preview.last()));
     }

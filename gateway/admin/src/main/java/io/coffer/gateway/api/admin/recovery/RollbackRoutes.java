@@ -79,6 +79,10 @@ public final class RollbackRoutes {
             @Meaning(KEEPS_DATES) boolean keepsDates,
 
             @Meaning(
+                    "Whether later uploads are aborted, and later versions are removed when their locks end, as in a whole backup target.")
+            boolean removesLaterVersions,
+
+            @Meaning(
                     "Empty unless a wrong clock has misdated changes, a changed setting may have made the bucket public, or it was emptied before its deletion.")
             String warning,
 

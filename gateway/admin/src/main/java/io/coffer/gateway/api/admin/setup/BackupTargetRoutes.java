@@ -77,7 +77,7 @@ public record BackupTargetRoutes(
             @Meaning("Whether the caller may set the bucket's quota.")
             boolean quota,
 
-            @Meaning("Whether a new target gets a quota and a longest lock by default.")
+            @Meaning("Whether a new target gets a quota and a longest lock by default, and that of Veeam a window.")
             boolean bounded,
 
             @Meaning("By program, with YOUR_ACCESS_KEY and YOUR_SECRET_KEY.")
@@ -126,7 +126,7 @@ public record BackupTargetRoutes(
                                         "This account itself gets the bucket and the key. Default: the caller."),
                                 Field.name(
                                         "window",
-                                        "The least recovery window. Default: that of the bucket or the profile, or else 14d. Veeam needs none."),
+                                        "The least recovery window. Default: that of the bucket or the profile, or else 14d. Veeam gets that only in a store with bounds, and if the caller may set it."),
                                 Field.amount(
                                         "quotaBytes",
                                         "The quota of the bucket. Default in a store with bounds: four fifths of the free space."),
@@ -343,11 +343,13 @@ public record BackupTargetRoutes(
         }
     }
 
-    /** The least window; zero if none is needed. */
+    /** The least window; zero for none. Veeam has its locks, so it does without a window that the caller cannot set. */
     private Duration window(
             AdminRequest request, Identity.Signed owner, String name, @Nullable Bucket bucket, boolean locks)
             throws AdminException, RefusedException, RequestException {
-        if (locks && !request.has("window")) {
+        if (locks
+                && !request.has("window")
+                && (!targets.areBounded() || longest.isZero() || !steps.isOpen(request.caller(), SET_WINDOW, name))) {
             return Duration.ZERO;
         }
         parts.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Recovery windows");
@@ -391,6 +393,9 @@ public record BackupTargetRoutes(
         parts.buckets().settle(stored);
         ProgramLines.Endpoint endpoint = endpoint(request, bucket.region());
         warnings.addAll(checks().warnings(program, stored, endpoint.address()));
+        if (window == 0 && targets.areBounded()) {
+            warnings.add("The bucket has no recovery window, so it cannot be rolled back after an attack.");
+        }
         if (authority.get().isPresent() && addresses.namesOneHost()) {
             warnings.add(
                     "The lines name only this host, so backups stop when it fails. Give the cluster a shared name first.");

@@ -1,0 +1,264 @@
+package io.coffer.gateway.feature.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Step;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.upload.UploadQuery;
+import io.coffer.gateway.MemoryGateways.Client;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.metaserver.background.lifecycle.LifecycleEngine;
+import io.coffer.metaserver.background.lifecycle.LifecyclePace;
+import io.coffer.metaserver.background.lifecycle.LifecycleTally;
+import io.coffer.metaserver.background.step.Calls;
+import io.coffer.metaserver.memory.LedGroups;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** The space that a thief has taken in a backup target comes back after a rollback. */
+final class AbandonmentsTest extends RecoveryFixture {
+    private static final String VERSIONING =
+            "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>";
+
+    private Client veeam;
+    private LifecycleEngine engine;
+
+    @BeforeEach
+    void makeTarget() {
+        call(operator, "POST backup-target-bounds");
+        veeam = target("vault", "veeam");
+        List<GroupId> groups = gateways.metadata.bucket("vault").partitions().stream()
+                .map(Partition::group)
+                .toList();
+        engine = new LifecycleEngine(
+                new Calls(gateways.metadata, gateways::now, new Random(1)),
+                new LedGroups(groups, _ -> true),
+                LifecyclePace.DEFAULT,
+                new LifecycleTally(),
+                Runnable::run);
+    }
+
+    /** Returns the id of the version. */
+    private String lock(String key, String content, int days) {
+        return veeam.ok(
+                        "PUT",
+                        "/vault/" + key,
+                        content,
+                        "x-amz-object-lock-mode",
+                        "COMPLIANCE",
+                        "x-amz-object-lock-retain-until-date",
+                        inDays(days))
+                .headers()
+                .first("x-amz-version-id");
+    }
+
+    private JsonNode rollBack(String bucket, String to) throws Exception {
+        moment();
+        JsonNode status = complete(operator, "POST buckets/" + bucket + "/rollback {'to':'" + to + "'}");
+        moment();
+        return status;
+    }
+
+    private void scanAfter(int days) throws Exception {
+        gateways.pass(Duration.ofDays(days));
+        while (engine.run() == Step.Progress.MORE) {
+            gateways.pass(Duration.ofMillis(10));
+        }
+    }
+
+    private List<String> listed(String target, String element) {
+        return Pattern.compile("<" + element + ">.*?<Key>(.*?)</Key>")
+                .matcher(lab.ok("GET", target, "").text())
+                .results()
+                .map(key -> key.group(1))
+                .toList();
+    }
+
+    /** The keys of all versions, followed by those of the delete markers with a minus. */
+    private List<String> versions(String bucket) {
+        String target = "/" + bucket + "?versions";
+        return Stream.concat(
+                        listed(target, "Version").stream(),
+                        listed(target, "DeleteMarker").stream().map(key -> "-" + key))
+                .toList();
+    }
+
+    private long bytes() {
+        Bucket bucket = gateways.metadata.bucket("vault");
+        Partition partition = bucket.partitions().getFirst();
+        return gateways.metadata
+                .ask(partition.group(), new GetUsage(MetadataService.ref(bucket, partition)))
+                .bytes();
+    }
+
+    @Test
+    void theVersionsOfAThiefGoWhenTheirLocksEnd() throws Exception {
+        lock("index", "first", 1);
+        lock("index", "second", 1);
+        lock("block", "good", 1);
+        long before = bytes();
+        String then = moment();
+        lock("block", "spoilt", 30);
+        lock("junk", "x".repeat(1000), 30);
+        veeam.ok("PUT", "/vault/unlocked", "x");
+        veeam.ok("DELETE", "/vault/index", "");
+        assertThat(values(
+                        call(operator, "POST buckets/vault/rollback/plan {'to':'" + then + "'}"),
+                        "removesLaterVersions"))
+                .containsExactly("true");
+        rollBack("vault", then);
+        veeam.ok("PUT", "/vault/later", "");
+        veeam.ok("PUT", "/vault/later", "");
+
+        scanAfter(2);
+        assertThat(versions("vault"))
+                .containsExactly("block", "block", "block", "index", "index", "junk", "later", "later", "-junk");
+        scanAfter(29);
+        assertThat(versions("vault")).containsExactly("block", "block", "index", "index", "later", "later");
+        assertThat(contents("vault")).containsExactly("block=good", "index=second", "later=");
+        assertThat(bytes()).isEqualTo(before);
+        assertThat(veeam.send("GET", "/vault?lifecycle", "").status()).isNotEqualTo(200);
+        assertThat(alarms("BACKUP_TARGET_UNFIT")).noneMatch(alarm -> alarm.contains("lifecycle"));
+
+        scanAfter(1);
+        gateways.metadata.forgetCalls();
+        scanAfter(1);
+        assertThat(gateways.metadata.calls(ObjectQuery.ListVersions.class)).isEmpty();
+        assertThat(gateways.metadata.calls(UploadQuery.ListUploads.class)).isEmpty();
+    }
+
+    @Test
+    void aVersionStaysWhileItsLockIsRenewed() throws Exception {
+        String then = moment();
+        String id = lock("used", "x", 5);
+        lock("unused", "x", 5);
+        rollBack("vault", then);
+        veeam.ok(
+                "PUT",
+                "/vault/used?retention&versionId=" + id,
+                "<Retention><Mode>COMPLIANCE</Mode><RetainUntilDate>%s</RetainUntilDate></Retention>"
+                        .formatted(inDays(50)));
+        scanAfter(6);
+        assertThat(versions("vault")).containsExactly("used", "-used");
+    }
+
+    @Test
+    void theUploadsOfThePeriodAreAbortedInAnyTarget() throws Exception {
+        Client restic = target("laptop", "restic");
+        restic.ok("POST", "/laptop/earlier?uploads", "");
+        String then = moment();
+        restic.ok("POST", "/laptop/junk?uploads", "");
+        rollBack("laptop", then);
+        restic.ok("POST", "/laptop/later?uploads", "");
+        scanAfter(0);
+        assertThat(listed("/laptop?uploads", "Upload")).containsExactly("earlier", "later");
+    }
+
+    @Test
+    void theRollbackRaisesTheAlarmAndTheRemovalsDoNot() throws Exception {
+        String then = moment();
+        IntStream.range(0, 30).forEach(i -> lock("junk" + i, "x", 40));
+        assertThat(alarms("UNUSUAL_LOSSES")).isEmpty();
+        rollBack("vault", then);
+        assertThat(alarms("UNUSUAL_LOSSES")).singleElement().asString().contains("vault", "a rollback");
+        call(operator, "POST buckets/vault/acknowledge");
+        rollBack("vault", then);
+
+        scanAfter(41);
+        assertThat(versions("vault")).isEmpty();
+        assertThat(alarms("UNUSUAL_LOSSES")).isEmpty();
+    }
+
+    @Test
+    void theRemovalsRaiseTheAlarmIfTheRollbackHasNot() throws Exception {
+        String then = moment();
+        IntStream.range(0, 30).forEach(i -> lock("hidden" + i, "x", 40));
+        IntStream.range(0, 30).forEach(i -> veeam.ok("DELETE", "/vault/hidden" + i, ""));
+        rollBack("vault", then);
+
+        scanAfter(41);
+        assertThat(versions("vault")).isEmpty();
+        assertThat(alarms("UNUSUAL_LOSSES")).singleElement().asString().contains("vault", "30 objects", "lifecycle");
+    }
+
+    @Test
+    void undoingTheRollbackMakesItsVersionsOrdinaryAgain() throws Exception {
+        String then = moment();
+        lock("locked", "old", 5);
+        lock("locked", "new", 5);
+        veeam.ok("PUT", "/vault/unlocked", "old");
+        veeam.ok("PUT", "/vault/unlocked", "new");
+        String undo = rollBack("vault", then).path("undoTo").asString();
+        scanAfter(0);
+        assertThat(versions("vault")).containsExactly("locked", "locked", "-locked");
+
+        rollBack("vault", undo);
+        scanAfter(6);
+        assertThat(versions("vault")).containsExactly("locked", "locked", "unlocked", "unlocked");
+        assertThat(contents("vault")).containsExactly("locked=new", "unlocked=new");
+    }
+
+    @Test
+    void theVersionsThatAnEarlierRollbackHasRestoredStay() throws Exception {
+        String deleted = veeam.ok("PUT", "/vault/deleted", "old").headers().first("x-amz-version-id");
+        veeam.ok("PUT", "/vault/deleted", "new");
+        veeam.ok("PUT", "/vault/replaced", "good");
+        String earlier = moment();
+        String then = moment();
+        veeam.ok("DELETE", "/vault/deleted?versionId=" + deleted, "");
+        veeam.ok("PUT", "/vault/replaced", "spoilt");
+        rollBack("vault", then);
+        rollBack("vault", earlier);
+        veeam.ok("PUT", "/vault/replaced", "next");
+        scanAfter(0);
+        assertThat(versions("vault")).containsExactly("deleted", "deleted", "replaced", "replaced", "replaced");
+    }
+
+    @Test
+    void theVersionsThatALaterRollbackBringsBackGoAgain() throws Exception {
+        String then = moment();
+        veeam.ok("PUT", "/vault/junk", "x");
+        rollBack("vault", then);
+        String later = moment();
+        scanAfter(0);
+        scanAfter(1);
+        JsonNode plan = call(operator, "POST buckets/vault/rollback/plan {'to':'" + later + "','prefix':'j'}");
+        assertThat(values(plan, "changedSettings", "removesLaterVersions")).containsExactly("", "false");
+        complete(operator, "POST buckets/vault/rollback {'to':'" + later + "','prefix':'j'}");
+        assertThat(versions("vault")).containsExactly("junk", "-junk");
+        scanAfter(0);
+        assertThat(versions("vault")).isEmpty();
+    }
+
+    @Test
+    void onlyTheRollbackOfAWholeTargetAbandonsAnything() throws Exception {
+        lab.ok("PUT", "/data?versioning", VERSIONING);
+        String then = moment();
+        put("x", "a");
+        lab.ok("POST", "/data/b?uploads", "");
+        veeam.ok("PUT", "/vault/a", "x");
+        rollBack("data", then);
+        complete(operator, "POST buckets/vault/rollback {'to':'" + then + "','prefix':'a'}");
+        scanAfter(1);
+        assertThat(versions("data")).containsExactly("a", "-a");
+        assertThat(listed("/data?uploads", "Upload")).containsExactly("b");
+        assertThat(versions("vault")).containsExactly("a", "-a");
+
+        rollBack("vault", then);
+        call(operator, "DELETE backup-targets/vault");
+        call(operator, "PUT backup-targets/vault {'program':'veeam'}");
+        scanAfter(1);
+        assertThat(versions("vault")).containsExactly("a", "-a");
+    }
+}
