@@ -204,9 +204,11 @@ final class AbandonmentsTest extends RecoveryFixture {
         assertThat(versions("vault")).containsExactly("locked", "locked", "-locked");
 
         rollBack("vault", undo);
-        scanAfter(6);
-        assertThat(versions("vault")).containsExactly("locked", "locked", "unlocked", "unlocked");
         assertThat(contents("vault")).containsExactly("locked=new", "unlocked=new");
+        veeam.ok("PUT", "/vault/locked", "next");
+        veeam.ok("PUT", "/vault/unlocked", "next");
+        scanAfter(6);
+        assertThat(versions("vault")).containsExactly("locked", "locked", "locked", "unlocked", "unlocked", "unlocked");
     }
 
     @Test
