@@ -43,6 +43,7 @@ final class FieldCheck extends SourceFlow {
     private final Map<LookUp, Set<Object>> found = new HashMap<>();
     private final Map<String, Set<Object>> byRequest = new HashMap<>();
     private final Set<Tree> sites = new HashSet<>();
+    private final Set<String> unanswered = new HashSet<>();
 
     FieldCheck(List<Path> sources, JsonNode openApi) throws IOException {
         super(sources);
@@ -50,9 +51,9 @@ final class FieldCheck extends SourceFlow {
         evaluate();
     }
 
-    /** One line for each name that no answer has, and for each look-up that could not be followed. */
+    /** One line for each name that no answer has, for each call that waits in vain for an answer, and for each look-up that could not be followed. */
     SortedSet<String> faults() {
-        SortedSet<String> faults = new TreeSet<>();
+        SortedSet<String> faults = new TreeSet<>(unanswered);
         Set<Tree> nameless = new HashSet<>(sites);
         searched.forEach((lookUp, documents) -> {
             nameless.remove(lookUp.site);
@@ -78,6 +79,7 @@ final class FieldCheck extends SourceFlow {
     void beginRound() {
         searched.clear();
         found.clear();
+        unanswered.clear();
     }
 
     @Override
@@ -85,6 +87,15 @@ final class FieldCheck extends SourceFlow {
         List<Set<Object>> arguments = call.arguments();
         return switch (call.owner() + "." + call.name()) {
             case "AdminClient.call", "StoreClient.api" -> Optional.of(answers(arguments.get(0), arguments.get(1)));
+            case "AdminClient.post" -> {
+                only(Text.class, arguments.get(1)).stream()
+                        .filter(path ->
+                                !path.value().contains(UNKNOWN) || path.value().matches("\\w.*\\w"))
+                        .filter(path -> answers("POST", path.value()).isEmpty())
+                        .forEach(path -> unanswered.add(place(call.site()) + " requires an answer that POST "
+                                + path.value() + " does not give"));
+                yield Optional.empty();
+            }
             case "StoreClient.whoAmI" -> Optional.of(answers("GET", "whoami"));
             case "StoreClient.json" -> Optional.of(arguments.getFirst());
             // It parses the output of 'coffer admin host show --json'.

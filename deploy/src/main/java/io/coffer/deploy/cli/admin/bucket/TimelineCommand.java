@@ -77,10 +77,13 @@ final class TimelineCommand implements Callable<Integer> {
     /** The moment of a later step lies amid an attack that spans several steps, so this names the one before the first. */
     private void printRuns(JsonNode timeline) {
         Duration length = Duration.ofSeconds(timeline.path("stepSeconds").asLong(0));
-        List<List<JsonNode>> runs = new ArrayList<>();
-        for (JsonNode step : timeline.path("steps")) {
-            if (step.path("losses").asLong(0) > 0) {
-                if (runs.isEmpty() || !continues(step, runs.getLast().getLast(), length)) {
+        List<List<LossStep>> runs = new ArrayList<>();
+        for (JsonNode item : timeline.path("steps")) {
+            if (item.path("losses").asLong(0) > 0) {
+                LossStep step = new LossStep(
+                        Instant.parse(item.path("time").asString("")),
+                        Instant.parse(item.path("before").asString("")));
+                if (runs.isEmpty() || !step.continues(runs.getLast().getLast(), length)) {
                     runs.add(new ArrayList<>());
                 }
                 runs.getLast().add(step);
@@ -90,20 +93,13 @@ final class TimelineCommand implements Callable<Integer> {
                 .filter(run -> run.size() > 1)
                 .forEach(run -> buckets.admin.print(
                         "\nThe losses of the steps from %s to %s may belong together. The moment before all of them is %s."
-                                .formatted(
-                                        instant(run.getFirst(), "time"),
-                                        instant(run.getLast(), "time"),
-                                        run.getFirst().path("before").asString(""))));
+                                .formatted(run.getFirst().start, run.getLast().start, run.getFirst().before)));
     }
 
-    /** Whether a step follows another at once, and has losses in its first minute. */
-    private static boolean continues(JsonNode step, JsonNode earlier, Duration length) {
-        Instant start = instant(step, "time");
-        return instant(earlier, "time").plus(length).equals(start)
-                && instant(step, "before").isBefore(start.plus(Duration.ofMinutes(1)));
-    }
-
-    private static Instant instant(JsonNode step, String member) {
-        return Instant.parse(step.path(member).asString(""));
+    private record LossStep(Instant start, Instant before) {
+        /** Whether it follows another step at once, and has losses in its first minute. */
+        boolean continues(LossStep earlier, Duration length) {
+            return earlier.start.plus(length).equals(start) && before.isBefore(start.plus(Duration.ofMinutes(1)));
+        }
     }
 }

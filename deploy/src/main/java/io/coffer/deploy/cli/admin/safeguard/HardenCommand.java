@@ -48,7 +48,7 @@ public final class HardenCommand extends Noun {
     public Integer call() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             if (boundTargets) {
-                client.post(Map.of(), "backup-target-bounds");
+                client.tell("POST", "backup-target-bounds");
             }
             JsonNode checks = show(client);
             if (!missing(checks).isEmpty()) {
