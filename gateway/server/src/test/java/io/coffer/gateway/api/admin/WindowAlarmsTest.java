@@ -143,6 +143,25 @@ final class WindowAlarmsTest extends WindowFixture {
     }
 
     @Test
+    void laterUploadsNeitherRaiseNorHideAnAlarm() throws Exception {
+        write("KEY", 200);
+        write("KEY", 12);
+        now += MINUTE;
+        for (int i = 0; i < 15; i++) {
+            put("KEY", "blocks/" + i, 10);
+        }
+        assertThat(problems()).isEmpty();
+
+        now += 2 * DAY;
+        write("THIEF", 30);
+        now += MINUTE;
+        for (int i = 0; i < 400; i++) {
+            put("THIEF", "padding/" + i, 10);
+        }
+        assertThat(problems()).singleElement().asString().contains("30 objects");
+    }
+
+    @Test
     void rollbacksCountAndNeverBecomeUsual() throws Exception {
         write("KEY", 200);
         for (int day = 0; day < 3; day++) {

@@ -144,11 +144,13 @@ public final class WindowWatch implements Step {
         long from = last == null
                 ? sample.lossMinute() - UsualLosses.HOUR
                 : Math.max(last.lossMinute(), sample.lossMinute() - CATCH_UP);
-        List<BucketActivity> activity = windows.activity(bucket, from - UsualLosses.HOUR, sample.lossMinute() + 1, 1);
+        long present = Math.max(sample.lossMinute(), TimeUnit.MILLISECONDS.toMinutes(clock.millis()));
+        List<BucketActivity> activity = windows.activity(bucket, from - UsualLosses.HOUR, present + 1, 1);
         NavigableMap<Long, List<BucketActivity>> minutes = activity.stream()
                 .filter(minute -> minute.losses() > 0 && minute.lastLossMicros() > acknowledged)
                 .collect(Collectors.groupingBy(BucketActivity::minute, TreeMap::new, Collectors.toList()));
-        NavigableMap<Long, List<BucketActivity>> recent = minutes.tailMap(from, true);
+        NavigableMap<Long, List<BucketActivity>> recent =
+                minutes.subMap(from, true, Math.max(from, sample.lossMinute()), true);
         if (recent.isEmpty()) {
             return;
         }
@@ -170,11 +172,24 @@ public final class WindowWatch implements Step {
             boolean ofRestic = target != null && target.checksNames();
             if (hour.stream().anyMatch(one -> isAlwaysUnusual(one, target != null))
                     || (!UsualLosses.areTrifling(sum)
-                            && usual(bucket, minute, sample).areExceededBy(sum, sample, ofRestic))) {
+                            && usual(bucket, minute, sample)
+                                    .areExceededBy(sum, asAfter(minute, sample, activity), ofRestic))) {
                 raise(bucket, minute + 1, false);
                 return;
             }
         }
+    }
+
+    /** Takes the later changes out of a sample, because later uploads would count as older objects. */
+    private static WindowSample asAfter(long minute, WindowSample sample, List<BucketActivity> activity) {
+        BucketActivity later = BucketActivity.sum(
+                activity.stream().filter(one -> one.minute() > minute).toList());
+        return new WindowSample(
+                sample.bucket(),
+                Math.max(0, sample.objects() + later.losses() - later.writes()),
+                Math.max(0, sample.bytes() + later.lostBytes() - later.writtenBytes()),
+                sample.lossMinute(),
+                sample.lossMark());
     }
 
     /** The newest backups may be a small part of a target. */
