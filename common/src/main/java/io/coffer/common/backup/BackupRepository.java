@@ -76,10 +76,10 @@ public final class BackupRepository {
                     + ": use another backup location for those of this one");
         }
         if (!found.history().equals(wanted.history())) {
-            throw new BackupException(
-                    "the backups in " + target
-                            + " belong to this cluster before a restore, or to a copy of it: use another backup location, or take this one over"
-                            + " with 'coffer admin backup create PLACE --key-file FILE --take-over' if nothing else writes there any more");
+            throw new BackupException("the backups in " + target
+                    + " belong to this cluster before a restore, or to a copy of it: use another backup location, or take this one over"
+                    + " if nothing else writes there any more, with 'coffer admin backup now --take-over' for the schedule's location,"
+                    + " or else 'coffer admin backup create PLACE --key-file FILE --take-over'");
         }
     }
 

@@ -395,8 +395,7 @@ public final class ClusterRecovery {
                     .schedule()
                     .ifPresent(schedule -> steps.add("The outside backups in "
                             + Redaction.forLog(schedule.order().location(), MAX_PLACE)
-                            + " resume after one 'coffer admin backup create PLACE --key-file FILE --take-over' with that location and its key."
-                            + " A hardened cluster needs an approval for it."));
+                            + " resume after 'coffer admin backup now --take-over'."));
         }
         if (SourceSeed.value(states, ValueNames.TIER_STATES).hasRemaining()) {
             steps.add(

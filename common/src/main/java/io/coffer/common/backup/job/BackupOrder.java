@@ -28,6 +28,11 @@ public record BackupOrder(
         return new BackupOrder(location, "", takeOver, endpoint, region, "", "", node, "", "");
     }
 
+    public BackupOrder takingOver() {
+        return new BackupOrder(
+                location, key, true, endpoint, region, accessKey, secretKey, node, sessionToken, authorities);
+    }
+
     JobMessages.Order encode() {
         return JobMessages.Order.newBuilder()
                 .setLocation(location)

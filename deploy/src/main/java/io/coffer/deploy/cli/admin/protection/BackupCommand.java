@@ -161,9 +161,17 @@ public final class BackupCommand extends Noun {
     @Command(
             name = "now",
             description = "Create a backup with the location and the passphrase of the schedule, and wait for it.")
-    int now() throws AdminFailure, InterruptedException {
+    int now(
+            @Option(
+                            names = "--take-over",
+                            description =
+                                    "Resume the schedule after a restore or a recovery. No other store may still write to the location.")
+                    boolean takeOver)
+            throws AdminFailure, InterruptedException {
         try (AdminClient client = admin.client()) {
-            admin.print(await(client, client.post(Map.of(), "backup", "schedule", "run")));
+            admin.print(await(
+                    client,
+                    client.sendWith("POST", flag("takeOver", takeOver), Map.of(), "backup", "schedule", "run")));
         }
         return 0;
     }

@@ -117,7 +117,8 @@ final class BackupOperations {
     /** Needs no passphrase, because the schedule stores it. */
     ListedBackup runSchedule(AdminRequest request)
             throws AdminException, RefusedException, RequestException, BackupException {
-        return begin(schedule().order());
+        BackupOrder order = schedule().order();
+        return begin(request.switchedOn("takeOver") ? order.takingOver() : order);
     }
 
     private ListedBackup begin(BackupOrder order)

@@ -69,6 +69,7 @@ public final class BackupRoutes {
                                 "POST backup/schedule/run",
                                 FULL,
                                 "Begins a backup now, with the location and the passphrase of the schedule. 404 NoSuchSchedule without one, 409 BackupRunning while another is under way.")
+                        .query(Field.flag("takeOver", "Takes over that location after a restore."))
                         .answers(BackupOperations.ListedBackup.class, backups::runSchedule),
                 route(
                                 "ListBackups",
