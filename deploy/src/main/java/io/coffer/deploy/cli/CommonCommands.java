@@ -40,12 +40,12 @@ public final class CommonCommands {
               key create         Create an access key for an application.
               backup-target      Create a protected bucket and a key for a backup program.
               harden             Protect the store against a stolen key, step by step.
-            After an attack, in this order ('status' names the bucket, key and moment):
-              key disable        Stop the stolen key.
+            After an attack or a mistake:
+              undo-attack        Disable the stolen keys, roll back, and make new keys.
+              key disable        Stop one key.
               bucket timeline    Check when the losses began.
-              bucket rollback    Return the bucket to the moment before the losses.
-              backup-target      With --existing, give the backup program a new key.
-              alarm acknowledge  End the alarm.
+              bucket rollback    Return one bucket to an earlier moment.
+              alarm acknowledge  End an alarm about losses that you intended.
               approval list      Show the acts that wait for approval, and veto a thief's.
             Maintain hosts and disks:
               host list          List the hosts and their state.
@@ -148,6 +148,12 @@ public final class CommonCommands {
                     Afterwards, changes ask for a one-time code, which lasts for an hour, and
                     destructive acts wait for an approval:
                       coffer admin approval list
+                    """),
+            Map.entry("coffer admin undo-attack", """
+                    Undo the losses that the alarms in 'coffer admin status' name:
+                      coffer admin undo-attack
+                    If the thief also had a session of the operator ann, and began two days ago:
+                      coffer admin undo-attack --operator ann --to 2d
                     """),
             Map.entry("coffer admin key disable", """
                     The alarm in 'coffer admin status' names a stolen key. Or find it in the list:

@@ -420,12 +420,17 @@ final class SmallCluster implements AutoCloseable {
     /** A signed S3 request. */
     HttpResponse<byte[]> request(String method, String path, byte[] body, Header... more)
             throws IOException, InterruptedException {
+        return request(signer, method, path, body, more);
+    }
+
+    HttpResponse<byte[]> request(RequestSigner sender, String method, String path, byte[] body, Header... more)
+            throws IOException, InterruptedException {
         Request toSign =
                 new Request(method, path, path, QueryParameters.EMPTY, Headers.of("Host", s3.getAuthority()), null);
         HttpRequest.Builder request = HttpRequest.newBuilder(s3.resolve(path))
                 .timeout(Duration.ofSeconds(30))
                 .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
-        for (Header line : signer.sign(toSign, RequestSigner.UNSIGNED_PAYLOAD, clock.millis())
+        for (Header line : sender.sign(toSign, RequestSigner.UNSIGNED_PAYLOAD, clock.millis())
                 .headers()) {
             if (!line.name().equals("Host")) {
                 request.header(line.name(), line.value());

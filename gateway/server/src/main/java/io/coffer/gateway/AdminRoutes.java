@@ -25,6 +25,7 @@ import io.coffer.gateway.api.admin.price.PriceRoutes;
 import io.coffer.gateway.api.admin.profile.ProfileRoutes;
 import io.coffer.gateway.api.admin.quota.QuotaRoutes;
 import io.coffer.gateway.api.admin.quota.RateLimitRoutes;
+import io.coffer.gateway.api.admin.recovery.LossRoutes;
 import io.coffer.gateway.api.admin.recovery.RollbackRoutes;
 import io.coffer.gateway.api.admin.recovery.TimelineRoutes;
 import io.coffer.gateway.api.admin.recovery.WindowRoutes;
@@ -173,6 +174,7 @@ final class AdminRoutes {
                 .routes());
         routes.addAll(MonitoringRoutes.of(admin, features.alarmDelivery, features.health, features.history));
         routes.addAll(TimelineRoutes.of(admin, reach, features.windowWatch.incidents()));
+        routes.addAll(new LossRoutes(admin, features.windowWatch.incidents(), targets).routes());
         routes.addAll(BrandingRoutes.of(reach, features.branding));
         routes.addAll(ScrapeRoutes.of(
                 admin,

@@ -11,6 +11,7 @@ import io.coffer.deploy.cli.admin.access.RoleCommand;
 import io.coffer.deploy.cli.admin.access.SshKeyCommand;
 import io.coffer.deploy.cli.admin.access.TenantCommand;
 import io.coffer.deploy.cli.admin.access.UserCommand;
+import io.coffer.deploy.cli.admin.attack.UndoAttackCommand;
 import io.coffer.deploy.cli.admin.bucket.BackupTargetCommand;
 import io.coffer.deploy.cli.admin.bucket.BucketCommand;
 import io.coffer.deploy.cli.admin.bucket.DeliveryCommand;
@@ -167,6 +168,7 @@ public final class AdminCommand extends Invocation implements Callable<Integer> 
             CommandGroup.of(
                     "Guard against stolen keys",
                     HardenCommand.class,
+                    UndoAttackCommand.class,
                     SecondFactorCommand.class,
                     SafeguardsCommand.class,
                     ApprovalCommand.class),

@@ -121,7 +121,10 @@ final class BucketArguments implements IParameterPreprocessor {
 
         private void toArgument(PositionalParamSpec bucket) {
             int index = bucket.index().min();
-            if (bucketOptions.isEmpty() && index < arguments.size()) {
+            if (bucket.isMultiValue()) {
+                arguments.stream().skip(index).forEach(place -> words.set(place, read(bucket, words.get(place))));
+                bucketOptions.forEach(place -> words.set(place, read(bucket, optionValue(place))));
+            } else if (bucketOptions.isEmpty() && index < arguments.size()) {
                 int place = arguments.get(index);
                 words.set(place, read(bucket, words.get(place)));
             } else if (bucketOptions.size() == 1 && index <= arguments.size()) {

@@ -104,22 +104,32 @@ public final class BackupTargetCommand extends Noun {
                 admin.print(target);
                 return 0;
             }
-            admin.print("# The bucket %s is ready. Recovery window: %s. Object Lock: %s.%s"
-                    .formatted(
-                            bucket,
-                            WindowCommand.span(target.path("windowSeconds")),
-                            target.path("objectLock").asBoolean(false) ? "on" : "off",
-                            bounds(target)));
-            admin.print("# Keep these lines, because the secret is never shown again.");
-            target.path("lines").forEach(line -> admin.print(line.asString("")));
+            admin.write(lines(target, quota == null ? 0 : DataSize.parse(quota).bytes()));
         }
         return 0;
     }
 
-    /** A gateway of release 0.4.0 reports neither. */
-    private String bounds(JsonNode target) {
-        long bytes = target.path("quotaBytes")
-                .asLong(quota == null ? 0 : DataSize.parse(quota).bytes());
+    /**
+     * The text for the machine of the backup program.
+     *
+     * @param askedQuota stands in for the quota that a gateway of release 0.4.0 does not report
+     */
+    public static String lines(JsonNode target, long askedQuota) {
+        return "# The bucket %s is ready. Recovery window: %s. Object Lock: %s.%s\n"
+                        .formatted(
+                                target.path("bucket").asString(""),
+                                WindowCommand.span(target.path("windowSeconds")),
+                                target.path("objectLock").asBoolean(false) ? "on" : "off",
+                                bounds(target, askedQuota))
+                + "# Keep these lines, because the secret is never shown again.\n"
+                + target.path("lines")
+                        .valueStream()
+                        .map(line -> line.asString("") + '\n')
+                        .collect(Collectors.joining());
+    }
+
+    private static String bounds(JsonNode target, long askedQuota) {
+        long bytes = target.path("quotaBytes").asLong(askedQuota);
         JsonNode lock = target.path("longestLockSeconds");
         return (bytes == 0 ? "" : " Quota: " + DataSize.ofBytes(bytes).shortest() + '.')
                 + (lock.isMissingNode() ? "" : " Longest lock: " + WindowCommand.span(lock) + '.');

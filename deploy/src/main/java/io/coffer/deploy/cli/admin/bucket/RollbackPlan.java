@@ -15,12 +15,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The plan of a rollback or an undeletion, with the counts of all its pages. */
-record RollbackPlan(JsonNode json) {
+public record RollbackPlan(JsonNode json) {
     private static final List<String> COUNTS =
             List.of("missing", "changed", "added", "missingVersions", "restoredBytes");
     private static final int MAX_EXAMPLES = 12;
 
-    static RollbackPlan ask(Invocation admin, AdminClient client, String bucket, Map<String, Object> order)
+    public static RollbackPlan ask(Invocation admin, AdminClient client, String bucket, Map<String, Object> order)
             throws AdminFailure {
         ObjectNode sum = (ObjectNode) client.post(order, "buckets", bucket, "rollback", "plan");
         Map<String, Object> further = new LinkedHashMap<>(order);
@@ -54,7 +54,7 @@ record RollbackPlan(JsonNode json) {
     }
 
     /** @param into null for a rollback in place */
-    void print(Invocation admin, String moment, @Nullable String into) {
+    public void print(Invocation admin, String moment, @Nullable String into) {
         admin.print("The plan for %s, as it was at %s:"
                 .formatted(text("bucket"), Moments.describe(moment, ZoneId.systemDefault())));
         if (is("undeletes")) {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Follows a rollback to its end, and reports it. */
-final class RollbackWatch {
+public final class RollbackWatch {
     private static final Duration POLL = Duration.ofMillis(500);
 
     /** An election or the restart of a gateway must not end the wait. */
@@ -21,7 +21,7 @@ final class RollbackWatch {
     private final Invocation admin;
     private final AdminClient client;
 
-    RollbackWatch(Invocation admin, AdminClient client) {
+    public RollbackWatch(Invocation admin, AdminClient client) {
         this.admin = admin;
         this.client = client;
     }
@@ -30,10 +30,15 @@ final class RollbackWatch {
     int report(JsonNode first, boolean waits) throws AdminFailure, InterruptedException {
         JsonNode status = waits ? await(first) : first;
         print(status);
-        return isRunning(status) || (text(status, "state").equals("done") && !hasLeftKeys(status)) ? 0 : 1;
+        return isRunning(status) || isComplete(status) ? 0 : 1;
     }
 
-    private JsonNode await(JsonNode first) throws AdminFailure, InterruptedException {
+    public static boolean isComplete(JsonNode status) {
+        return text(status, "state").equals("done") && !hasLeftKeys(status);
+    }
+
+    /** Returns the status at the end. */
+    public JsonNode await(JsonNode first) throws AdminFailure, InterruptedException {
         JsonNode status = first;
         String told = "";
         while (isRunning(status)) {
@@ -70,7 +75,7 @@ final class RollbackWatch {
         }
     }
 
-    void print(JsonNode status) {
+    public void print(JsonNode status) {
         if (admin.printsJson()) {
             admin.print(status);
             return;

@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.admin.client;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.text.SavedText;
+import io.coffer.common.time.WallClock;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.gateway.core.outbound.Trust;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +96,10 @@ public final class Connection {
         sessionToken = key.sessionToken();
     }
 
+    public File workingDirectory() {
+        return working;
+    }
+
     /** Whether the command manages the cluster of this host. */
     public boolean usesHostDefaults() {
         return hostDefaults().isPresent();
@@ -111,7 +115,7 @@ public final class Connection {
         URI address = address();
         AdminCredentials key = requireKey(address);
         return new StoreClient.Target(
-                address, region, key.accessKey(), key.secretKey(), key.sessionToken(), trust(), InstantSource.system());
+                address, region, key.accessKey(), key.secretKey(), key.sessionToken(), trust(), WallClock.SYSTEM::now);
     }
 
     private AdminCredentials requireKey(URI address) throws AdminFailure {

@@ -350,7 +350,8 @@ final class ChangedBehaviour {
                         .distinct()
                         .toList(),
                 "the buckets %s have backup keys, but are not watched or bounded as backup targets."
-                        + " After 'upgrade finish', 'coffer admin harden' offers that");
+                        + " After 'upgrade finish', 'coffer admin harden' offers that."
+                        + " The lines that 0.4.0 printed for their programs name one host, so give those the cluster's shared name before you restart it");
     }
 
     private void ofProxies() throws AdminFailure {

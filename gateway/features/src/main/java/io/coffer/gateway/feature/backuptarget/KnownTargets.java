@@ -50,7 +50,9 @@ public record KnownTargets(
     /** A yearly backup, with the month by which Veeam lengthens its locks. */
     public static final Duration USUAL_LONGEST_LOCK = Duration.ofDays(400);
 
-    private static final int QUOTA_PERCENT = 80;
+    /** The share of the free space that a quota gets by default. */
+    static final int QUOTA_PERCENT = 80;
+
     private static final long LEAST_QUOTA = 1L << 20;
 
     /** The quota while no disk has reported its size. */
@@ -136,11 +138,12 @@ public record KnownTargets(
     }
 
     /**
-     * Gives a bucket without a quota most of the free space.
+     * Gives a bucket without a quota most of the free space, or its share of that.
      *
+     * @param shares the number of buckets among which the space is divided
      * @param announce is told the size of the quota before it is stored
      */
-    public void giveQuota(Bucket bucket, QuotaLimits.Authority authority, LongConsumer announce)
+    public void giveQuota(Bucket bucket, int shares, QuotaLimits.Authority authority, LongConsumer announce)
             throws RefusedException, RequestException {
         QuotaHolder holder = new QuotaHolder.OfBucket(bucket.id());
         if (!quotas.limits(holder).isUnlimited()) {
@@ -150,7 +153,7 @@ public record KnownTargets(
         long free = metadata.allowances().uses(bucket).stream()
                 .mapToLong(use -> use.left().bytes())
                 .reduce(space.total() == 0 ? BLIND_QUOTA : space.free(), Math::min);
-        long room = Math.max(LEAST_QUOTA, free / 100 * QUOTA_PERCENT);
+        long room = Math.max(LEAST_QUOTA, free / 100 * QUOTA_PERCENT / shares);
         // A customer learns no more of the free space than from the files for Veeam.
         long step = Long.highestOneBit(room) >> (authority == QuotaLimits.Authority.OPERATOR ? QUOTA_BITS : 0);
         long bytes = room / step * step

@@ -58,10 +58,23 @@ final class TargetReview {
         if (unbounded.isEmpty() && !targets.areBounded()) {
             return item.missing("New backup targets get neither a quota nor a longest lock.", List.of());
         }
+        if (unbounded.isEmpty() && shareOfAll(targets, states) > 1) {
+            return item.missing(
+                    "The quotas of these backup targets together exceed the free space, so a thief with their keys could fill the store.",
+                    states.stream().map(state -> state.bucket().qualifiedName()).toList());
+        }
         return item.judge(
                 unbounded,
                 "These buckets have a backup key, but lack a quota or a longest lock, or their quota exceeds the free space.",
                 gap.isEmpty() && !keys.next().isEmpty() ? Hardening.MORE_KEYS : gap,
                 "Every backup target has a quota and a longest lock. Other buckets were not checked.");
+    }
+
+    private static double shareOfAll(KnownTargets targets, List<TargetFitness.State> states) throws RequestException {
+        double sum = 0;
+        for (TargetFitness.State state : states) {
+            sum += targets.survey().fitness().shareOfFreeSpace(state.bucket());
+        }
+        return sum;
     }
 }

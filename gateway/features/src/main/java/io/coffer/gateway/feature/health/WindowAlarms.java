@@ -108,7 +108,8 @@ final class WindowAlarms {
                             .formatted(bucket.qualifiedName(), moment(losses.beforeMicros())));
         }
         if (!steps.isEmpty()) {
-            steps.addFirst("If this was not intended, take these steps.");
+            steps.addFirst("If this was not intended, run 'coffer admin undo-attack " + bucket.qualifiedName()
+                    + "', or take these steps yourself.");
         }
         if (!response.program().isEmpty()) {
             steps.add(

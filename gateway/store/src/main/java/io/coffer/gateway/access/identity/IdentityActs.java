@@ -14,6 +14,7 @@ import io.coffer.common.metadata.identity.SshKey;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.factor.Devices;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.Page;
@@ -71,7 +72,11 @@ record IdentityActs(IdentityStore store, Safeguards safeguards, Devices devices,
                     before.id(),
                     after == null ? List.of() : gainedRevisions(before, after));
         } else if (!caller.is(before.account(), before.id()) || !isOwnAffair(caller, before, after)) {
-            protect(caller, Act.CHANGE_CREDENTIALS, before.arn(), before.id());
+            if (after.equals(before.withoutSessions().withInfo(after.info()))) {
+                checkOf(caller).protectUnlessOnHost(Act.CHANGE_CREDENTIALS, before.arn(), before.id());
+            } else {
+                protect(caller, Act.CHANGE_CREDENTIALS, before.arn(), before.id());
+            }
         }
     }
 
@@ -162,7 +167,9 @@ record IdentityActs(IdentityStore store, Safeguards safeguards, Devices devices,
         boolean harmless = user != null
                 && caller.identity().hasSecondFactor()
                 && safeguards.rule().secondFactor();
-        if (!own || !(ends || harmless) || mayBeOnlyWayIn(caller, user, key)) {
+        if (!own && user != null && ends && after != null) {
+            checkOf(caller).protectUnlessOnHost(Act.CHANGE_CREDENTIALS, user.arn(), key.user());
+        } else if (!own || !(ends || harmless) || mayBeOnlyWayIn(caller, user, key)) {
             protect(caller, Act.CHANGE_CREDENTIALS, user == null ? "the root" : user.arn(), key.user());
         }
     }
@@ -192,7 +199,10 @@ record IdentityActs(IdentityStore store, Safeguards safeguards, Devices devices,
     }
 
     void protect(Caller caller, Act act, String subject, Object... ids) throws RequestException {
-        Objects.requireNonNullElseGet(caller.check(), () -> safeguards.beginUnapprovable(caller.identity()))
-                .protect(act, subject, ids);
+        checkOf(caller).protect(act, subject, ids);
+    }
+
+    private ActCheck checkOf(Caller caller) {
+        return Objects.requireNonNullElseGet(caller.check(), () -> safeguards.beginUnapprovable(caller.identity()));
     }
 }

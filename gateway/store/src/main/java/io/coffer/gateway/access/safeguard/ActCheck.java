@@ -2,14 +2,18 @@ package io.coffer.gateway.access.safeguard;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.seal.Hmacs;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.store.metadata.Refusals;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -72,6 +76,10 @@ public final class ActCheck {
                 && !(sender instanceof Identity.Signed signed && safeguards.isRescueKey(signed))) {
             approval = claim(rule, act, subject, owner, ids);
         }
+        pass(rule, act, subject);
+    }
+
+    private void pass(SafeguardRule rule, Act act, String subject) throws RequestException {
         passed = true;
         if (rule.alarms()) {
             entered.add(act);
@@ -84,6 +92,32 @@ public final class ActCheck {
                             sender.principal().arn(),
                             approval,
                             parts.clock().millis()));
+        }
+    }
+
+    /**
+     * The same for an act that defends the store and destroys nothing, so that it must not wait for days. The key of a host needs no approval for it, because
+     * root on that host could use a rescue key anyway. It must be the only act of its call.
+     */
+    public void protectUnlessOnHost(Act act, String subject, Object... ids) throws RequestException {
+        if (isFromHost()) {
+            pass(safeguards.rule(), act, subject);
+        } else {
+            protect(act, subject, ids);
+        }
+    }
+
+    private boolean isFromHost() throws RequestException {
+        if (!(sender instanceof Identity.Signed signed) || !signed.standing().isHolder()) {
+            return false;
+        }
+        String origin = signed.standing().lineage().accessKey();
+        try {
+            return AccessKey.looksLikeHostKey(origin)
+                    && parts.metadata().query(new IdentityQuery.GetKey(origin)).keys().stream()
+                            .anyMatch(AccessKey::isHostKey);
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
         }
     }
 

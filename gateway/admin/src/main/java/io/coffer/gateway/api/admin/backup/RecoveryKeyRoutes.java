@@ -58,7 +58,11 @@ public record RecoveryKeyRoutes(AdminParts parts, DiskBackups backups, BooleanSu
     private CreatedRecoveryKey create(AdminRequest request) throws AdminException, BackupException, RequestException {
         requireSupport();
         boolean replaces = backups.keys().filter(RecoveryKeys::shown).isPresent();
-        request.protect(Act.CHANGE_BACKUPS, replaces ? "a replacement of the recovery key" : "the first recovery key");
+        if (replaces) {
+            request.protect(Act.CHANGE_BACKUPS, "a replacement of the recovery key");
+        } else {
+            request.check().protectUnlessOnHost(Act.CHANGE_BACKUPS, "the first recovery key");
+        }
         RecoveryKey key = backups.offerKey();
         return new CreatedRecoveryKey(
                 key.text(), backups.keys().filter(now -> now.key().equals(key)).isEmpty());

@@ -59,6 +59,11 @@ final class RecoverableBuckets {
                 .toString();
     }
 
+    /** The name that it has while it is not deleted. */
+    static String liveName(Bucket bucket) {
+        return new BucketName(bucket.tenant(), bucket.resourceName()).toString();
+    }
+
     /** The existing bucket, or else the only deleted one. */
     Bucket named(AdminRequest request) throws AdminException, RequestException {
         List<Bucket> all = candidates(request);

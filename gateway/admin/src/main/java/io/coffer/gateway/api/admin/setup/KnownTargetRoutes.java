@@ -176,17 +176,17 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
             }
         });
         for (Bucket bucket : known) {
-            bound(request, bucket);
+            bound(request, bucket, known.size());
         }
     }
 
-    private void bound(AdminRequest request, Bucket bucket) throws AdminException, RequestException {
+    private void bound(AdminRequest request, Bucket bucket, int shares) throws AdminException, RequestException {
         try {
             KnownTarget known = bucket.state() == Bucket.State.ACTIVE
                     ? targets.survey().fitness().find(bucket)
                     : null;
             if (known != null) {
-                changes(request).giveQuota(bucket);
+                changes(request).giveQuota(bucket, shares);
             }
             if (known != null
                     && known.longestLockMillis() == 0

@@ -58,8 +58,15 @@ record TargetChanges(KnownTargets targets, AdminRequest request) {
     }
 
     void giveQuota(Bucket bucket) throws RefusedException, RequestException {
+        giveQuota(bucket, 1);
+    }
+
+    void giveQuota(Bucket bucket, int shares) throws RefusedException, RequestException {
         targets.giveQuota(
-                bucket, QuotaRoutes.authority(request), bytes -> request.note("quotaBytes", Long.toString(bytes)));
+                bucket,
+                shares,
+                QuotaRoutes.authority(request),
+                bytes -> request.note("quotaBytes", Long.toString(bytes)));
     }
 
     private boolean isByOperator() {

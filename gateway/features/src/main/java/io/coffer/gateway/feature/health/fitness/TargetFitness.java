@@ -35,7 +35,7 @@ public record TargetFitness(
         Protections protections,
         ResourceFacts resources,
         DeliveryAccess delivery) {
-    private static final int NEARLY_FULL_PERCENT = 90;
+    public static final int NEARLY_FULL_PERCENT = 90;
     private static final Duration SHORTEST_WINDOW = Duration.ofDays(1);
 
     /**
@@ -96,10 +96,17 @@ public record TargetFitness(
 
     /** Whether the quotas of a bucket leave it more room than the disks have. */
     public boolean canFillStore(Bucket bucket) throws RequestException {
+        return shareOfFreeSpace(bucket) > 1;
+    }
+
+    /** The room that the quotas of a bucket leave it, divided by the free space. It is 0 while no disk has reported its size. */
+    public double shareOfFreeSpace(Bucket bucket) throws RequestException {
         UsableSpace space = UsableSpace.of(protections.currentMap(), protections.nameOf(bucket));
-        return space.total() > 0
-                && metadata.allowances().uses(bucket).stream()
-                        .allMatch(use -> use.left().bytes() > space.free());
+        long room = metadata.allowances().uses(bucket).stream()
+                .mapToLong(use -> Math.max(0, use.left().bytes()))
+                .min()
+                .orElse(Long.MAX_VALUE);
+        return space.total() == 0 ? 0 : (double) room / Math.max(1, space.free());
     }
 
     /** The bucket's own limit in bytes; 0 for none. */

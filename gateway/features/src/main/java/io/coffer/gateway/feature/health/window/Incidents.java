@@ -87,6 +87,17 @@ public final class Incidents {
         return active().stream().filter(one -> one.bucket() == bucket.value()).toList();
     }
 
+    /** The losses that have an alarm, and the acknowledged ones that are still remembered. */
+    public List<Named> losses() throws RefusedException, RequestException {
+        List<Named> named = new ArrayList<>();
+        for (Incident incident : all()) {
+            if (incident.losses() != null && incident.expiryMillis() > clock.millis()) {
+                name(incident).ifPresent(named::add);
+            }
+        }
+        return named;
+    }
+
     public Survey survey() throws RefusedException, RequestException {
         List<Named> named = new ArrayList<>();
         List<Incident> others = new ArrayList<>();

@@ -1,0 +1,197 @@
+package io.coffer.deploy.cli.admin.attack;
+
+import io.coffer.common.unit.DataSize;
+import io.coffer.deploy.cli.admin.bucket.BackupTargetCommand;
+import io.coffer.deploy.cli.admin.bucket.RollbackPlan;
+import io.coffer.deploy.cli.admin.bucket.RollbackWatch;
+import io.coffer.deploy.cli.admin.client.AdminClient;
+import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.client.SavedFile;
+import io.coffer.deploy.cli.admin.shared.Invocation;
+import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A bucket with unusual losses, and the steps that bring it back into service. */
+final class AttackedBucket {
+    private final Invocation admin;
+    private final AdminClient client;
+    private final JsonNode losses;
+    private final String name;
+    private final Instant moment;
+
+    /** A repeated command must not remove the backups that have arrived since the first one. */
+    private final boolean rollsBack;
+
+    /**
+     * @param losses an item of the route ListUnusualLosses
+     * @param chosen replaces the moment of the alarm; null for none
+     */
+    AttackedBucket(Invocation admin, AdminClient client, JsonNode losses, @Nullable Instant chosen) {
+        this.admin = admin;
+        this.client = client;
+        this.losses = losses;
+        this.name = losses.path("bucket").asString();
+        this.moment =
+                chosen != null ? chosen : Instant.parse(losses.path("before").asString());
+        this.rollsBack = chosen != null || !losses.path("restored").asBoolean();
+    }
+
+    Instant moment() {
+        return moment;
+    }
+
+    List<String> keys() {
+        return losses.path("enabledKeys").valueStream().map(JsonNode::asString).toList();
+    }
+
+    boolean isTarget() {
+        return !losses.path("program").asString().isEmpty();
+    }
+
+    private String exactName() {
+        return losses.path("exactName").asString();
+    }
+
+    private Map<String, Object> order() {
+        return Map.of("to", moment.toString());
+    }
+
+    /** Prints the plan unless the output is JSON, and returns it. */
+    ObjectNode plan(Steps steps) {
+        ObjectNode plan = JsonNodeFactory.instance.objectNode().put("bucket", name);
+        if (!rollsBack) {
+            steps.tell("The bucket " + name + " has already been rolled back.");
+        } else {
+            try {
+                RollbackPlan rollback = RollbackPlan.ask(admin, client, exactName(), order());
+                plan.set("rollback", rollback.json());
+                if (!admin.printsJson()) {
+                    rollback.print(admin, moment.toString(), null);
+                }
+            } catch (AdminFailure e) {
+                plan.put("problem", e.getMessage());
+                steps.tell("The bucket " + name + " cannot be rolled back: " + e.getMessage());
+            }
+        }
+        if (isTarget()) {
+            steps.tell("The backup target %s gets a new key%s.\n"
+                    .formatted(
+                            name,
+                            raisedQuota() == 0
+                                    ? ""
+                                    : ", and its quota rises from %s to %s, because the thief's data still count"
+                                            .formatted(
+                                                    DataSize.ofBytes(quota()).rounded(),
+                                                    DataSize.ofBytes(raisedQuota())
+                                                            .rounded())));
+        }
+        return plan;
+    }
+
+    private long quota() {
+        return losses.path("quotaBytes").asLong();
+    }
+
+    private long raisedQuota() {
+        return losses.path("raisedQuotaBytes").asLong();
+    }
+
+    /** Returns whether all objects are back. */
+    boolean restore(Steps steps) throws InterruptedException {
+        return (!rollsBack || steps.take("roll back " + name, this::rollBack))
+                && steps.take("keep the recovery window of " + name, this::keepWindow);
+    }
+
+    private String rollBack() throws AdminFailure, InterruptedException {
+        RollbackWatch watch = new RollbackWatch(admin, client);
+        JsonNode status = watch.await(client.post(order(), "buckets", exactName(), "rollback"));
+        if (!admin.printsJson()) {
+            admin.print("");
+            watch.print(status);
+        }
+        if (!RollbackWatch.isComplete(status)) {
+            throw new AdminFailure(
+                    "some objects are not restored; see 'coffer admin bucket rollback-status " + name + "'");
+        }
+        return admin.printsJson() ? "The bucket " + name + " is rolled back to " + moment + '.' : "";
+    }
+
+    /** The acknowledgement would also end the alarm about a shortening. */
+    private String keepWindow() throws AdminFailure {
+        JsonNode window = client.get("buckets", name, "window");
+        if (window.path("nextLengthFrom").asString("").isEmpty()) {
+            return "";
+        }
+        client.put(Map.of("length", window.path("lengthSeconds").asLong() + "s"), "buckets", name, "window");
+        return "The shortening of the recovery window of " + name + " is cancelled.";
+    }
+
+    /** Gives a backup target room and a new key, and returns whether that has succeeded. */
+    boolean reopen(Steps steps, File directory) throws InterruptedException {
+        return !isTarget()
+                || (steps.take("raise the quota of " + name, this::raiseQuota)
+                        && steps.take("give " + name + " a new key", () -> newKey(directory)));
+    }
+
+    private String raiseQuota() throws AdminFailure {
+        if (raisedQuota() == 0) {
+            return "";
+        }
+        client.send("PATCH", Map.of("bytes", raisedQuota()), "buckets", name, "quota");
+        return "The quota of %s is %s now. When the thief's data have expired, lower it with 'coffer admin quota set %1$s --bytes %s'."
+                .formatted(
+                        name,
+                        DataSize.ofBytes(raisedQuota()).rounded(),
+                        DataSize.ofBytes(quota()).shortest().replace(" ", ""));
+    }
+
+    private String newKey(File directory) throws AdminFailure {
+        String bucket = name.substring(name.indexOf(':') + 1);
+        JsonNode target = client.post(
+                Map.of(
+                        "bucket",
+                        bucket,
+                        "account",
+                        losses.path("ownerId").asString(),
+                        "program",
+                        losses.path("program").asString(),
+                        "existing",
+                        true),
+                "backup-targets");
+        target.path("warnings").forEach(warning -> admin.warn(name + ": " + warning.asString("")));
+        File file = new File(directory, bucket + '-' + target.path("accessKey").asString() + ".env");
+        try {
+            new SavedFile(file)
+                    .save(new ByteArrayInputStream(
+                            BackupTargetCommand.lines(target, 0).getBytes(StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw new AdminFailure("the file " + file + " cannot be written: " + e.getMessage());
+        }
+        return "The new key of " + name + " is in " + file + ". Move that file to the backup machine once it is clean.";
+    }
+
+    /** An acknowledged alarm needs this too, because the rollback has caused further losses. */
+    void acknowledge(Steps steps) throws InterruptedException {
+        steps.take("acknowledge the alarm of " + name, () -> {
+            try {
+                JsonNode alarms = client.post(Map.of(), "buckets", exactName(), "acknowledge");
+                return "The alarm of %s is acknowledged, and ends at %s."
+                        .formatted(name, alarms.path("end").asString());
+            } catch (AdminFailure e) {
+                if (!e.code().equals("NoSuchAlarm")) {
+                    throw e;
+                }
+                return "";
+            }
+        });
+    }
+}

@@ -1,0 +1,194 @@
+package io.coffer.deploy.cli.admin.attack;
+
+import io.coffer.common.metadata.account.AccessKey;
+import io.coffer.deploy.cli.admin.client.AdminClient;
+import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The credentials that a thief has or may have created, and the calls that end them. None is deleted. */
+final class Credentials {
+    /** A stolen session may have been in use for so long before the losses. */
+    private static final Duration LONGEST_SESSION = Duration.ofHours(36);
+
+    private static final int NAMED_EARLIER = 10;
+    private static final int MAX_ROUNDS = 5;
+
+    private final AdminClient client;
+    private final String ownKey;
+
+    /** The paths of the calls by their tasks. Sessions come first, because they could create further credentials. */
+    private final Map<String, List<String>> calls = new LinkedHashMap<>();
+
+    private final Set<String> earlier = new LinkedHashSet<>();
+    private final Set<String> spared = new LinkedHashSet<>();
+    private @Nullable Instant since;
+
+    /** @param ownKey the key of this command, which stays enabled */
+    Credentials(AdminClient client, String ownKey) {
+        this.client = client;
+        this.ownKey = ownKey;
+    }
+
+    /** Adds the sessions and the open requests of an operator. */
+    void addOperator(String name) throws AdminFailure {
+        String arn = client.get("accounts", AdminScopeCheck.OWN_ACCOUNT, "users", name)
+                .path("arn")
+                .asString();
+        calls.put(
+                "end the sessions of " + name,
+                List.of("accounts", AdminScopeCheck.OWN_ACCOUNT, "users", name, "revoke-sessions"));
+        for (JsonNode request : client.list(Map.of(), "approvals")) {
+            if (text(request, "requester").equals(arn)
+                    && request.path("mayVeto").asBoolean()) {
+                calls.put(
+                        "veto the request %s to %s (%s)"
+                                .formatted(text(request, "id"), text(request, "description"), text(request, "subject")),
+                        List.of("approvals", text(request, "id"), "veto"));
+            }
+        }
+    }
+
+    /** Adds the accounts, users and keys that are newer than a moment. The store does not record their creators. */
+    void addNewerThan(Instant moment) throws AdminFailure {
+        since = moment;
+        eachEnabled(Map.of(), "accounts", account -> {
+            if (!account.path("root").asBoolean()) {
+                String name = "the account " + text(account, "name");
+                addIfNew(moment, account, name, List.of("accounts", text(account, "accountId"), "disable"));
+            }
+        });
+        eachEnabled(Map.of(), "users", user -> {
+            String account = text(user, "account");
+            String name = "the user " + text(user, "name") + " of " + account;
+            addIfNew(moment, user, name, List.of("accounts", account, "users", text(user, "name"), "disable"));
+        });
+        eachEnabled(Map.of("users", "true"), "keys", key -> {
+            String id = text(key, "accessKey");
+            // The store makes these itself, as after a recovery.
+            boolean isOfStore = key.path("configured").asBoolean()
+                    || AccessKey.looksLikeHostKey(id)
+                    || text(key, "description").equals(AccessKey.PAIR_KEY);
+            if (!isOfStore && !id.equals(ownKey)) {
+                addIfNew(moment, key, "the key " + id, disabling(id));
+            }
+        });
+    }
+
+    void addKey(String id) {
+        if (id.equals(ownKey) || AccessKey.looksLikeHostKey(id)) {
+            spared.add(id);
+        } else {
+            calls.putIfAbsent("disable the key " + id, disabling(id));
+        }
+    }
+
+    private static List<String> disabling(String key) {
+        return List.of("keys", key, "disable");
+    }
+
+    private void eachEnabled(Map<String, String> filter, String path, Consumer<JsonNode> action) throws AdminFailure {
+        Map<String, Object> parameters = new LinkedHashMap<>(filter);
+        parameters.put("limit", AdminRequest.MAX_LIMIT);
+        client.pages(
+                parameters,
+                page -> page.valueStream()
+                        .filter(item -> item.path("enabled").asBoolean())
+                        .forEach(action),
+                path);
+    }
+
+    /** A key is also new if it has a new secret. */
+    private void addIfNew(Instant moment, JsonNode item, String name, List<String> call) {
+        Instant made = Stream.of(text(item, "created"), text(item, "rotated"))
+                .filter(time -> !time.isEmpty())
+                .map(Instant::parse)
+                .max(Instant::compareTo)
+                .orElse(Instant.MIN);
+        if (!made.isBefore(moment.minusMillis(1))) {
+            calls.put("disable " + name, call);
+        } else if (made.isAfter(moment.minus(LONGEST_SESSION))) {
+            earlier.add(name);
+        }
+    }
+
+    /** The keys that have caused losses, but whose end would lock the operator out. */
+    Set<String> spared() {
+        return spared;
+    }
+
+    boolean isEmpty() {
+        return calls.isEmpty();
+    }
+
+    List<String> tasks() {
+        return List.copyOf(calls.keySet());
+    }
+
+    void printPlan(Steps steps) {
+        if (!calls.isEmpty()) {
+            steps.tell("The plan for the credentials:");
+            calls.keySet().forEach(task -> steps.tell("  " + capitalised(task) + '.'));
+        }
+        List<String> left = earlier.stream()
+                .filter(name -> !calls.containsKey("disable " + name))
+                .toList();
+        if (!left.isEmpty()) {
+            steps.tell(
+                    "These are up to %d hours older than the attack, and stay enabled unless --since covers them: %s%s."
+                            .formatted(
+                                    LONGEST_SESSION.toHours(),
+                                    String.join(", ", left.subList(0, Math.min(left.size(), NAMED_EARLIER))),
+                                    left.size() > NAMED_EARLIER
+                                            ? ", and " + (left.size() - NAMED_EARLIER) + " more"
+                                            : ""));
+        }
+        steps.tell("");
+    }
+
+    /** The thief may have created further credentials since the plan was made, so the search is repeated until it finds none. */
+    void end(Steps steps) throws InterruptedException {
+        Set<String> tried = new HashSet<>();
+        for (int round = 1; tried.size() < calls.size(); round++) {
+            for (Map.Entry<String, List<String>> call : calls.entrySet()) {
+                if (tried.add(call.getKey())) {
+                    steps.take(call.getKey(), () -> {
+                        client.tell("POST", call.getValue().toArray(String[]::new));
+                        return "Done: " + call.getKey() + '.';
+                    });
+                }
+            }
+            Instant moment = since;
+            boolean isLast = round == MAX_ROUNDS;
+            if (moment != null) {
+                steps.take("end all new credentials", () -> {
+                    if (isLast) {
+                        throw new AdminFailure("somebody keeps creating them; the audit log names the sender");
+                    }
+                    addNewerThan(moment);
+                    return "";
+                });
+            }
+        }
+    }
+
+    private static String capitalised(String task) {
+        return Character.toUpperCase(task.charAt(0)) + task.substring(1);
+    }
+
+    private static String text(JsonNode item, String member) {
+        return item.path(member).asString("");
+    }
+}

@@ -1,0 +1,188 @@
+package io.coffer.deploy.cli.admin.attack;
+
+import io.coffer.deploy.cli.admin.client.AdminClient;
+import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Confirmation;
+import io.coffer.deploy.cli.admin.shared.MomentOption;
+import io.coffer.deploy.cli.admin.shared.Noun;
+import java.io.File;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+
+/** {@code coffer admin undo-attack}. The alarms are acknowledged last, so an interrupted run can be repeated. */
+@Command(
+        name = "undo-attack",
+        description =
+                "Disable stolen keys, roll back the buckets with unusual losses, and give their backup programs new keys. It shows the plan and asks first. The exit code is 1 if a step has failed.")
+public final class UndoAttackCommand extends Noun {
+    @Parameters(
+            paramLabel = "BUCKET",
+            arity = "0..*",
+            description = "Only these buckets, even if their alarms were acknowledged. Default: all with an open alarm")
+    private List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--to",
+            paramLabel = "TIME",
+            converter = MomentOption.Resolved.class,
+            description = "The moment before the attack. " + MomentOption.PAST + " Default: that of each alarm")
+    private @Nullable String to;
+
+    @Option(
+            names = "--operator",
+            paramLabel = "NAME",
+            description =
+                    "An operator whose session was stolen. Ends their sessions and requests, and disables all accounts, users and keys that are newer than the attack.")
+    private List<String> operators = new ArrayList<>();
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            converter = MomentOption.Resolved.class,
+            description = "Disable all accounts, users and keys that are newer than this time.")
+    private @Nullable String since;
+
+    @Option(names = "--dry-run", description = "Only show the plan.")
+    private boolean dryRun;
+
+    @Option(names = "--yes", description = "Do not ask for confirmation. A script must give it.")
+    private boolean yes;
+
+    @Override
+    public Integer call() throws AdminFailure {
+        if (operators.contains("root")) {
+            throw misuse(
+                    "The root's sessions end with its password and its keys, so replace those, and give --since instead of --operator root");
+        }
+        try (AdminClient client = admin.client()) {
+            return run(client, new Steps(admin));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AdminFailure("the command was interrupted; run it again");
+        }
+    }
+
+    private int run(AdminClient client, Steps steps) throws AdminFailure, InterruptedException {
+        List<AttackedBucket> buckets = choose(client, steps);
+        Credentials credentials = credentials(client, buckets);
+        if (buckets.isEmpty() && credentials.isEmpty()) {
+            steps.tell(
+                    "There is nothing to undo. A bucket without the alarm UNUSUAL_LOSSES needs 'coffer admin bucket rollback'.");
+            return report(steps);
+        }
+        File directory = admin.connection().workingDirectory();
+        if (!dryRun && buckets.stream().anyMatch(AttackedBucket::isTarget) && !directory.canWrite()) {
+            throw new AdminFailure(
+                    "the new keys cannot be saved in " + directory + "; run the command in another directory");
+        }
+        credentials.printPlan(steps);
+        credentials
+                .spared()
+                .forEach(
+                        key -> admin.warn(
+                                "the key " + key
+                                        + " has caused losses, but stays enabled, because it signs this command or belongs to a host. If it was stolen, replace it first"));
+        credentials.tasks().forEach(steps.report().putArray("credentials")::add);
+        ArrayNode plans = steps.report().putArray("buckets");
+        buckets.forEach(bucket -> plans.add(bucket.plan(steps)));
+        if (dryRun) {
+            return report(steps);
+        }
+        if (!yes) {
+            Confirmation.insist(admin, "Carry out this plan?");
+        }
+
+        credentials.end(steps);
+        boolean isThiefOut = steps.failures() == 0;
+        for (AttackedBucket bucket : buckets) {
+            boolean isRestored = bucket.restore(steps);
+            // A thief who still has a key could use the room, and only the alarm would remind of that key.
+            if (isThiefOut && isRestored && bucket.reopen(steps, directory)) {
+                bucket.acknowledge(steps);
+            }
+        }
+        if (steps.failures() > 0) {
+            admin.warn("the attack is not wholly undone. Remove the causes above, and run the command again");
+        } else if (!operators.isEmpty() || since != null) {
+            steps.tell(
+                    "\nThe thief's buckets, and its changes to policies, passwords, roles and quotas, remain. Find them in the audit log.");
+        }
+        return report(steps);
+    }
+
+    private int report(Steps steps) {
+        if (admin.printsJson()) {
+            admin.print(steps.report());
+        }
+        return steps.failures() == 0 ? 0 : 1;
+    }
+
+    /** A bucket with several incidents returns to its earliest open one, or else to its latest. */
+    private List<AttackedBucket> choose(AdminClient client, Steps steps) throws AdminFailure {
+        Map<String, JsonNode> byBucket = new LinkedHashMap<>();
+        client.list(Map.of(), "unusual-losses")
+                .valueStream()
+                .sorted(Comparator.comparing(
+                        one -> Instant.parse(one.path("before").asString())))
+                .forEach(one -> byBucket.merge(
+                        one.path("exactName").asString(),
+                        one,
+                        (earlier, later) -> earlier.path("acknowledged").asBoolean() ? later : earlier));
+        for (String name : names) {
+            if (byBucket.values().stream().noneMatch(one -> isCalled(one, name))) {
+                throw new AdminFailure(
+                        "the bucket '" + name + "' has had no alarm about unusual losses in the last seven days."
+                                + " Check its name, or restore it with 'coffer admin bucket rollback'");
+            }
+        }
+        List<AttackedBucket> chosen = new ArrayList<>();
+        for (JsonNode one : byBucket.values()) {
+            boolean isOpen = !one.path("acknowledged").asBoolean();
+            boolean isRestored = one.path("restored").asBoolean();
+            if (names.isEmpty()
+                    ? isOpen
+                    : names.stream().anyMatch(name -> isCalled(one, name)) && (isOpen || !isRestored || to != null)) {
+                chosen.add(new AttackedBucket(admin, client, one, to == null ? null : Instant.parse(to)));
+            } else if (names.isEmpty() && !isRestored) {
+                steps.tell(
+                        "The bucket %s had unusual losses after %s, but somebody has acknowledged them. Name it to include it."
+                                .formatted(
+                                        one.path("bucket").asString(),
+                                        one.path("before").asString()));
+            }
+        }
+        return chosen;
+    }
+
+    private static boolean isCalled(JsonNode losses, String name) {
+        return name.equals(losses.path("bucket").asString())
+                || name.equals(losses.path("exactName").asString());
+    }
+
+    private Credentials credentials(AdminClient client, List<AttackedBucket> buckets) throws AdminFailure {
+        Credentials credentials = new Credentials(
+                client, admin.connection().ownKey(AdminClient.REGION).accessKey());
+        for (String operator : operators) {
+            credentials.addOperator(operator);
+        }
+        buckets.forEach(bucket -> bucket.keys().forEach(credentials::addKey));
+        if (!operators.isEmpty() || since != null) {
+            credentials.addNewerThan(Optional.ofNullable(since != null ? since : to)
+                    .map(Instant::parse)
+                    .or(() -> buckets.stream().map(AttackedBucket::moment).min(Instant::compareTo))
+                    .orElseThrow(() -> misuse("No alarm tells when the attack began, so give --since TIME")));
+        }
+        return credentials;
+    }
+}

@@ -1,0 +1,228 @@
+package io.coffer.deploy.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.gateway.access.auth.RequestSigner;
+import io.coffer.gateway.access.auth.Secret;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs {@code coffer admin undo-attack} against a store with approvals, after a thief has used a backup key and an operator's key. */
+final class UndoAttackTest {
+    private static final int FILES = 12;
+    private static final Key ROOT = new Key(SmallCluster.ACCESS_KEY, SmallCluster.SECRET_KEY);
+
+    @TempDir
+    private Path directory;
+
+    private SmallCluster cluster;
+    private Key host;
+    private Key ann;
+    private Key backupKey;
+
+    private record Key(String id, String secret) {
+        static Key of(JsonNode created) {
+            return new Key(
+                    created.path("accessKey").asString(),
+                    created.path("secretKey").asString());
+        }
+    }
+
+    private record Outcome(int code, String out, String err) {}
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = new SmallCluster(directory);
+        ann = Key.of(json(ROOT, "user create ann", "user operator ann full", "key create --user ann"));
+        backupKey = Key.of(json(ROOT, "backup-target office --for rclone --quota 2MiB"));
+        json(ROOT, "safeguards set --approvals on");
+        for (int i = 0; i < FILES; i++) {
+            assertThat(put(backupKey, "file-" + i, 1000)).isEqualTo(200);
+        }
+        Path file = directory.resolve("meta/keys/host");
+        await().until(() -> Files.exists(file));
+        RootCredentials kept = RootCredentials.parse(Files.readAllBytes(file)).orElseThrow();
+        host = new Key(kept.accessKey(), kept.secretKey());
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void oneCommandShutsTheThiefOutAndBringsTheBackupsBack() throws Exception {
+        Key early = Key.of(json(ann, "key create --account root --purpose read --bucket office"));
+        await().until(() -> Instant.now().isAfter(created(early).plusMillis(5)));
+        Instant began = Instant.now();
+        Key spare = Key.of(json(ann, "key create --account root --purpose write --bucket office"));
+        json(ann, "user create support", "account create loot");
+        assertThat(run(ann, "bucket delete office --force").err()).contains("Approval is needed");
+        attack();
+        json(ann, "alarm acknowledge office");
+
+        assertThat(run(host, "undo-attack --yes").out()).contains("somebody has acknowledged them", "nothing to undo");
+        assertThat(run(host, "undo-attack ofice --yes").err()).contains("'ofice' has had no alarm");
+        String command = "undo-attack s3://office --operator ann --since " + began;
+        assertThat(run(host, command + " --dry-run").out())
+                .contains("Disable the key " + spare.id(), "Missing objects to bring back: " + FILES)
+                .containsPattern("stay enabled .*" + early.id());
+        assertThat(run(host, command).err()).contains("nothing was changed");
+        assertThat(status(spare, "file-0")).isEqualTo(404);
+
+        // The root key is not that of a host, so it must wait to end an operator's sessions.
+        Outcome waiting = run(ROOT, command + " --yes");
+        assertThat(waiting.code()).isOne();
+        assertThat(waiting.err()).contains("could not end the sessions of ann: Approval is needed");
+        assertThat(status(early, "file-0")).isEqualTo(200);
+        assertThat(savedKeys()).isEmpty();
+
+        Outcome done = run(host, command + " --to " + began + " --yes");
+        assertThat(done.code()).as("%s", done).isZero();
+        assertThat(done.out()).contains("'coffer admin quota set office --bytes 2MiB'");
+        await().untilAsserted(() -> assertThat(List.of(status(spare, "file-0"), status(backupKey, "file-0")))
+                .containsOnly(403));
+        assertThat(json(ROOT, "user show support").path("enabled").asBoolean()).isFalse();
+        assertThat(json(ROOT, "account show loot").path("enabled").asBoolean()).isFalse();
+        assertThat(json(ROOT, "approval list").findValuesAsString("requester")).noneMatch(arn -> arn.endsWith("ann"));
+        assertThat(json(ann, "status").toString()).contains("PROTECTION_WEAKENED");
+        Key fresh = savedKey();
+        assertThat(status(fresh, "file-1")).isEqualTo(200);
+        assertThat(status(fresh, "junk-0")).isEqualTo(404);
+        assertThat(put(fresh, "next", 500_000)).isEqualTo(200);
+    }
+
+    @Test
+    void aRepeatedCommandKeepsTheNewBackups() throws Exception {
+        attack();
+        JsonNode report = json(ann, "undo-attack --yes");
+        assertThat(report.path("failed")).isEmpty();
+        assertThat(report.at("/buckets/0/rollback/missing").asInt()).isEqualTo(FILES);
+        Key fresh = savedKey();
+        assertThat(put(fresh, "next", 500_000)).isEqualTo(200);
+
+        assertThat(run(ann, "undo-attack --yes").out()).contains("nothing to undo");
+        assertThat(run(ann, "undo-attack office --yes").out()).contains("nothing to undo");
+        assertThat(status(fresh, "next")).isEqualTo(200);
+
+        // Hosts get new keys in a recovery.
+        assertThat(json(ann, "undo-attack --since 1d --dry-run")
+                        .path("credentials")
+                        .toString())
+                .contains(fresh.id())
+                .doesNotContain(host.id(), ROOT.id(), ann.id());
+    }
+
+    @Test
+    void theKeyOfAHostNeedsNoApprovalOnlyToDefendTheStore() {
+        assertThat(run(ROOT, "key disable " + ann.id()).err()).contains("Approval is needed");
+        assertThat(run(ROOT, "recovery-key create").err()).contains("Approval is needed");
+        json(host, "user revoke-sessions ann", "key disable " + ann.id(), "recovery-key create");
+        for (String act : List.of(
+                "key enable " + ann.id(),
+                "key delete " + ann.id(),
+                "user disable ann",
+                "key create --user ann",
+                "recovery-key create")) {
+            assertThat(run(host, act).err()).as(act).contains("Approval is needed");
+        }
+    }
+
+    /** Deletes all files, fills the quota, and waits for the alarm. */
+    private void attack() throws Exception {
+        for (int i = 0; i < FILES; i++) {
+            cluster.request(signer(backupKey), "DELETE", "/office/file-" + i, new byte[0]);
+        }
+        int stored = 0;
+        while (put(backupKey, "junk-" + stored, 100_000) == 200) {
+            stored++;
+        }
+        assertThat(stored).isEqualTo(20);
+        await().atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> run(ROOT, "health").out().contains("'coffer admin undo-attack office'"));
+    }
+
+    private Instant created(Key key) {
+        return Instant.parse(json(ROOT, "key show " + key.id()).path("created").asString());
+    }
+
+    private List<Path> savedKeys() throws Exception {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(file -> file.toString().endsWith(".env")).toList();
+        }
+    }
+
+    private Key savedKey() throws Exception {
+        assertThat(savedKeys()).hasSize(1);
+        Path file = savedKeys().getFirst();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+        return Pattern.compile("access_key_id=(\\S+) secret_access_key=(\\S+)")
+                .matcher(Files.readString(file))
+                .results()
+                .map(found -> new Key(found.group(1), found.group(2)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private int put(Key key, String name, int bytes) throws Exception {
+        return cluster.request(signer(key), "PUT", "/office/" + name, new byte[bytes])
+                .statusCode();
+    }
+
+    private int status(Key key, String name) throws Exception {
+        return cluster.request(signer(key), "GET", "/office/" + name, new byte[0])
+                .statusCode();
+    }
+
+    private static RequestSigner signer(Key key) {
+        return new RequestSigner(key.id(), Secret.of(key.secret()), "us-east-1", "s3");
+    }
+
+    /** Runs commands that must succeed, and returns the document of the last. */
+    private JsonNode json(Key key, String... commands) {
+        String out = "";
+        for (String command : commands) {
+            Outcome outcome = run(key, command + " --json");
+            assertThat(outcome.code()).as("%s: %s", command, outcome).isZero();
+            out = outcome.out();
+        }
+        return JsonMapper.shared().readTree(out);
+    }
+
+    private Outcome run(Key key, String command) {
+        String[] words = command.split(" ");
+        Map<String, String> environment = Map.of(
+                "COFFER_ADMIN", "http://" + cluster.adminAddresses().getFirst(),
+                "COFFER_ACCESS_KEY", key.id(),
+                "COFFER_SECRET_KEY", key.secret());
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int code = new AdminCommand(environment, directory.toFile(), directory.toFile())
+                .commandLine(words)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(words);
+        return new Outcome(code, out.toString(), err.toString());
+    }
+}
