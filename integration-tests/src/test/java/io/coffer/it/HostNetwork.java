@@ -118,6 +118,11 @@ public final class HostNetwork implements Hosts {
         return subnet + "." + host;
     }
 
+    /** The address of the test itself. */
+    public String ownAddress() {
+        return address(OWN_NUMBER);
+    }
+
     @Override
     public List<String> on(int host) {
         return List.of("ip", "netns", "exec", namespace(host));

@@ -14,20 +14,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A command of Coffer at a real terminal, at which a test answers one question after another. */
-final class PseudoTerminal implements AutoCloseable {
+public final class PseudoTerminal implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private final Path screen;
     private final Process process;
     private int read;
 
     PseudoTerminal(Path directory, Map<String, String> environment, String words) throws IOException {
+        this(directory, environment, List.of(CofferCommand.program().toString()), words);
+    }
+
+    /** @param program the words of the command that need quotes in a shell */
+    public PseudoTerminal(Path directory, Map<String, String> environment, List<String> program, String words)
+            throws IOException {
         screen = Files.createTempFile(directory, "screen", "");
         ProcessBuilder builder = CofferCommand.process(List.of(
                         "script",
                         "--quiet",
                         "--return",
                         "--command",
-                        "exec '" + CofferCommand.program() + "' " + words,
+                        "exec '" + String.join("' '", program) + "' " + words,
                         "/dev/null"))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -37,12 +43,12 @@ final class PseudoTerminal implements AutoCloseable {
         process = builder.start();
     }
 
-    String screen() throws IOException {
+    public String screen() throws IOException {
         return new String(Files.readAllBytes(screen), StandardCharsets.UTF_8);
     }
 
     /** Waits for the next match, and returns its last group. */
-    String expect(String regex) throws IOException {
+    public String expect(String regex) throws IOException {
         Matcher matcher = Pattern.compile(regex).matcher("");
         await().atMost(PATIENCE)
                 .pollInSameThread()
@@ -58,7 +64,7 @@ final class PseudoTerminal implements AutoCloseable {
     }
 
     /** Each line has a part of the next question, a bar, and the answer. */
-    void answer(String lines) throws IOException {
+    public void answer(String lines) throws IOException {
         for (String line : lines.lines().toList()) {
             String[] parts = line.split("\\|", -1);
             assertThat(expect("(?m)^[^\\n]*(?:]|:) \\z")).as("%s", screen()).contains(parts[0].strip());
@@ -67,7 +73,7 @@ final class PseudoTerminal implements AutoCloseable {
         }
     }
 
-    int exitCode() throws InterruptedException, IOException {
+    public int exitCode() throws InterruptedException, IOException {
         assertThat(process.waitFor(PATIENCE)).as("%s", screen()).isTrue();
         return process.exitValue();
     }

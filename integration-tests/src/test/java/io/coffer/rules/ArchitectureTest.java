@@ -43,6 +43,7 @@ final class ArchitectureTest {
     static final JavaClasses COFFER = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
+            .withImportOption(location -> !location.contains("/test-edits/"))
             .importPackages("io.coffer");
 
     private static final PackageTable TABLE = PackageTable.of(Checkout.here());

@@ -10,15 +10,15 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
 /** The host's clock plus the milliseconds in a mapped file, with which a test moves the clocks of several running processes at once. */
-final class ShiftedClock implements WallClock {
+public final class ShiftedClock implements WallClock {
     private static final VarHandle MILLIS = ValueLayout.JAVA_LONG.varHandle();
 
     private final MemorySegment shift;
 
-    /** @param file has one number of eight bytes, in the machine's byte order */
+    /** @param file has the error, and optionally the {@link #skippedMillis}, as numbers of eight bytes in the machine's byte order */
     ShiftedClock(String file) {
         try (FileChannel channel = FileChannel.open(Path.of(file))) {
-            shift = channel.map(FileChannel.MapMode.READ_ONLY, 0, Long.BYTES, Arena.global());
+            shift = channel.map(FileChannel.MapMode.READ_ONLY, 0, Math.max(Long.BYTES, channel.size()), Arena.global());
         } catch (IOException e) {
             throw new UncheckedIOException("the clock's file " + file + " cannot be read", e);
         }
@@ -27,5 +27,12 @@ final class ShiftedClock implements WallClock {
     @Override
     public long millis() {
         return System.currentTimeMillis() + (long) MILLIS.getVolatile(shift, 0L);
+    }
+
+    /** The time that a test has let pass for locks and recovery windows, beyond the real one. It is 0 outside of tests. */
+    public static long skippedMillis() {
+        return WallClock.SYSTEM instanceof ShiftedClock clock && clock.shift.byteSize() > Long.BYTES
+                ? (long) MILLIS.getVolatile(clock.shift, (long) Long.BYTES)
+                : 0;
     }
 }

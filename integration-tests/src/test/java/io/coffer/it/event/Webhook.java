@@ -35,7 +35,11 @@ public final class Webhook implements AutoCloseable {
     }
 
     public Webhook() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 128);
+        this(InetAddress.getLoopbackAddress());
+    }
+
+    public Webhook(InetAddress address) throws IOException {
+        server = HttpServer.create(new InetSocketAddress(address, 0), 128);
         server.createContext("/", exchange -> {
             try (exchange) {
                 String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
@@ -79,7 +83,8 @@ public final class Webhook implements AutoCloseable {
     }
 
     public String url() {
-        return "http://127.0.0.1:" + server.getAddress().getPort() + "/hidden-path";
+        return "http://" + server.getAddress().getAddress().getHostAddress() + ":"
+                + server.getAddress().getPort() + "/hidden-path";
     }
 
     public void answer(int newStatus) {

@@ -19,7 +19,7 @@ public final class SteppedClock {
         this.file = file;
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            shared = channel.map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES);
+            shared = channel.map(FileChannel.MapMode.READ_WRITE, 0, 2 * Long.BYTES);
         }
         shared.order(ByteOrder.nativeOrder());
     }
@@ -34,11 +34,20 @@ public final class SteppedClock {
         shared.putLong(0, ahead.toMillis());
     }
 
+    /** Lets the clock of locks and recovery windows catch up with the time of day that the servers have adopted so far. */
+    public synchronized void catchUpLocks() {
+        shared.putLong(Long.BYTES, shared.getLong(Long.BYTES) + ahead.toMillis());
+    }
+
+    public Path file() {
+        return file;
+    }
+
     Duration ahead() {
         return ahead;
     }
 
-    Instant now() {
+    public Instant now() {
         return Instant.now().plus(ahead);
     }
 }

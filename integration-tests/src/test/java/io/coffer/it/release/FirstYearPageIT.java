@@ -1,49 +1,34 @@
 package io.coffer.it.release;
 
+import static io.coffer.it.release.Rack.await;
+import static io.coffer.it.release.Rack.json;
+import static io.coffer.it.release.Rack.note;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Suite;
-import io.coffer.it.HostNetwork;
 import io.coffer.it.OwnCluster;
-import java.io.IOException;
+import io.coffer.it.release.PageTypist.Line;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Runs docs/start/first-year.md on hosts with systemd, the package and keepalived, under Prometheus and while restic backs up. */
 @OwnCluster
 @Tag(Suite.RELEASE)
 class FirstYearPageIT {
     private static final ManualPage PAGE = new ManualPage("docs/start/first-year.md");
-    private static final int HOSTS = 4;
-    private static final int OFFICE = 5;
-    private static final int SHARED = 100;
-    private static final Pattern JOIN_LINE = Pattern.compile("coffer join \\S+ \\S+");
-
-    /** All hosts share the processors and the memory of one machine. */
-    private static final String SMALL_HOST =
-            "mkdir -p /etc/coffer; printf '%s\\n' COFFER_JAVA_OPTS=-XX:TieredStopAtLevel=1 COFFER_MEMORY=2GiB > /etc/coffer/node.env";
+    private static final int HOSTS = Rack.HOSTS;
 
     /** Each run has a new file, and leaves its exit code in the file {@code runs}. */
     private static final String BACKUPS = """
@@ -56,29 +41,21 @@ class FirstYearPageIT {
             touch stopped
             """;
 
-    private final Map<String, RackHost> rack = new TreeMap<>();
-
-    /** The words of the page that stand for values of this run. */
-    private final Map<String, String> values = new HashMap<>();
-
     @TempDir
     private Path temp;
 
-    private HostNetwork network;
+    private Rack rack;
+    private PageTypist typist;
     private SystemdHost office;
-    private String joinLine = "";
     private String resticVariables = "";
     private int runs;
 
     @Test
     void aClusterLivesThroughItsFirstYearWithoutAFailedBackup() throws Exception {
-        SystemdHost.assumePossible();
-        HostNetwork.assumePossible();
-        Release.assumeDeb();
-        try (HostNetwork made = HostNetwork.make(OFFICE);
-                SystemdHost other = SystemdHost.boot(temp, "office", made, OFFICE, Map.of(), "restic", "prometheus")) {
-            network = made;
-            office = other;
+        try (Rack built = Rack.build(temp)) {
+            rack = built;
+            office = built.office;
+            typist = new PageTypist(PAGE, rack);
             try {
                 setUp();
                 beginBackups();
@@ -90,42 +67,41 @@ class FirstYearPageIT {
                 upgrade();
                 checkBackups();
             } catch (Throwable failure) {
-                printJournals();
+                rack.printJournals();
                 throw failure;
-            } finally {
-                for (RackHost host : rack.values()) {
-                    host.close();
-                }
             }
         }
     }
 
     private void setUp() throws Exception {
-        values.put("192.0.2.100", network.address(SHARED));
-        nameHosts(office);
+        typist.put("192.0.2.100", rack.sharedAddress());
         for (int number = 1; number <= 3; number++) {
             deliver(number, "S");
         }
-        follow("Set up three hosts");
+        typist.type(typist.lines("Set up three hosts"));
         awaitHealth(3);
 
-        List<String> watching = lines("Watch the cluster");
-        type(watching.stream().filter(line -> !line.startsWith("office")).toList());
+        List<Line> watching = typist.lines("Watch the cluster");
+        typist.type(watching.stream()
+                .filter(line -> !line.machine().equals("office"))
+                .toList());
         String files = host("store-2").sh("tar -C monitoring -cz . | base64");
         office.sh("base64 -d <<< '" + files + "' | tar -C /etc/prometheus -xz");
         // The events of this year last for seconds.
         office.sh("sed -i -E 's/(_interval|_timeout): [0-9]+s/\\1: 5s/' /etc/prometheus/prometheus.yml");
-        type(watching.stream().filter(line -> line.startsWith("office")).toList());
+        typist.type(watching.stream()
+                .filter(line -> line.machine().equals("office"))
+                .toList());
         awaitScrapes(3);
     }
 
     private void beginBackups() throws Exception {
-        List<String> lines = lines("Back up to it");
-        type(lines.subList(0, 1));
-        String printed = host(prompt(lines.getFirst())).sh("cat office.env");
+        List<Line> lines = typist.lines("Back up to it");
+        typist.type(lines.subList(0, 1));
+        String printed = host(lines.getFirst().machine()).sh("cat office.env");
         assertThat(printed).contains("https://s3.example.com:9000/office");
         office.sh("cat > office.env <<'END'\n" + printed + "\nEND\necho first > /srv/0");
-        List<String> commands = lines.stream().skip(1).map(this::command).toList();
+        List<String> commands = lines.stream().skip(1).map(typist::command).toList();
         office.sh(String.join("\n", commands));
         resticVariables = String.join("\n", commands.subList(0, commands.size() - 1)) + "\n";
         office.sh("cat > backups <<'END'\n" + resticVariables + BACKUPS.formatted(commands.getLast())
@@ -136,7 +112,7 @@ class FirstYearPageIT {
     private void reseatDrive() throws Exception {
         Instant began = Instant.now();
         note("a drive of store-1 is pulled");
-        rack.get("store-1").pull("S1B");
+        rack.drives(1).pull("S1B");
         awaitAlarm("disk_failed store-1:/disks/2", began);
 
         note("store-1 boots without it");
@@ -150,7 +126,7 @@ class FirstYearPageIT {
 
         note("the drive is put back");
         String process = mainProcess("store-1");
-        rack.get("store-1").plug("S1B");
+        rack.drives(1).plug("S1B");
         awaitHealth(3);
         assertThat(mainProcess("store-1")).as("the host has kept running").isEqualTo(process);
     }
@@ -158,25 +134,25 @@ class FirstYearPageIT {
     private void resetDrives() throws Exception {
         note("all drives of store-3 vanish");
         String process = mainProcess("store-3");
-        rack.get("store-3").pull("S3A", "S3B");
+        rack.drives(3).pull("S3A", "S3B");
         await(() -> assertThat(status().path("healthyDisks").asInt()).isEqualTo(4));
         awaitBackup();
 
         note("they return under other names");
-        rack.get("store-3").plug("S3B", "S3A");
+        rack.drives(3).plug("S3B", "S3A");
         awaitHealth(3);
         assertThat(mainProcess("store-3")).as("the host has kept running").isEqualTo(process);
     }
 
     private void replaceDisk() throws Exception {
         Instant began = Instant.now();
-        rack.get("store-2").pull("S2A");
+        rack.drives(2).pull("S2A");
         awaitAlarm("disk_failed store-2:/disks/1", began);
         assertThat(host("store-2").sh("journalctl --unit=coffer-node --priority=warning"))
                 .contains("/disks/1")
                 .doesNotContain(" INFO ");
-        rack.get("store-2").plug("S2C");
-        values.put("SERIAL", "S2C");
+        rack.drives(2).plug("S2C");
+        typist.put("SERIAL", "S2C");
         String process = mainProcess("store-2");
         followEvent("A disk fails");
         awaitHealth(3);
@@ -188,15 +164,10 @@ class FirstYearPageIT {
 
     private void replaceHost() throws Exception {
         Instant began = Instant.now();
-        note("store-1 is destroyed, and the shared address is on " + holders());
-        // A destroyed host is silent, whereas the kernel of a container would go on to refuse connections.
-        network.cut(1);
-        rack.remove("store-1").close();
-        // The kernel of a real host takes its addresses with it.
-        Release.run(
-                temp, Map.of(), "ip", "-n", network.namespace(1), "address", "flush", "to", network.address(SHARED));
+        note("store-1 is destroyed, and the shared address is on " + rack.holders());
+        rack.destroy(1);
         awaitAlarm("host_down store-1", began);
-        network.heal(1);
+        rack.network.heal(1);
         deliver(1, "N");
         followEvent("A host is destroyed");
         awaitHealth(3);
@@ -220,16 +191,15 @@ class FirstYearPageIT {
                 touch next/opt/coffer/lib/next
                 dpkg-deb -Znone --build next coffer-new.deb
                 """, Release.assumeDeb().toString());
-        List<String> lines = lines("Upgrade");
+        List<Line> lines = typist.lines("Upgrade");
         assertThat(lines).hasSizeLessThanOrEqualTo(2);
         Instant began = Instant.now();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Callable<String>> upgrades = rack.keySet().stream()
+            List<Callable<String>> upgrades = rack.numbers().stream()
+                    .map(number -> "store-" + number)
                     .<Callable<String>>map(name -> () -> {
                         host(name).copy(temp.resolve("coffer-new.deb"), "coffer-new.deb");
-                        type(lines.stream()
-                                .map(line -> line.replaceFirst("store-1", name))
-                                .toList());
+                        typist.type(lines.stream().map(line -> line.on(name)).toList());
                         return host(name)
                                 .sh("test -e $(dirname $(readlink /proc/" + mainProcess(name)
                                         + "/exe))/../../lib/next");
@@ -265,87 +235,26 @@ class FirstYearPageIT {
     /** Boots a host with two blank drives and a spare one, and with the package in root's home. */
     private void deliver(int number, String series) throws Exception {
         String prefix = series + number;
-        String name = "store-" + number;
-        RackHost host = new RackHost(temp, name, network, number, prefix + "A", prefix + "B", prefix + "C");
-        rack.put(name, host);
+        RackHost host = rack.boot(number, prefix + "A", prefix + "B", prefix + "C");
         host.plug(prefix + "A", prefix + "B");
-        nameHosts(host.system);
-        host.system.sh(SMALL_HOST);
         host.system.copy(Release.assumeDeb(), "coffer.deb");
     }
 
-    private void nameHosts(SystemdHost host) throws Exception {
-        StringBuilder names = new StringBuilder(network.address(SHARED) + " s3.example.com");
-        for (int number = 1; number <= HOSTS; number++) {
-            names.append("\n%s store-%d".formatted(network.address(number), number));
-        }
-        host.sh("cat >> /etc/hosts <<< '" + names + "'");
-    }
-
     private SystemdHost host(String name) {
-        return name.equals("office") ? office : rack.get(name).system;
-    }
-
-    private static List<String> lines(String heading) throws IOException {
-        return PAGE.commands(heading).lines().toList();
-    }
-
-    private void follow(String heading) throws Exception {
-        type(lines(heading));
+        return rack.host(name);
     }
 
     private void followEvent(String heading) throws Exception {
-        assertThat(lines(heading).stream()
-                        .collect(Collectors.groupingBy(FirstYearPageIT::prompt))
-                        .values())
+        List<Line> lines = typist.lines(heading);
+        assertThat(lines.stream().collect(Collectors.groupingBy(Line::machine)).values())
                 .allMatch(ofHost -> ofHost.size() <= 2);
-        follow(heading);
-    }
-
-    /** Runs each line on the host of its prompt, and returns the output of the last. */
-    private String type(List<String> lines) throws Exception {
-        String output = "";
-        for (String line : lines) {
-            output = host(prompt(line)).sh(command(line));
-            note(line + "\n" + output.indent(4));
-            Matcher printed = JOIN_LINE.matcher(output);
-            while (printed.find()) {
-                joinLine = printed.group().contains(":9100 ") ? printed.group() : joinLine;
-            }
-        }
-        return output;
-    }
-
-    private static String prompt(String line) {
-        return line.substring(0, line.indexOf("# "));
-    }
-
-    private String command(String line) {
-        String command = JOIN_LINE
-                .matcher(line.substring(line.indexOf("# ") + 2))
-                .replaceFirst(Matcher.quoteReplacement(joinLine));
-        for (Map.Entry<String, String> value : values.entrySet()) {
-            command = command.replace(value.getKey(), value.getValue());
-        }
-        return command;
+        typist.type(lines);
     }
 
     private String mainProcess(String name) throws Exception {
         return host(name)
                 .sh("systemctl show --value --property=MainPID coffer-node")
                 .strip();
-    }
-
-    private List<String> holders() throws Exception {
-        List<String> holders = new ArrayList<>();
-        for (String name : rack.keySet()) {
-            if (!host(name)
-                    .sh("ip -o address show to " + network.address(SHARED))
-                    .isEmpty()) {
-                holders.add(name);
-            }
-        }
-        return holders;
     }
 
     /** The command and Prometheus report this one cause, and backups go on. */
@@ -377,7 +286,7 @@ class FirstYearPageIT {
                             .filter(row -> row.path("domain").asString().equalsIgnoreCase("host"))
                             .map(row -> row.path("failures").asInt()))
                     .containsExactly(1);
-            assertThat(holders()).hasSize(1);
+            assertThat(rack.holders()).hasSize(1);
         });
         note("healthy\n"
                 + host("store-3")
@@ -390,7 +299,7 @@ class FirstYearPageIT {
     }
 
     private JsonNode status() throws Exception {
-        return JsonMapper.shared().readTree(host("store-3").sh("coffer admin status --json"));
+        return json(host("store-3").sh("coffer admin status --json"));
     }
 
     private void awaitScrapes(int hosts) {
@@ -426,31 +335,6 @@ class FirstYearPageIT {
     private List<JsonNode> query(String expression) throws Exception {
         String answer =
                 office.sh("curl -fsS localhost:9090/api/v1/query --data-urlencode \"query=" + expression + "\"");
-        return JsonMapper.shared()
-                .readTree(answer)
-                .at("/data/result")
-                .valueStream()
-                .toList();
-    }
-
-    private static void await(ThrowingRunnable assertion) {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(5))
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(3))
-                .untilAsserted(assertion);
-    }
-
-    private void printJournals() throws Exception {
-        for (String name : rack.keySet()) {
-            note(name + "\n"
-                    + host(name)
-                            .attempt("coffer admin health; journalctl --no-pager --lines=400 --unit='coffer*'")
-                            .output());
-        }
-    }
-
-    private static void note(String text) {
-        System.out.println("%tT".formatted(LocalTime.now(ZoneOffset.UTC)) + " " + text.stripTrailing());
+        return json(answer).at("/data/result").valueStream().toList();
     }
 }

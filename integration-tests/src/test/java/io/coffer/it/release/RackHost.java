@@ -76,11 +76,17 @@ final class RackHost implements AutoCloseable {
     /** @param serials the drives that the host may get; none is plugged in yet */
     RackHost(Path parent, String name, HostNetwork network, int number, String... serials)
             throws IOException, InterruptedException {
+        this(parent, name, network, number, Map.of(), serials);
+    }
+
+    /** @param mounts files of this machine, by their paths in the host */
+    RackHost(Path parent, String name, HostNetwork network, int number, Map<String, Path> mounts, String... serials)
+            throws IOException, InterruptedException {
         directory = Files.createTempDirectory(parent, name);
         for (String serial : serials) {
             run("truncate", "--size=6G", serial);
         }
-        system = SystemdHost.boot(directory, name, network, number, Map.of(), "keepalived");
+        system = SystemdHost.boot(directory, name, network, number, mounts, "keepalived");
     }
 
     /** Plugs in those drives that are not there, and lets the host see the file systems of all. */

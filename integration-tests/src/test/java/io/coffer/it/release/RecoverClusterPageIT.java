@@ -1,47 +1,35 @@
 package io.coffer.it.release;
 
+import static io.coffer.it.release.Rack.await;
+import static io.coffer.it.release.Rack.json;
+import static io.coffer.it.release.Rack.note;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Suite;
-import io.coffer.it.HostNetwork;
 import io.coffer.it.OwnCluster;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Runs docs/operate/recover-cluster.md on four hosts with systemd and the package, which lose their system disks while restic backs up. */
 @OwnCluster
 @Tag(Suite.RELEASE)
 class RecoverClusterPageIT {
     private static final ManualPage PAGE = new ManualPage("docs/operate/recover-cluster.md");
-    private static final int HOSTS = 4;
-    private static final int OFFICE = 5;
-    private static final int SHARED = 100;
+    private static final int HOSTS = Rack.HOSTS;
     private static final Pattern JOIN_LINE = Pattern.compile("coffer join \\S+:9100 \\S+");
     private static final String ROOT_KEY = Base64.getEncoder().encodeToString(new byte[32]);
     private static final String WITH_ROOT_KEY = " --yes --encryption-key-file root.key";
-
-    /** All hosts share the processors and the memory of one machine. */
-    private static final String SMALL_HOST =
-            "mkdir -p /etc/coffer; printf '%s\\n' COFFER_JAVA_OPTS=-XX:TieredStopAtLevel=1 COFFER_MEMORY=2GiB > /etc/coffer/node.env";
 
     private static final String OWN_SETTINGS = """
             install -o coffer -m 600 root.key /etc/coffer/root.key
@@ -61,24 +49,18 @@ class RecoverClusterPageIT {
             wait
             """;
 
-    private final Map<Integer, RackHost> rack = new TreeMap<>();
-
     @TempDir
     private Path temp;
 
-    private HostNetwork network;
+    private Rack rack;
     private SystemdHost office;
     private String recoveryKey = "";
 
     @Test
     void oneCommandOnEachHostBringsTheClusterBack() throws Exception {
-        SystemdHost.assumePossible();
-        HostNetwork.assumePossible();
-        Release.assumeDeb();
-        try (HostNetwork made = HostNetwork.make(OFFICE);
-                SystemdHost other = SystemdHost.boot(temp, "office", made, OFFICE, Map.of(), "restic", "prometheus")) {
-            network = made;
-            office = other;
+        try (Rack built = Rack.build(temp)) {
+            rack = built;
+            office = built.office;
             try {
                 setUp();
                 fill();
@@ -93,38 +75,29 @@ class RecoverClusterPageIT {
                 recover(4);
                 check(failed, 2 * HOSTS - 2);
             } catch (Throwable failure) {
-                for (int number : rack.keySet()) {
-                    note(host(number)
-                            .attempt(
-                                    "hostname; coffer admin health; coffer admin node list; cat recover.log; journalctl --no-pager --lines=150 --unit='coffer*'")
-                            .output());
-                }
+                rack.printJournals();
                 throw failure;
-            } finally {
-                for (RackHost host : rack.values()) {
-                    host.close();
-                }
             }
         }
     }
 
     private void setUp() throws Exception {
-        name(office);
         String line = "";
         for (int number = 1; number <= HOSTS; number++) {
-            install(number, number + "A", number + "B").plug(number + "A", number + "B");
+            rack.boot(number, number + "A", number + "B").plug(number + "A", number + "B");
+            install(number);
             host(number).sh(OWN_SETTINGS);
             if (number == 1) {
                 JsonNode founded = json(host(1).sh(
                                 "coffer setup --yes --json --format all --hosts 4 --protection ec-2+2 --shared-name s3.example.com --shared-address "
-                                        + network.address(SHARED)));
+                                        + rack.sharedAddress()));
                 line = founded.path("joinLine").asString();
                 recoveryKey = founded.path("recoveryKey").asString();
             } else {
                 host(number).sh(line + " --yes --format all" + (number == HOSTS ? " --roles gateway,dataserver" : ""));
             }
             // The host sees the new file systems.
-            rack.get(number).plug();
+            rack.drives(number).plug();
         }
         awaitHealth(2 * HOSTS);
         host(1).sh("echo " + recoveryKey + " > recovery.key; "
@@ -166,37 +139,15 @@ class RecoverClusterPageIT {
                         .map(Long::parseLong))
                 .anyMatch(last -> last > began + 90));
         long failed = Instant.now().getEpochSecond();
-        for (int number : numbers) {
-            network.cut(number);
-        }
-        for (int number : numbers) {
-            rack.get(number).close();
-            // The kernel of a real host takes its addresses with it.
-            Release.run(
-                    temp,
-                    Map.of(),
-                    "ip",
-                    "-n",
-                    network.namespace(number),
-                    "address",
-                    "flush",
-                    "to",
-                    network.address(SHARED));
-            network.heal(number);
-        }
+        rack.destroy(numbers);
         office.sh("systemctl stop writes");
         return failed;
     }
 
-    /** Gives fresh systems the drives with these serial numbers, whose first digit is their first host. */
     private void reinstall(Map<Integer, List<String>> drives) throws Exception {
-        Map<Integer, RackHost> former = Map.copyOf(rack);
-        for (int number : new TreeSet<>(drives.keySet())) {
-            RackHost host = install(number);
-            for (String serial : drives.get(number)) {
-                host.take(former.get(serial.charAt(0) - '0'), serial);
-                host.plug(serial);
-            }
+        rack.reinstall(drives);
+        for (int number : drives.keySet()) {
+            install(number);
         }
     }
 
@@ -220,7 +171,7 @@ class RecoverClusterPageIT {
                     .findFirst()
                     .orElseThrow()
                     .group();
-            for (int number : rack.keySet()) {
+            for (int number : rack.numbers()) {
                 if (number != first) {
                     note(host(number).sh(JOIN_LINE.matcher(lines.get(1)).replaceFirst(line) + WITH_ROOT_KEY));
                 }
@@ -283,45 +234,16 @@ class RecoverClusterPageIT {
         });
     }
 
-    /** Boots a host with the package, and with blank drives that are not plugged in. */
-    private RackHost install(int number, String... serials) throws Exception {
-        RackHost host = new RackHost(temp, "store-" + number, network, number, serials);
-        rack.put(number, host);
-        name(host.system);
-        host.system.sh(SMALL_HOST + "; echo " + ROOT_KEY + " > root.key");
-        host.system.install();
-        return host;
-    }
-
-    private void name(SystemdHost host) throws Exception {
-        StringBuilder names = new StringBuilder(network.address(SHARED) + " s3.example.com");
-        for (int number = 1; number <= HOSTS; number++) {
-            names.append("\n%s store-%d".formatted(network.address(number), number));
-        }
-        host.sh("cat >> /etc/hosts <<< '" + names + "'");
+    private void install(int number) throws Exception {
+        host(number).sh("echo " + ROOT_KEY + " > root.key");
+        host(number).install();
     }
 
     private SystemdHost host(int number) {
-        return rack.get(number).system;
+        return rack.host(number);
     }
 
     private String client(String script) throws Exception {
         return office.sh(". ./client.env\n" + script);
-    }
-
-    private static JsonNode json(String text) {
-        return JsonMapper.shared().readTree(text);
-    }
-
-    private static void await(ThrowingRunnable assertion) {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(5))
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(5))
-                .untilAsserted(assertion);
-    }
-
-    private static void note(String text) {
-        System.out.println("%tT".formatted(LocalTime.now(ZoneOffset.UTC)) + " " + text.stripTrailing());
     }
 }

@@ -58,6 +58,20 @@ public final class EarlierRelease {
         return program(commit).getParent();
     }
 
+    /** Its Debian package, which lacks the console. */
+    public static synchronized Path deb(String commit) throws IOException, InterruptedException {
+        Path target = checkout(commit).resolve("deploy/target");
+        if (!Files.exists(target.resolve("packaged"))) {
+            require(checkout(commit), maven("-Prelease", "-pl", "deploy"));
+            Files.createFile(target.resolve("packaged"));
+        }
+        try (Stream<Path> files = Files.list(target)) {
+            return files.filter(file -> file.toString().endsWith(".deb"))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("the build has left no package in " + target));
+        }
+    }
+
     /** The class path of its integration tests, without the classes of the tests themselves. */
     public static synchronized String testLibraries(String commit) throws IOException, InterruptedException {
         Path list = checkout(commit).resolve("integration-tests").resolve(LIBRARIES);

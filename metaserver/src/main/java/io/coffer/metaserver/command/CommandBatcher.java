@@ -8,6 +8,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.time.ShiftedClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.proto.metadata.CommandMessages;
@@ -102,7 +103,7 @@ public final class CommandBatcher implements Closeable, Measured {
         this.ticker = ticker;
         this.limits = limits;
         this.completions = completions;
-        this.lastBatchNanos = ticker.nanos();
+        this.lastBatchNanos = passedNanos();
         metrics.gauge("coffer.metadata.waiting", "Commands that wait for a proposal", () -> locked(waiting::size));
         metrics.gauge(
                 "coffer.metadata.waiting.bytes", "Bytes of the commands that wait", () -> locked(() -> waitingBytes));
@@ -145,6 +146,10 @@ public final class CommandBatcher implements Closeable, Measured {
         return reply;
     }
 
+    private long passedNanos() {
+        return ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(ShiftedClock.skippedMillis());
+    }
+
     private static MetadataUnavailableException closing() {
         return MetadataUnavailableException.notLeader("the metaserver is closing", null);
     }
@@ -167,7 +172,7 @@ public final class CommandBatcher implements Closeable, Measured {
         inFlightBytes += bytes;
         inFlightCommands += batch.size();
         proposals.increment();
-        long now = ticker.nanos();
+        long now = passedNanos();
         Batch next = new Batch(batch, bytes, TimeUnit.NANOSECONDS.toMicros(now - lastBatchNanos));
         lastBatchNanos = now;
         inFlight.add(next);
