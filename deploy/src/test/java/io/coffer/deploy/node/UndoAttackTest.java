@@ -108,6 +108,9 @@ final class UndoAttackTest {
         assertThat(status(fresh, "file-1")).isEqualTo(200);
         assertThat(status(fresh, "junk-0")).isEqualTo(404);
         assertThat(put(fresh, "next", 500_000)).isEqualTo(200);
+
+        assertThat(run(host, "undo-attack office --yes --to " + began).out()).contains("already been rolled back");
+        assertThat(status(early, "next")).isEqualTo(200);
     }
 
     @Test
@@ -129,6 +132,20 @@ final class UndoAttackTest {
                         .toString())
                 .contains(fresh.id())
                 .doesNotContain(host.id(), ROOT.id(), ann.id());
+    }
+
+    @Test
+    void aRollbackIsUndoneOnlyToANamedMoment() throws Exception {
+        Instant moment = Instant.now();
+        await().until(() -> Instant.now().isAfter(moment.plusMillis(5)));
+        assertThat(put(backupKey, "junk", 1000)).isEqualTo(200);
+        json(ann, "bucket rollback office --yes --to " + moment);
+        awaitAlarm();
+
+        Outcome refused = run(ann, "undo-attack --yes");
+        assertThat(refused.code()).isOne();
+        assertThat(refused.err()).contains("would undo a rollback", "--to");
+        assertThat(status(backupKey, "junk")).isEqualTo(404);
     }
 
     @Test
@@ -156,6 +173,10 @@ final class UndoAttackTest {
             stored++;
         }
         assertThat(stored).isEqualTo(20);
+        awaitAlarm();
+    }
+
+    private void awaitAlarm() {
         await().atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> run(ROOT, "health").out().contains("'coffer admin undo-attack office'"));

@@ -13,6 +13,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,15 @@ final class AttackedBucket {
         this.name = losses.path("bucket").asString();
         this.moment =
                 chosen != null ? chosen : Instant.parse(losses.path("before").asString());
-        this.rollsBack = chosen != null || !losses.path("restored").asBoolean();
+        this.rollsBack = !isFinished(losses, moment)
+                && (chosen != null || !losses.path("restored").asBoolean());
+    }
+
+    private static boolean isFinished(JsonNode losses, Instant moment) {
+        return losses.path("acknowledged").asBoolean()
+                && losses.path("rolledBackTo")
+                        .asString()
+                        .equals(moment.truncatedTo(ChronoUnit.MICROS).toString());
     }
 
     Instant moment() {
@@ -81,6 +90,11 @@ final class AttackedBucket {
                 plan.put("problem", e.getMessage());
                 steps.tell("The bucket " + name + " cannot be rolled back: " + e.getMessage());
             }
+        }
+        for (JsonNode login : losses.path("logins")) {
+            admin.warn(
+                    login.asString() + " has caused losses in " + name
+                            + ", and only --operator ends logins here. End those of other users with 'coffer admin user revoke-sessions'");
         }
         if (isTarget()) {
             steps.tell("The backup target %s gets a new key%s.\n"

@@ -153,6 +153,9 @@ public final class UndoAttackCommand extends Noun {
             if (names.isEmpty()
                     ? isOpen
                     : names.stream().anyMatch(name -> isCalled(one, name)) && (isOpen || !isRestored || to != null)) {
+                if (to == null && one.path("undoesRollback").asBoolean()) {
+                    throw undoesRollback(one);
+                }
                 chosen.add(new AttackedBucket(admin, client, one, to == null ? null : Instant.parse(to)));
             } else if (names.isEmpty() && !isRestored) {
                 steps.tell(
@@ -163,6 +166,16 @@ public final class UndoAttackCommand extends Noun {
             }
         }
         return chosen;
+    }
+
+    /** The response to an attack causes losses too, and the moment before those has the thief's data. */
+    private static AdminFailure undoesRollback(JsonNode losses) {
+        return new AdminFailure(
+                ("a return of %s to the moment of its alarm, %s, would undo a rollback, which may have repaired the bucket. Nothing was changed."
+                                + " Find the moment before the attack with 'coffer admin bucket timeline %1$s' and give it with --to, or name only other buckets")
+                        .formatted(
+                                losses.path("bucket").asString(),
+                                losses.path("before").asString()));
     }
 
     private static boolean isCalled(JsonNode losses, String name) {

@@ -35,6 +35,16 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
             boolean acknowledged,
             @Meaning("Whether a rollback has undone them.") boolean restored,
 
+            @Meaning(
+                    "The moment of a complete rollback that has followed or caused them; empty for none, and after further losses.")
+            String rolledBackTo,
+
+            @Meaning("Whether a return to the moment before them would undo a rollback.")
+            boolean undoesRollback,
+
+            @Meaning("Describes the logins that have caused them.")
+            List<String> logins,
+
             @Meaning("The enabled keys that have caused them, and the bucket's other backup keys.")
             List<String> enabledKeys,
 
@@ -76,6 +86,11 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
                     Times.moment(losses.beforeMicros()),
                     one.incident().acknowledgedMicros() != 0,
                     one.response().isRestored(),
+                    one.response().rolledBackMicros() == 0
+                            ? ""
+                            : Times.moment(one.response().rolledBackMicros()),
+                    one.response().undoesRollback(),
+                    losses.logins(),
                     Stream.concat(one.response().enabledKeys().stream(), target.enabledKeys().stream())
                             .distinct()
                             .toList(),

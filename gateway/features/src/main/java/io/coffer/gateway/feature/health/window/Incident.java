@@ -47,6 +47,7 @@ public record Incident(
         static final String KEY = "the access key ";
         static final String LOGIN = "a login of ";
         static final String LIFECYCLE = "a lifecycle rule";
+        static final String ROLLBACK = "a rollback";
 
         List<String> accessKeys() {
             return actors.stream()
@@ -55,8 +56,16 @@ public record Incident(
                     .toList();
         }
 
+        public List<String> logins() {
+            return actors.stream().filter(actor -> actor.startsWith(LOGIN)).toList();
+        }
+
         public boolean involveLogin() {
-            return actors.stream().anyMatch(actor -> actor.startsWith(LOGIN));
+            return !logins().isEmpty();
+        }
+
+        boolean beginWithRollback() {
+            return !actors.isEmpty() && actors.getFirst().equals(ROLLBACK);
         }
 
         public boolean involveLifecycle() {

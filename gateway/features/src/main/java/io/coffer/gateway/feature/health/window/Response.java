@@ -28,12 +28,20 @@ import org.jspecify.annotations.Nullable;
  * @param enabledKeys those among the actors that still work
  * @param rollback the last one, if it has changed the bucket after the losses began
  * @param isRestored whether that rollback has undone all the losses
+ * @param rolledBackMicros the moment of a complete rollback that has followed or caused the losses, if nothing was lost since; otherwise 0
+ * @param undoesRollback whether a return to the moment before the losses would undo a rollback, which may have been the response to an attack
  * @param program that of a backup target in which a key has caused losses; otherwise empty
  * @param account the id of the owner of such a target; empty for the root account
  */
 public record Response(
-        List<String> enabledKeys, @Nullable Rollback rollback, boolean isRestored, String program, String account) {
-    static final Response NONE = new Response(List.of(), null, false, "", "");
+        List<String> enabledKeys,
+        @Nullable Rollback rollback,
+        boolean isRestored,
+        long rolledBackMicros,
+        boolean undoesRollback,
+        String program,
+        String account) {
+    static final Response NONE = new Response(List.of(), null, false, 0, false, "", "");
 
     /** The subject of the alarm gives the moment only to the minute. */
     private static final long NEAR_MICROS = TimeUnit.MINUTES.toMicros(1);
@@ -54,15 +62,31 @@ public record Response(
                         && !losses.accessKeys().isEmpty()
                 ? buckets.stored(bucket, DocumentKind.BACKUP_TARGET)
                 : null;
+        Rollback last = lastRollback(window, losses);
+        long rolledBack = last != null
+                        && bucket.isLive()
+                        && isComplete(last)
+                        && !hasLostSince(new RecoveryWindows(metadata, buckets), bucket, last, losses)
+                ? last.order().momentMicros()
+                : 0;
+        boolean isRestored = rollback != null && rolledBack != 0 && isNear(rolledBack, losses);
+        boolean wentFurther =
+                last != null && last.order().prefix().isEmpty() && last.order().momentMicros() < losses.beforeMicros();
         return new Response(
                 enabled,
                 rollback,
-                rollback != null
-                        && bucket.isLive()
-                        && covers(rollback, losses)
-                        && !hasLostSince(new RecoveryWindows(metadata, buckets), bucket, rollback, losses),
+                isRestored,
+                rolledBack,
+                !isRestored && (wentFurther || losses.beginWithRollback()),
                 target == null ? "" : KnownTarget.decode(target.content()).program(),
                 target == null ? "" : otherOwner(metadata, bucket));
+    }
+
+    /** The last one in place, if it has followed or caused the losses. A repeated one counts although it changes nothing. */
+    private static @Nullable Rollback lastRollback(WindowsReply.BucketWindow window, Incident.Losses losses) {
+        Rollback last = window.state().rollback();
+        long after = losses.beginWithRollback() ? 0 : losses.beforeMicros();
+        return last != null && last.progress().undoMicros() > after ? last : null;
     }
 
     private static String otherOwner(MetadataService metadata, Bucket bucket)
@@ -88,16 +112,18 @@ public record Response(
         }
     }
 
-    /** A thief can roll back too, so a rollback of a part, or to another moment, does not count. */
-    private static boolean covers(Rollback rollback, Incident.Losses losses) {
-        long early = losses.beforeMicros() - rollback.order().momentMicros();
+    /** A thief can roll back too, so a rollback to another moment does not count. */
+    private static boolean isNear(long momentMicros, Incident.Losses losses) {
+        long early = losses.beforeMicros() - momentMicros;
+        return early >= 0 && early < NEAR_MICROS;
+    }
+
+    private static boolean isComplete(Rollback rollback) {
         return rollback.state() == Rollback.State.DONE
                 && rollback.order().prefix().isEmpty()
                 && rollback.progress().failed().count()
                                 + rollback.progress().overtaken().count()
-                        == 0
-                && early >= 0
-                && early < NEAR_MICROS;
+                        == 0;
     }
 
     /** Whether the losses went on after the rollback began, apart from its own. */

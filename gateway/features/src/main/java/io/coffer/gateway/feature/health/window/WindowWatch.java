@@ -297,7 +297,7 @@ public final class WindowWatch implements Step {
             case "" -> "replication or other senders";
             case "anonymous" -> "anonymous requests";
             case BucketActivity.LIFECYCLE -> Incident.Losses.LIFECYCLE;
-            case BucketActivity.ROLLBACK -> "a rollback";
+            case BucketActivity.ROLLBACK -> Incident.Losses.ROLLBACK;
             case BucketActivity.FORCED_DELETION -> "the forced deletion of the bucket";
             default ->
                 actor.startsWith("arn:")
