@@ -116,6 +116,9 @@ final class UndoAttackTest {
     @Test
     void aRepeatedCommandKeepsTheNewBackups() throws Exception {
         attack();
+        assertThat(run(ann, "undo-attack --to 400d --dry-run").out())
+                .contains("cannot be rolled back, so it gets no new key")
+                .doesNotContain("gets a new key");
         JsonNode report = json(ann, "undo-attack --yes");
         assertThat(report.path("failed")).isEmpty();
         assertThat(report.at("/buckets/0/rollback/missing").asInt()).isEqualTo(FILES);
@@ -123,7 +126,7 @@ final class UndoAttackTest {
         assertThat(put(fresh, "next", 500_000)).isEqualTo(200);
 
         assertThat(run(ann, "undo-attack --yes").out()).contains("nothing to undo");
-        assertThat(run(ann, "undo-attack office --yes").out()).contains("nothing to undo");
+        assertThat(run(ann, "undo-attack office --yes").out()).contains("nothing to undo", "already been rolled back");
         assertThat(status(fresh, "next")).isEqualTo(200);
 
         // Hosts get new keys in a recovery.

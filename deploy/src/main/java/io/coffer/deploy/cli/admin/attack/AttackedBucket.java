@@ -88,7 +88,9 @@ final class AttackedBucket {
                 }
             } catch (AdminFailure e) {
                 plan.put("problem", e.getMessage());
-                steps.tell("The bucket " + name + " cannot be rolled back: " + e.getMessage());
+                steps.tell("The bucket %s cannot be rolled back, so it %s: %s\n"
+                        .formatted(name, isTarget() ? "gets no new key" : "stays as it is", e.getMessage()));
+                return plan;
             }
         }
         for (JsonNode login : losses.path("logins")) {

@@ -78,7 +78,9 @@ public final class UndoAttackCommand extends Noun {
         Credentials credentials = credentials(client, buckets);
         if (buckets.isEmpty() && credentials.isEmpty()) {
             steps.tell(
-                    "There is nothing to undo. A bucket without the alarm UNUSUAL_LOSSES needs 'coffer admin bucket rollback'.");
+                    names.isEmpty()
+                            ? "There is nothing to undo, because no bucket has an open alarm UNUSUAL_LOSSES. The alarm can take a minute to appear. Without it, use 'coffer admin bucket rollback'."
+                            : "There is nothing to undo, because the named buckets have already been rolled back. To choose another moment, give --to TIME.");
             return report(steps);
         }
         File directory = admin.connection().workingDirectory();
@@ -87,12 +89,7 @@ public final class UndoAttackCommand extends Noun {
                     "the new keys cannot be saved in " + directory + "; run the command in another directory");
         }
         credentials.printPlan(steps);
-        credentials
-                .spared()
-                .forEach(
-                        key -> admin.warn(
-                                "the key " + key
-                                        + " has caused losses, but stays enabled, because it signs this command or belongs to a host. If it was stolen, replace it first"));
+        warnOfSpared(credentials);
         credentials.tasks().forEach(steps.report().putArray("credentials")::add);
         ArrayNode plans = steps.report().putArray("buckets");
         buckets.forEach(bucket -> plans.add(bucket.plan(steps)));
@@ -112,6 +109,8 @@ public final class UndoAttackCommand extends Noun {
                 bucket.acknowledge(steps);
             }
         }
+        // The first warning has scrolled away by now, and the thief may still have such a key.
+        warnOfSpared(credentials);
         if (steps.failures() > 0) {
             admin.warn("the attack is not wholly undone. Remove the causes above, and run the command again");
         } else if (!operators.isEmpty() || since != null) {
@@ -119,6 +118,14 @@ public final class UndoAttackCommand extends Noun {
                     "\nThe thief's buckets, and its changes to policies, passwords, roles and quotas, remain. Find them in the audit log.");
         }
         return report(steps);
+    }
+
+    private void warnOfSpared(Credentials credentials) {
+        for (String key : credentials.spared()) {
+            admin.warn("the key " + key
+                    + " has caused losses, but stays enabled, because it signs this command or belongs to a host."
+                    + " If it was stolen, the thief can go on until you replace it");
+        }
     }
 
     private int report(Steps steps) {

@@ -70,7 +70,7 @@ public record BucketPast(WindowsReply reply, HistoryReply history, long nowMicro
         Rollback last = state().rollbackAfter(micros);
         return last == null
                 ? ""
-                : "%s already rolled back at %s, to %s. Another rollback also removes the objects that were written since then, such as new backups."
+                : "%s already rolled back at %s, to %s. Another rollback also removes the objects that were written since then, such as new backups. To keep them, choose a later moment."
                         .formatted(
                                 last.order().prefix().isEmpty() ? "The bucket was" : "A part of the bucket was",
                                 moment(last.id()),
