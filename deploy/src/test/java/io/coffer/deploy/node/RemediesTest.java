@@ -124,6 +124,21 @@ final class RemediesTest {
     }
 
     @Test
+    void hardenDividesTheFreeSpaceAmongBackupTargets() {
+        succeed("backup-target one --for restic");
+        succeed("backup-target two --for veeam");
+        await().pollInSameThread()
+                .untilAsserted(() -> assertThat(run("harden --check").out()).contains("quota", "the free space"));
+
+        succeed("quota delete one");
+        succeed("quota delete two");
+        assertThat(run("harden --bound-targets --check").out()).containsPattern("met +Bounds on the space");
+
+        succeed("backup-target three --for restic");
+        assertThat(run("harden --check").out()).contains("together exceed the free space");
+    }
+
+    @Test
     void aKeyThatCanReachNothingGetsAWarning() {
         succeed("user create ann");
         Outcome useless = succeed("key create --user ann --purpose write --bucket scans --json");
