@@ -29,8 +29,9 @@ final class OfficeBackups implements AutoCloseable {
             done
             """;
 
+    final VeeamJob veeam = new VeeamJob();
+
     private final Rack rack;
-    private final VeeamJob veeam = new VeeamJob();
     private final AtomicInteger runs = new AtomicInteger();
     private CountDownLatch stopping = new CountDownLatch(0);
     private FutureTask<Void> loop;

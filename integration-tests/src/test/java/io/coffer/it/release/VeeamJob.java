@@ -18,7 +18,7 @@ import software.amazon.awssdk.services.s3.model.ObjectLockRetentionMode;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Backups in Veeam's pattern: locked blocks and checkpoints, renewals of locks, listings of single keys, and deletions in batches. Used by one thread at a time. */
+/** Backups in Veeam's pattern: locked blocks and checkpoints, renewals of locks, listings of single keys, and deletions in batches. One thread at a time backs up or restores. */
 final class VeeamJob {
     static final String BUCKET = "veeam";
     static final String CHECKPOINT = "Veeam/Backup/checkpoint";
@@ -29,9 +29,15 @@ final class VeeamJob {
 
     private final List<Stored> stored = new ArrayList<>();
     private int runs;
+    private volatile boolean overwrites;
 
     /** @param seed determines the content */
     private record Stored(String key, String version, int seed) {}
+
+    /** From now on, each checkpoint replaces the last. Release 0.4.0 can mistake that for an attack on a new bucket. */
+    void overwriteCheckpoints() {
+        overwrites = true;
+    }
 
     void backUp(S3Client s3) {
         Instant until = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(IMMUTABLE);
@@ -51,7 +57,7 @@ final class VeeamJob {
                 .versionId(old.version())
                 .retention(retention ->
                         retention.mode(ObjectLockRetentionMode.COMPLIANCE).retainUntilDate(until.plus(GENERATION))));
-        put(s3, CHECKPOINT, until);
+        put(s3, overwrites ? CHECKPOINT : CHECKPOINT + '-' + runs, until);
         assertThat(s3.deleteObjects(batch -> batch.bucket(BUCKET)
                                 .delete(delete -> delete.objects(ObjectIdentifier.builder()
                                         .key(lock)
