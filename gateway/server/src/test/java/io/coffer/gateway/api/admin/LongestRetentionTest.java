@@ -79,15 +79,14 @@ final class LongestRetentionTest extends ActsFixture {
     }
 
     @Test
-    void onlyRaisingAndRemovingItNeedApproval() {
+    void everyChangeNeedsApproval() {
         requireApprovals();
-        call(bound("400d"));
+        needsApproval(Act.CHANGE_SAFEGUARDS, bound("400d"));
         assertThat(lock(400).status()).isEqualTo(200);
         assertThat(lock(401).text()).contains("at most 400 d", "config set locks longest-retention=");
         assertThat(s3(defaultRetention(2)).text()).contains("at most 400 d");
 
-        call(bound("9600h"));
-        call(bound("90d"));
+        needsApproval(Act.CHANGE_SAFEGUARDS, bound("90d"));
         assertThat(lock(91).status()).isEqualTo(400);
 
         assertThat(needsApproval(Act.CHANGE_SAFEGUARDS, bound("13 weeks")).toString())

@@ -166,14 +166,19 @@ public final class ConfigRoutes {
                 change, request.caller().identity().principal().arn(), changes -> protect(request, changes)));
     }
 
-    /** Apart from the bound on locks, every stored setting decides who can sign in, how operators reach the store, or who learns of an attack. */
+    /**
+     * Every stored setting decides who can sign in, how operators reach the store, who learns of an attack, or which locks are possible. Even a tighter bound
+     * on locks can do harm, because a backup program then cannot renew its own.
+     */
     private static void protect(AdminRequest request, List<SettingsChange.ChangedSetting> changes)
             throws RequestException {
+        if (changes.size() == 1 && tightensLocks(changes.getFirst())) {
+            request.check().protectUnlessOnHost(Act.CHANGE_SAFEGUARDS, "settings " + LockSettings.LONGEST_RETENTION);
+            return;
+        }
         Map<Act, List<String>> keys = new EnumMap<>(Act.class);
         for (SettingsChange.ChangedSetting one : changes) {
-            if (!tightensLocks(one)) {
-                keys.computeIfAbsent(actOf(one.key()), _ -> new ArrayList<>()).add(one.key());
-            }
+            keys.computeIfAbsent(actOf(one.key()), _ -> new ArrayList<>()).add(one.key());
         }
         for (Map.Entry<Act, List<String>> one : keys.entrySet()) {
             request.protect(one.getKey(), "settings " + String.join(", ", one.getValue()));
