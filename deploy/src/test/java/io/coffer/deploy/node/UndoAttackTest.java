@@ -135,6 +135,15 @@ final class UndoAttackTest {
                         .toString())
                 .contains(fresh.id())
                 .doesNotContain(host.id(), ROOT.id(), ann.id());
+
+        // A second attack continues the first alarm, whose moment lacks the new backup.
+        cluster.request(signer(fresh), "DELETE", "/office/next", new byte[0]);
+        for (int i = 0; i < FILES; i++) {
+            cluster.request(signer(fresh), "DELETE", "/office/file-" + i, new byte[0]);
+        }
+        await().atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> run(ann, "undo-attack --dry-run").err().contains("give it with --to"));
     }
 
     @Test
@@ -156,10 +165,13 @@ final class UndoAttackTest {
         assertThat(run(ROOT, "key disable " + ann.id()).err()).contains("Approval is needed");
         assertThat(run(ROOT, "recovery-key create").err()).contains("Approval is needed");
         json(host, "user revoke-sessions ann", "key disable " + ann.id(), "recovery-key create");
+        assertThat(run(ROOT, "config set locks longest-retention=1d").err()).contains("Approval is needed");
+        json(host, "config set locks longest-retention=400d");
         for (String act : List.of(
                 "key enable " + ann.id(),
                 "key delete " + ann.id(),
                 "user disable ann",
+                "config set locks longest-retention=401d",
                 "key create --user ann",
                 "recovery-key create")) {
             assertThat(run(host, act).err()).as(act).contains("Approval is needed");

@@ -178,7 +178,7 @@ public final class UndoAttackCommand extends Noun {
     /** The response to an attack causes losses too, and the moment before those has the thief's data. */
     private static AdminFailure undoesRollback(JsonNode losses) {
         return new AdminFailure(
-                ("a return of %s to the moment of its alarm, %s, would undo a rollback, which may have repaired the bucket. Nothing was changed."
+                ("a return of %s to the moment of its alarm, %s, would undo a rollback that may have repaired the bucket, or the backups since then. Nothing was changed."
                                 + " Find the moment before the attack with 'coffer admin bucket timeline %1$s' and give it with --to, or name only other buckets")
                         .formatted(
                                 losses.path("bucket").asString(),

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param rollback the last one, if it has changed the bucket after the losses began
  * @param isRestored whether that rollback has undone all the losses
  * @param rolledBackMicros the moment of a complete rollback that has followed or caused the losses, if nothing was lost since; otherwise 0
- * @param undoesRollback whether a return to the moment before the losses would undo a rollback, which may have been the response to an attack
+ * @param undoesRollback whether a return to the moment before the losses would undo a rollback, which may have been the response to an attack, or the writes since
  * @param program that of a backup target in which a key has caused losses; otherwise empty
  * @param account the id of the owner of such a target; empty for the root account
  */
@@ -72,12 +72,14 @@ public record Response(
         boolean isRestored = rollback != null && rolledBack != 0 && isNear(rolledBack, losses);
         boolean wentFurther =
                 last != null && last.order().prefix().isEmpty() && last.order().momentMicros() < losses.beforeMicros();
+        boolean isRepeated =
+                last != null && isComplete(last) && isNear(last.order().momentMicros(), losses);
         return new Response(
                 enabled,
                 rollback,
                 isRestored,
                 rolledBack,
-                !isRestored && (wentFurther || losses.beginWithRollback()),
+                !isRestored && (wentFurther || isRepeated || losses.beginWithRollback()),
                 target == null ? "" : KnownTarget.decode(target.content()).program(),
                 target == null ? "" : otherOwner(metadata, bucket));
     }
