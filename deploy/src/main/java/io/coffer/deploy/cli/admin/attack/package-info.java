@@ -1,4 +1,8 @@
-/** The command that undoes an attack with the ordinary calls of the admin API. */
+/**
+ * The command that undoes an attack with the ordinary calls of the admin API.
+ *
+ * <p>May use: picocli, Jackson.
+ */
 @NullMarked
 package io.coffer.deploy.cli.admin.attack;
 
