@@ -52,12 +52,21 @@ final class WindowAlarms {
                                 .formatted(command, named.bucket().qualifiedName()));
     }
 
-    /** The subject has the time, so that new losses are announced while the alarm about earlier ones lasts. */
+    /** The subject has the times, so that new losses are announced while the alarm about earlier ones lasts. */
+    private static String subject(Bucket bucket, Incident.Losses losses) {
+        String first = "bucket " + bucket.nameIn("") + " at "
+                + Wording.time(moment(losses.beforeMicros()).toEpochMilli());
+        Long resumed = losses.resumedMicros();
+        return resumed == null
+                ? first
+                : first + ", and again after " + Wording.time(moment(resumed).toEpochMilli());
+    }
+
     private static Alarm losses(Incidents.Named named, Incident.Losses losses, long nowMillis) {
         Bucket bucket = named.bucket();
         Instant before = moment(losses.beforeMicros());
         return AlarmKind.UNUSUAL_LOSSES.of(
-                "bucket " + bucket.nameIn("") + " at " + Wording.time(before.toEpochMilli()),
+                subject(bucket, losses),
                 "The bucket has lost %s with %s%s through %s.%s The moment before it began is %s.%s %s%s"
                         .formatted(
                                 Wording.count(losses.objects(), "object"),

@@ -31,6 +31,7 @@ public record Incident(
      * @param actors descriptions of the main ones, in the order in which they began
      * @param customer the tenant or the account whose bucket it is; null before cluster version 8
      * @param vitalKey one of the objects whose loss alone is unusual; usually null
+     * @param resumedMicros the last acknowledgement after which they went on; usually null, and always before cluster version 8
      */
     public record Losses(
             long beforeMicros,
@@ -43,7 +44,10 @@ public record Incident(
             String customer,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String vitalKey) {
+            String vitalKey,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Long resumedMicros) {
         static final String KEY = "the access key ";
         static final String LOGIN = "a login of ";
         static final String LIFECYCLE = "a lifecycle rule";
@@ -79,9 +83,10 @@ public record Incident(
         /**
          * A later look at the same losses may no longer reach back to their beginning.
          *
-         * @param isNew whether these were acknowledged before the later ones
+         * @param acknowledgedMicros the acknowledgement of these before the later ones; 0 for none
          */
-        Losses continuedBy(Losses later, boolean isNew) {
+        Losses continuedBy(Losses later, long acknowledgedMicros) {
+            boolean isNew = acknowledgedMicros != 0;
             return new Losses(
                     Math.min(beforeMicros, later.beforeMicros),
                     Math.max(lastMicros, later.lastMicros),
@@ -89,7 +94,8 @@ public record Incident(
                     Math.max(bytes, later.bytes),
                     later.objects > objects ? later.actors : actors,
                     later.customer,
-                    isNew || vitalKey == null ? later.vitalKey : vitalKey);
+                    isNew || vitalKey == null ? later.vitalKey : vitalKey,
+                    isNew && later.customer != null ? Long.valueOf(acknowledgedMicros) : resumedMicros);
         }
     }
 

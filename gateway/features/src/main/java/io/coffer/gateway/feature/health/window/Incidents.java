@@ -191,7 +191,7 @@ public final class Incidents {
                                     known.bucket(),
                                     again ? clock.millis() : known.raisedMillis(),
                                     again ? 0 : known.acknowledgedMicros(),
-                                    known.losses().continuedBy(found, again),
+                                    known.losses().continuedBy(found, again ? known.acknowledgedMicros() : 0),
                                     null));
                     return;
                 }

@@ -289,7 +289,8 @@ public final class WindowWatch implements Step {
                         sum.lostBytes(),
                         actors,
                         metadata.hasReached(KnownVersions.RELEASE_0_5) ? buckets.customerOf(bucket) : null,
-                        ofConfig ? KnownTarget.RESTIC_CONFIG : null));
+                        ofConfig ? KnownTarget.RESTIC_CONFIG : null,
+                        null));
     }
 
     private String describe(String actor) throws RefusedException, RequestException {
