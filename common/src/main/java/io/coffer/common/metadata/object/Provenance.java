@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of a version that replication, adoption and rollbacks keep. It is {@link #NONE} in buckets that use none of them.
  *
- * @param arrivedMillis the time at which it came from another store; 0 if it was made here
+ * @param arrivedMillis the time at which it came from another store; 0 if it was made here, unless {@link #withArrival} has set it
  * @param foreignId its id in a store with other ids, or the name of its entry in an adopted store; empty for none
  * @param absent whether its bytes are still in the store that its bucket adopts
  * @param revision the number of changes that clients of this cluster, or a MinIO, have made to its tags, lock and ACL, and of those that this cluster passes on
@@ -150,6 +150,11 @@ public record Provenance(
     /** The date of a version with this provenance. */
     public long dateMillis(long sequence) {
         return restoration == null ? TimeUnit.MICROSECONDS.toMillis(sequence) : restoration.dateMillis();
+    }
+
+    /** For the listing of a version of this cluster whose content is older than its date. No row stores that. */
+    public Provenance withArrival(long millis) {
+        return new Provenance(source, millis, foreignId, absent, revision, stamps, receipts, restoration);
     }
 
     public Provenance withAbsent(boolean now) {

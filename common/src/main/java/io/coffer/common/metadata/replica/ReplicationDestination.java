@@ -137,7 +137,8 @@ public final class ReplicationDestination {
     }
 
     private static long madeMillis(ObjectVersion version) {
-        return version.provenance().arrivedMillis() == 0
+        return version.provenance().source() == Provenance.Source.CLIENT
+                        || version.provenance().arrivedMillis() == 0
                 ? version.writtenMillis()
                 : version.provenance().arrivedMillis();
     }

@@ -101,9 +101,9 @@ final class AbandonmentJudge {
         return periods.stream().filter(one -> one.covers(first, arrival)).toList();
     }
 
-    /** The sender chooses the id and the date of a replica. */
+    /** The sender chooses the id and the date of a replica, and later versions of this cluster are dated after it. */
     private static long arrivalMicros(ObjectVersion version) {
-        return version.provenance().isReplica()
+        return version.provenance().arrivedMillis() != 0
                 ? MILLISECONDS.toMicros(version.provenance().arrivedMillis())
                 : version.version().sequence();
     }

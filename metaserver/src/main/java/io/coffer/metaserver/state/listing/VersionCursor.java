@@ -205,7 +205,7 @@ final class VersionCursor implements LineCursor<ObjectVersion> {
             group = key;
             newest = version.sequence();
         }
-        return version.toObjectVersion(Keys.text(key, 0), version.sequence() == newest);
+        return version.toListedVersion(Keys.text(key, 0), version.sequence() == newest);
     }
 
     @Override

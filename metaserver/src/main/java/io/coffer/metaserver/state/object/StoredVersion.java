@@ -20,6 +20,7 @@ import io.coffer.proto.metadata.RowMessages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -240,6 +241,18 @@ public record StoredVersion(
                 attributes,
                 content instanceof Content.Chain chain ? chain.parts() : 0,
                 provenance);
+    }
+
+    /**
+     * As a listing of versions sees it. A replica from a site whose clock is ahead makes later versions of this cluster be dated ahead too, so the
+     * listing has the time of their arrival.
+     */
+    public ObjectVersion toListedVersion(String key, boolean latest) {
+        ObjectVersion version = toObjectVersion(key, latest);
+        long arrivedMillis = TimeUnit.MICROSECONDS.toMillis(identity());
+        return provenance.source() == Provenance.Source.CLIENT && !deleteMarker && arrivedMillis < modifiedMillis()
+                ? version.with(owner, attributes, provenance.withArrival(arrivedMillis))
+                : version;
     }
 
     private static RowMessages.VersionRow parse(byte[] bytes) {

@@ -98,6 +98,12 @@ final class RollbackRights {
         }
         requireOnKeys(PUT, bucket, order);
         requireOnKeys("s3:DeleteObject", bucket, order);
+        if (Abandonments.follow(bucket, order)) {
+            requireOnKeys("s3:AbortMultipartUpload", bucket, order);
+            if (hasVersions()) {
+                requireOnKeys("s3:DeleteObjectVersion", bucket, order);
+            }
+        }
         if (bucket.state() != Bucket.State.ACTIVE) {
             requireCreation(bucket);
         }

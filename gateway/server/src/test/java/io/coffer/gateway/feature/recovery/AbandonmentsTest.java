@@ -7,7 +7,11 @@ import io.coffer.common.job.Step;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.MemoryGateways.Client;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -269,6 +273,73 @@ final class AbandonmentsTest extends RecoveryFixture {
         assertThat(versions("vault")).containsExactly("junk", "-junk");
         scanAfter(0);
         assertThat(versions("vault")).isEmpty();
+    }
+
+    @Test
+    void aVersionFromBeforeTheMomentStaysAlthoughItIsDatedAhead() throws Exception {
+        replicateMarkerAhead("block", Duration.ofHours(1));
+        String good = veeam.ok("PUT", "/vault/block", "good").headers().first("x-amz-version-id");
+        String then = moment();
+        gateways.pass(Duration.ofHours(2));
+        veeam.ok("PUT", "/vault/block", "spoilt");
+        rollBack("vault", then);
+        scanAfter(2);
+        assertThat(veeam.ok("GET", "/vault/block?versionId=" + good, "").text()).isEqualTo("good");
+        assertThat(versions("vault")).containsExactly("block", "block", "-block");
+    }
+
+    private void replicateMarkerAhead(String key, Duration ahead) {
+        Bucket bucket = gateways.metadata.bucket("vault");
+        Partition partition = bucket.partitions().getFirst();
+        long millis = gateways.now() + ahead.toMillis();
+        Provenance origin = Provenance.of(Provenance.Source.COFFER, "");
+        ObjectVersion marker = new ObjectVersion(
+                key,
+                origin.id(millis * 1000),
+                false,
+                true,
+                true,
+                bucket.owner(),
+                "",
+                0,
+                millis,
+                0,
+                null,
+                ObjectAttributes.EMPTY,
+                0,
+                origin);
+        gateways.metadata.tell(
+                partition.group(),
+                new ReplicaCommand.PutReplica(
+                        MetadataService.ref(bucket, partition), marker, null, false, false, false));
+    }
+
+    @Test
+    void theRollbackNeedsThePermissionsForItsRemovals() {
+        String plan = "POST buckets/vault/rollback/plan {'to':'" + moment() + "'}";
+        Client ann = lab.newUser("ann");
+        String allowed = "{'Effect':'Allow','Action':['s3:*','admin:RollBackBucket'],'Resource':'*'}";
+        for (String action : List.of("s3:DeleteObjectVersion", "s3:AbortMultipartUpload")) {
+            lab.permit("users/ann", allowed + ",{'Effect':'Deny','Action':'" + action + "','Resource':'*'}");
+            assertThat(refused(ann, plan, "AccessDenied")).contains(action);
+        }
+        lab.permit("users/ann", allowed);
+        call(ann, plan);
+    }
+
+    @Test
+    void lossesSoonAfterAnAcknowledgementAreAnnouncedAsANewAlarm() throws Exception {
+        IntStream.range(0, 60).forEach(i -> veeam.ok("PUT", "/vault/block" + i, "good"));
+        gateways.pass(Duration.ofHours(3));
+        IntStream.range(0, 30).forEach(i -> veeam.ok("DELETE", "/vault/block" + i, ""));
+        assertThat(alarms("UNUSUAL_LOSSES")).singleElement().asString().doesNotContain("again");
+        call(operator, "POST buckets/vault/acknowledge");
+        gateways.pass(Duration.ofMinutes(2));
+        IntStream.range(30, 60).forEach(i -> veeam.ok("DELETE", "/vault/block" + i, ""));
+        assertThat(alarms("UNUSUAL_LOSSES"))
+                .singleElement()
+                .asString()
+                .matches("bucket vault at .*, and again after .*: The bucket has lost .*");
     }
 
     @Test
