@@ -116,7 +116,9 @@ final class UndoAttackTest {
     @Test
     void aRepeatedCommandKeepsTheNewBackups() throws Exception {
         attack();
-        assertThat(run(ann, "undo-attack --to 400d --dry-run").out())
+        Outcome impossible = run(ann, "undo-attack --to 400d --dry-run");
+        assertThat(impossible.code()).isOne();
+        assertThat(impossible.out())
                 .contains("cannot be rolled back, so it gets no new key")
                 .doesNotContain("gets a new key");
         JsonNode report = json(ann, "undo-attack --yes");
@@ -144,6 +146,33 @@ final class UndoAttackTest {
         await().atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> run(ann, "undo-attack --dry-run").err().contains("give it with --to"));
+    }
+
+    @Test
+    void theAlarmStaysIfTheKeyOfTheCommandHasCausedTheLosses() throws Exception {
+        for (int i = 0; i < FILES; i++) {
+            cluster.request(signer(ROOT), "DELETE", "/office/file-" + i, new byte[0]);
+        }
+        awaitAlarm();
+        Outcome outcome = run(ROOT, "undo-attack --yes --json");
+        assertThat(outcome.code()).isOne();
+        assertThat(JsonMapper.shared().readTree(outcome.out()).path("failed").toString())
+                .contains(ROOT.id(), "stays enabled");
+        assertThat(status(savedKey(), "file-0")).isEqualTo(200);
+        assertThat(run(ROOT, "health").out()).contains("'coffer admin alarm acknowledge office'");
+    }
+
+    @Test
+    void anAlarmThatTheThiefHasAcknowledgedIsNotReportedAsEnded() throws Exception {
+        attack();
+        json(ann, "alarm acknowledge office");
+        String out = run(host, "undo-attack office --yes").out();
+        if (out.contains("is acknowledged, and ends")) {
+            // The rollback's own alarm has come before the last step.
+            assertThat(run(ROOT, "health").out()).contains("and again after");
+        } else {
+            assertThat(out).contains("the rollback may raise it again");
+        }
     }
 
     @Test

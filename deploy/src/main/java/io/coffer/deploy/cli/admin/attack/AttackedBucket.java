@@ -54,12 +54,20 @@ final class AttackedBucket {
                         .equals(moment.truncatedTo(ChronoUnit.MICROS).toString());
     }
 
+    String name() {
+        return name;
+    }
+
     Instant moment() {
         return moment;
     }
 
     List<String> keys() {
         return losses.path("enabledKeys").valueStream().map(JsonNode::asString).toList();
+    }
+
+    List<String> logins() {
+        return losses.path("logins").valueStream().map(JsonNode::asString).toList();
     }
 
     boolean isTarget() {
@@ -92,11 +100,6 @@ final class AttackedBucket {
                         .formatted(name, isTarget() ? "gets no new key" : "stays as it is", e.getMessage()));
                 return plan;
             }
-        }
-        for (JsonNode login : losses.path("logins")) {
-            admin.warn(
-                    login.asString() + " has caused losses in " + name
-                            + ", and only --operator ends logins here. End those of other users with 'coffer admin user revoke-sessions'");
         }
         if (isTarget()) {
             steps.tell("The backup target %s gets a new key%s.\n"
@@ -195,19 +198,25 @@ final class AttackedBucket {
         return "The new key of " + name + " is in " + file + ". Move that file to the backup machine once it is clean.";
     }
 
-    /** An acknowledged alarm needs this too, because the rollback has caused further losses. */
+    /** An earlier acknowledgement does not cover the losses of the rollback. A second one must not either, or a thief could hide losses by it. */
     void acknowledge(Steps steps) throws InterruptedException {
         steps.take("acknowledge the alarm of " + name, () -> {
-            try {
-                JsonNode alarms = client.post(Map.of(), "buckets", exactName(), "acknowledge");
-                return "The alarm of %s is acknowledged, and ends at %s."
-                        .formatted(name, alarms.path("end").asString());
-            } catch (AdminFailure e) {
-                if (!e.code().equals("NoSuchAlarm")) {
-                    throw e;
-                }
-                return "";
+            if (!hasOpenAlarm()) {
+                return rollsBack
+                        ? "The alarm of %s was acknowledged earlier, so the rollback may raise it again in the next minutes. End it then with 'coffer admin alarm acknowledge %1$s'."
+                                .formatted(name)
+                        : "";
             }
+            JsonNode alarms = client.post(Map.of(), "buckets", exactName(), "acknowledge");
+            return "The alarm of %s is acknowledged, and ends at %s."
+                    .formatted(name, alarms.path("end").asString());
         });
+    }
+
+    private boolean hasOpenAlarm() throws AdminFailure {
+        return client.list(Map.of(), "unusual-losses")
+                .valueStream()
+                .anyMatch(one -> one.path("exactName").asString().equals(exactName())
+                        && !one.path("acknowledged").asBoolean());
     }
 }

@@ -33,7 +33,7 @@ final class Credentials {
     private final Map<String, List<String>> calls = new LinkedHashMap<>();
 
     private final Set<String> earlier = new LinkedHashSet<>();
-    private final Set<String> spared = new LinkedHashSet<>();
+    private final Set<String> operators = new HashSet<>();
     private @Nullable Instant since;
 
     /** @param ownKey the key of this command, which stays enabled */
@@ -47,6 +47,7 @@ final class Credentials {
         String arn = client.get("accounts", AdminScopeCheck.OWN_ACCOUNT, "users", name)
                 .path("arn")
                 .asString();
+        operators.add(arn);
         calls.put(
                 "end the sessions of " + name,
                 List.of("accounts", AdminScopeCheck.OWN_ACCOUNT, "users", name, "revoke-sessions"));
@@ -88,11 +89,14 @@ final class Credentials {
     }
 
     void addKey(String id) {
-        if (id.equals(ownKey) || AccessKey.looksLikeHostKey(id)) {
-            spared.add(id);
-        } else {
+        if (!spares(id)) {
             calls.putIfAbsent("disable the key " + id, disabling(id));
         }
+    }
+
+    /** The end of such a key would lock the operator out. */
+    private boolean spares(String key) {
+        return key.equals(ownKey) || AccessKey.looksLikeHostKey(key);
     }
 
     private static List<String> disabling(String key) {
@@ -124,9 +128,20 @@ final class Credentials {
         }
     }
 
-    /** The keys that have caused losses, but whose end would lock the operator out. */
-    Set<String> spared() {
-        return spared;
+    /** Describes the credentials that have caused the losses of a bucket and that this command does not end, each with its remedy. */
+    List<String> remainingFor(AttackedBucket bucket) {
+        return Stream.concat(
+                        bucket.keys().stream()
+                                .filter(this::spares)
+                                .map(
+                                        key -> "the key " + key + " has caused losses in " + bucket.name()
+                                                + ", but stays enabled, because it signs this command or belongs to a host. If it was stolen, replace it"),
+                        bucket.logins().stream()
+                                .filter(login -> operators.stream().noneMatch(login::endsWith))
+                                .map(
+                                        login -> login + " has caused losses in " + bucket.name()
+                                                + ", and only --operator ends logins here. If it was stolen, end it with 'coffer admin user revoke-sessions' and a new password"))
+                .toList();
     }
 
     boolean isEmpty() {

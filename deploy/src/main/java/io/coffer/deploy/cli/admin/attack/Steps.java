@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.admin.attack;
 
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,11 +38,15 @@ final class Steps {
             }
             return true;
         } catch (AdminFailure e) {
-            String failure = "could not " + task + ": " + e.getMessage();
-            failed.add(failure);
-            admin.warn(failure);
+            fail(task, e.getMessage());
             return false;
         }
+    }
+
+    void fail(String task, @Nullable String cause) {
+        String failure = "could not " + task + ": " + cause;
+        failed.add(failure);
+        admin.warn(failure);
     }
 
     /** Prints a line for a person. Tenants choose some of the names in it. */

@@ -89,11 +89,16 @@ public final class UndoAttackCommand extends Noun {
                     "the new keys cannot be saved in " + directory + "; run the command in another directory");
         }
         credentials.printPlan(steps);
-        warnOfSpared(credentials);
+        buckets.forEach(bucket -> credentials.remainingFor(bucket).forEach(admin::warn));
         credentials.tasks().forEach(steps.report().putArray("credentials")::add);
         ArrayNode plans = steps.report().putArray("buckets");
         buckets.forEach(bucket -> plans.add(bucket.plan(steps)));
         if (dryRun) {
+            plans.valueStream()
+                    .filter(plan -> plan.has("problem"))
+                    .forEach(plan -> steps.fail(
+                            "plan the rollback of " + plan.path("bucket").asString(),
+                            plan.path("problem").asString()));
             return report(steps);
         }
         if (!yes) {
@@ -105,27 +110,28 @@ public final class UndoAttackCommand extends Noun {
         for (AttackedBucket bucket : buckets) {
             boolean isRestored = bucket.restore(steps);
             // A thief who still has a key could use the room, and only the alarm would remind of that key.
-            if (isThiefOut && isRestored && bucket.reopen(steps, directory)) {
+            if (isThiefOut
+                    && isRestored
+                    && bucket.reopen(steps, directory)
+                    && credentials.remainingFor(bucket).isEmpty()) {
                 bucket.acknowledge(steps);
             }
         }
-        // The first warning has scrolled away by now, and the thief may still have such a key.
-        warnOfSpared(credentials);
-        if (steps.failures() > 0) {
+        boolean mustRepeat = steps.failures() > 0;
+        for (AttackedBucket bucket : buckets) {
+            for (String remaining : credentials.remainingFor(bucket)) {
+                steps.fail(
+                        "end all credentials",
+                        remaining + ". Then run 'coffer admin alarm acknowledge " + bucket.name() + "'");
+            }
+        }
+        if (mustRepeat) {
             admin.warn("the attack is not wholly undone. Remove the causes above, and run the command again");
         } else if (!operators.isEmpty() || since != null) {
             steps.tell(
                     "\nThe thief's buckets, and its changes to policies, passwords, roles and quotas, remain. Find them in the audit log.");
         }
         return report(steps);
-    }
-
-    private void warnOfSpared(Credentials credentials) {
-        for (String key : credentials.spared()) {
-            admin.warn("the key " + key
-                    + " has caused losses, but stays enabled, because it signs this command or belongs to a host."
-                    + " If it was stolen, the thief can go on until you replace it");
-        }
     }
 
     private int report(Steps steps) {
