@@ -38,9 +38,6 @@ class WorstWeekPageIT {
     private static final ManualPage PAGE = new ManualPage("docs/operate/worst-week.md");
     private static final int DISKS = 2 * Rack.HOSTS;
 
-    /** The backup on the data disks may be so far behind. */
-    private static final Duration LAST_MINUTE = Duration.ofMinutes(1);
-
     @TempDir
     private Path temp;
 
@@ -241,12 +238,17 @@ class WorstWeekPageIT {
                 .anyMatch(subject -> subject.contains("veeam")));
         assertThat(announced("APPROVAL_WAITING")).isNotEmpty();
         assertThat(thief.admin("alarm acknowledge office").code()).isZero();
+        Instant beforeLastAct = Instant.now();
+        assertThat(thief.admin("user create helpdesk").code()).isZero();
         note(admin("status"));
         assertThat(usedBytes() - usedBeforeAttack).isGreaterThan(thief.storedBytes());
 
         typist.put("2027-01-13 02:10", firstActOfThief().minusMillis(100).toString());
         // The thief's acts must be in the backup on the data disks, or the recovery would undo them by chance.
-        Thread.sleep(LAST_MINUTE);
+        await(() -> assertThat(Instant.parse(json(admin("health --json"))
+                        .at("/diskBackup/completeUntil")
+                        .asString()))
+                .isAfter(beforeLastAct));
     }
 
     private List<String> announced(String kind) {
