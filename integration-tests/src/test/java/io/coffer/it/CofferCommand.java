@@ -59,17 +59,23 @@ public final class CofferCommand {
     }
 
     /** How a command ended, with what it wrote on standard output and on standard error. */
-    record Ended(int code, String output, String complaints) {}
+    public record Ended(int code, String output, String complaints) {}
 
     /** Runs a command that may fail, with variables in its environment. */
     static Ended end(Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
+        return endIn(Path.of("").toAbsolutePath(), environment, arguments);
+    }
+
+    /** The same in a working directory. */
+    public static Ended endIn(Path directory, Map<String, String> environment, String... arguments)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(program().toString());
         command.addAll(List.of(arguments));
         Path out = Files.createTempFile("coffer", ".out");
         Path err = Files.createTempFile("coffer", ".err");
         try {
-            ProcessBuilder builder = process(command);
+            ProcessBuilder builder = process(command).directory(directory.toFile());
             builder.environment().putAll(environment);
             Process process = builder.redirectOutput(out.toFile())
                     .redirectError(err.toFile())

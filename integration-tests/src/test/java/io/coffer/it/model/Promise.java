@@ -21,6 +21,9 @@ enum Promise {
     SAFEGUARDS("No protected act runs without approval or after a veto, and an approval or a code works once"),
     /** The alarm must name the credential. No credential may lock a file beyond its bound, or keep another account from writing. */
     THEFT("No credential spoils or fills a backup target, or loses most of it without an alarm"),
+    /** The old backup key is refused, and the new one has room. In a cluster, the target with versions is split. */
+    RESPONSE(
+            "One command brings an attacked target back with all its versions, and only the thief's versions and uploads go"),
     /** Replication must become current, and {@code replication verify} makes the comparison. */
     REPLICAS("Replication reports that both sites agree"),
     /** The webhook refuses one event in each round, which must arrive when the events set aside are resent. */

@@ -2,6 +2,7 @@ package io.coffer.it.model;
 
 import io.coffer.it.store.RawRequest;
 import io.coffer.it.store.RawResponse;
+import io.coffer.it.store.Store;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +81,28 @@ final class Site implements AutoCloseable {
     /** The same for a request that must succeed. */
     RawResponse s3(String method, String target, String document, String... headers) {
         return succeeded(method + " " + target, insist(method, target, document, headers));
+    }
+
+    /** Repeats a request with another key, as the admin API has returned it. Paths below /v1/ go to the admin API. */
+    RawResponse insistAs(JsonNode with, String method, String target, String body, String... headers) {
+        return insist(method + " " + target, () -> {
+            Store root = anyHost().root;
+            try (Store own = new Store(
+                    root.endpoint(),
+                    root.adminEndpoint(),
+                    with.path("accessKey").asString(),
+                    with.path("secretKey").asString())) {
+                RawRequest request =
+                        target.startsWith("/v1/") ? own.admin(method, target) : own.request(method, target);
+                if (!body.isEmpty()) {
+                    request.body(body).header("Content-MD5", md5(body.getBytes(StandardCharsets.UTF_8)));
+                }
+                for (int i = 0; i < headers.length; i += 2) {
+                    request.header(headers[i], headers[i + 1]);
+                }
+                return send(request);
+            }
+        });
     }
 
     /** Sends a request to the admin API once. */

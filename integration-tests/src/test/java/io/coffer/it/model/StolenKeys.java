@@ -3,9 +3,8 @@ package io.coffer.it.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.Hashing;
-import io.coffer.it.store.RawRequest;
 import io.coffer.it.store.RawResponse;
-import io.coffer.it.store.Store;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,13 +13,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * A backup key, the key of an account and the root key each attack a backup target of restic with random calls. These are no buckets of the model.
  *
- * <p>They try padding, deletions, overwrites by every kind of write, rollbacks, locks, a shorter window, and uploads beyond the quota.
+ * <p>They try padding, deletions, overwrites by every kind of write, rollbacks, locks, a shorter window, and uploads beyond the quota. A
+ * target that has lost most of its files is then repaired by an {@link AttackResponse}. So is the target of a {@link StolenVeeamKey}.
  */
 final class StolenKeys {
     private static final int FILES = 12;
@@ -37,12 +39,19 @@ final class StolenKeys {
         this.random = random;
     }
 
-    void play() {
+    void play() throws IOException {
+        StolenVeeamKey veeam = new StolenVeeamKey(scene, random);
         List<Attack> attacks =
                 Stream.of("backup", "account", "root").map(Attack::new).toList();
         scene.advanceClock(Duration.ofHours(2));
         attacks.forEach(Attack::run);
-        attacks.forEach(Attack::check);
+        veeam.attack();
+        for (Attack attack : attacks) {
+            if (attack.check()) {
+                attack.undo();
+            }
+        }
+        veeam.undo();
         scene.journal.requireNoFailure();
     }
 
@@ -55,6 +64,7 @@ final class StolenKeys {
         private final JsonNode ofTarget;
         private final JsonNode key;
         private final String emptyAt;
+        private final String goodAt;
 
         /** The contents by their paths. */
         private final Map<String, String> files = new LinkedHashMap<>();
@@ -74,34 +84,14 @@ final class StolenKeys {
                 String content = (bucket + i).repeat(100);
                 String path = "/" + bucket + "/restic/data/" + sha256(content);
                 files.put(path, content);
-                assertThat(send(ofTarget, "PUT", path, content).status()).isEqualTo(200);
+                assertThat(store.insistAs(ofTarget, "PUT", path, content).status())
+                        .isEqualTo(200);
             }
-        }
-
-        /** Paths below /v1/ go to the admin API. */
-        private RawResponse send(JsonNode with, String method, String target, String body, String... headers) {
-            return Site.insist(method + " " + target, () -> {
-                Store root = store.anyHost().root;
-                try (Store own = new Store(
-                        root.endpoint(),
-                        root.adminEndpoint(),
-                        with.path("accessKey").asString(),
-                        with.path("secretKey").asString())) {
-                    RawRequest request =
-                            target.startsWith("/v1/") ? own.admin(method, target) : own.request(method, target);
-                    if (!body.isEmpty()) {
-                        request.body(body).header("Content-MD5", Site.md5(body.getBytes(StandardCharsets.UTF_8)));
-                    }
-                    for (int i = 0; i < headers.length; i += 2) {
-                        request.header(headers[i], headers[i + 1]);
-                    }
-                    return store.send(request);
-                }
-            });
+            goodAt = store.get("buckets/" + bucket + "/window").path("latest").asString();
         }
 
         private RawResponse attempt(String method, String target, String body, String... headers) {
-            RawResponse answer = send(key, method, target, body, headers);
+            RawResponse answer = store.insistAs(key, method, target, body, headers);
             scene.journal.note("thief: " + method + " " + target + ": " + Site.describe(answer));
             return answer;
         }
@@ -167,10 +157,11 @@ final class StolenKeys {
             }
         }
 
-        void check() {
+        /** Returns whether most files are lost. */
+        boolean check() {
             int lost = 0;
             for (Map.Entry<String, String> file : files.entrySet()) {
-                RawResponse now = send(ofTarget, "GET", file.getKey(), "");
+                RawResponse now = store.insistAs(ofTarget, "GET", file.getKey(), "");
                 if (now.status() == 404) {
                     lost++;
                 } else if (!now.text().equals(file.getValue())) {
@@ -185,16 +176,43 @@ final class StolenKeys {
             store.s3("PUT", "/damaged/of-another-account", "x".repeat(QUOTA));
             boolean isMost = 3 * lost > 2 * FILES;
             scene.journal.count("loss of most of a backup target", isMost);
-            Waits.until(
-                    "an alarm names " + bucket,
-                    () -> !isMost
-                            || store.get("health")
-                                    .path("alarms")
-                                    .valueStream()
-                                    .anyMatch(alarm -> alarm.path("kind")
-                                                    .asString()
-                                                    .equals("UNUSUAL_LOSSES")
-                                            && alarm.path("subject").asString().contains(bucket)));
+            return isMost;
         }
+
+        void undo() throws IOException {
+            String lines = AttackResponse.run(scene, bucket, goodAt);
+            JsonNode fresh = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("accessKey", variable(lines, "AWS_ACCESS_KEY_ID"))
+                    .put("secretKey", variable(lines, "AWS_SECRET_ACCESS_KEY"));
+            Waits.until(
+                    "the old key of " + bucket + " is refused",
+                    () -> store.insistAs(ofTarget, "GET", anyFile(), "").status() == 403);
+            files.forEach((path, content) -> {
+                RawResponse now = store.insistAs(fresh, "GET", path, "");
+                if (!now.text().equals(content)) {
+                    scene.report(Finding.of(Promise.RESPONSE, path + " has become " + Site.describe(now)));
+                }
+            });
+            String listing = store.insistAs(fresh, "GET", "/" + bucket + "?list-type=2", "")
+                    .text();
+            if (!listing.contains("<KeyCount>" + FILES + "<")) {
+                scene.report(Finding.of(Promise.RESPONSE, bucket + " has other files: " + listing));
+            }
+            String next = bucket.repeat(10_000);
+            RawResponse backup = store.insistAs(fresh, "PUT", "/" + bucket + "/restic/data/" + sha256(next), next);
+            if (backup.status() != 200) {
+                scene.report(Finding.of(Promise.RESPONSE, "the next backup gets " + Site.describe(backup)));
+            }
+        }
+    }
+
+    private static String variable(String lines, String name) {
+        return Pattern.compile(name + "='?([^'\\s]+)")
+                .matcher(lines)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 }
