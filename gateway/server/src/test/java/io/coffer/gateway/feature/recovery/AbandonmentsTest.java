@@ -289,6 +289,8 @@ final class AbandonmentsTest extends RecoveryFixture {
     }
 
     private void replicateMarkerAhead(String key, Duration ahead) {
+        call(operator, "DELETE buckets/vault/quota");
+        moment();
         Bucket bucket = gateways.metadata.bucket("vault");
         Partition partition = bucket.partitions().getFirst();
         long millis = gateways.now() + ahead.toMillis();
