@@ -159,6 +159,7 @@ export const de: typeof en = {
     "recovery-windows": "Wiederherstellungsfenster",
     "backup-targets": "Backup-Ziele in gutem Zustand",
     "target-bounds": "Grenzen für den Platz, den ein Backup-Schlüssel binden kann",
+    "longest-retention": "Eine Obergrenze für die Aufbewahrung in allen Buckets",
     "new-buckets": "Ein Wiederherstellungsfenster für neue Buckets",
     "operator-keys": "Keine Betreiberschlüssel in Programmen",
     "key-rights": "Keine Schlüssel mit ungenutzten Rechten",

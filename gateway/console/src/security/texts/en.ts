@@ -147,6 +147,7 @@ export const en = {
     "recovery-windows": "Recovery windows",
     "backup-targets": "Backup targets that are fit",
     "target-bounds": "Bounds on the space that a backup key can bind",
+    "longest-retention": "A bound on the retentions in all buckets",
     "new-buckets": "A recovery window for new buckets",
     "operator-keys": "No operator's key in programs",
     "key-rights": "No keys with more rights than they use",

@@ -148,6 +148,7 @@ export const ko: typeof en = {
     "recovery-windows": "복구 기간",
     "backup-targets": "정상 상태의 백업 대상",
     "target-bounds": "백업 키가 묶어 둘 수 있는 공간의 한도",
+    "longest-retention": "모든 버킷의 보존 기간 상한",
     "new-buckets": "새 버킷의 복구 기간",
     "operator-keys": "프로그램에서 운영자 키 미사용",
     "key-rights": "권한이 과도한 키 없음",

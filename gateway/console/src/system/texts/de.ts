@@ -117,6 +117,7 @@ export const de: typeof en = {
     "audit.syslog": "Audit-Protokoll an Syslog",
     "audit.webhook": "Audit-Protokoll an einen Webhook",
     "federation.keystone": "Anmeldung mit OpenStack Keystone",
+    locks: "Längste Aufbewahrung",
     "federation.ldap": "Anmeldung mit LDAP oder Active Directory",
     "federation.openid": "Anmeldung mit OpenID Connect",
     "tls.acme": "Zertifikate per ACME",

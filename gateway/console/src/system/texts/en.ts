@@ -112,6 +112,7 @@ export const en = {
     "audit.syslog": "Audit log to syslog",
     "audit.webhook": "Audit log to a webhook",
     "federation.keystone": "Sign-in with OpenStack Keystone",
+    locks: "Longest retention",
     "federation.ldap": "Sign-in with LDAP or Active Directory",
     "federation.openid": "Sign-in with OpenID Connect",
     "tls.acme": "Certificates by ACME",

@@ -112,6 +112,7 @@ export const ko: typeof en = {
     "audit.syslog": "감사 로그를 syslog로 전송",
     "audit.webhook": "감사 로그를 웹훅으로 전송",
     "federation.keystone": "OpenStack Keystone 로그인",
+    locks: "최대 보존 기간",
     "federation.ldap": "LDAP 또는 Active Directory 로그인",
     "federation.openid": "OpenID Connect 로그인",
     "tls.acme": "ACME 인증서",
