@@ -29,15 +29,9 @@ final class VeeamJob {
 
     private final List<Stored> stored = new ArrayList<>();
     private int runs;
-    private volatile boolean overwrites;
 
     /** @param seed determines the content */
     private record Stored(String key, String version, int seed) {}
-
-    /** From now on, each checkpoint replaces the last. Release 0.4.0 can mistake that for an attack on a new bucket. */
-    void overwriteCheckpoints() {
-        overwrites = true;
-    }
 
     void backUp(S3Client s3) {
         Instant until = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(IMMUTABLE);
@@ -57,7 +51,7 @@ final class VeeamJob {
                 .versionId(old.version())
                 .retention(retention ->
                         retention.mode(ObjectLockRetentionMode.COMPLIANCE).retainUntilDate(until.plus(GENERATION))));
-        put(s3, overwrites ? CHECKPOINT : CHECKPOINT + '-' + runs, until);
+        put(s3, CHECKPOINT, until);
         assertThat(s3.deleteObjects(batch -> batch.bucket(BUCKET)
                                 .delete(delete -> delete.objects(ObjectIdentifier.builder()
                                         .key(lock)

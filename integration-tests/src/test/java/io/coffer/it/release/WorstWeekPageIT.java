@@ -177,7 +177,6 @@ class WorstWeekPageIT {
         for (Line line : lines.subList(0, lines.size() - 1)) {
             typist.type(line.command().contains("restart") ? withCode(line) : line);
         }
-        backups.veeam.overwriteCheckpoints();
         try (PseudoTerminal terminal = terminal(lines.getLast())) {
             terminal.answer("recovery key | y");
             recoveryKey = terminal.expect("shown only once:\\s+(\\S+)\\s");

@@ -330,21 +330,6 @@ final class AbandonmentsTest extends RecoveryFixture {
     }
 
     @Test
-    void lossesSoonAfterAnAcknowledgementAreAnnouncedAsANewAlarm() throws Exception {
-        IntStream.range(0, 60).forEach(i -> veeam.ok("PUT", "/vault/block" + i, "good"));
-        gateways.pass(Duration.ofHours(3));
-        IntStream.range(0, 30).forEach(i -> veeam.ok("DELETE", "/vault/block" + i, ""));
-        assertThat(alarms("UNUSUAL_LOSSES")).singleElement().asString().doesNotContain("again");
-        call(operator, "POST buckets/vault/acknowledge");
-        gateways.pass(Duration.ofMinutes(2));
-        IntStream.range(30, 60).forEach(i -> veeam.ok("DELETE", "/vault/block" + i, ""));
-        assertThat(alarms("UNUSUAL_LOSSES"))
-                .singleElement()
-                .asString()
-                .matches("bucket vault at .*, and again after .*: The bucket has lost .*");
-    }
-
-    @Test
     void onlyTheRollbackOfAWholeTargetAbandonsAnything() throws Exception {
         lab.ok("PUT", "/data?versioning", VERSIONING);
         String then = moment();

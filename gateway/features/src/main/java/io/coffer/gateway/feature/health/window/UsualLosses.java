@@ -1,11 +1,14 @@
 package io.coffer.gateway.feature.health.window;
 
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.usage.WindowSample;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
 /**
@@ -41,25 +44,34 @@ record UsualLosses(List<Long> objects, List<Long> bytes, long olderBytes) {
     private static final long NEARLY_EMPTY = 4096;
 
     /** @param hours the writes and losses up to the present, in the order of time */
-    static UsualLosses of(List<BucketActivity> hours, long minute, long windowMinutes, WindowSample now) {
+    static UsualLosses of(List<BucketActivity> hours, long minute, Bucket bucket, WindowSample now) {
+        long windowMinutes = TimeUnit.MILLISECONDS.toMinutes(bucket.window().lengthMillis());
         List<BucketActivity> past = hours.stream()
                 .filter(hour -> hour.minute() < minute - RECENT && !hour.actor().equals(BucketActivity.ROLLBACK))
                 .toList();
         return new UsualLosses(
                 peaks(past, BucketActivity::losses),
                 peaks(past, BucketActivity::lostBytes),
-                leastBytes(hours, minute - windowMinutes, now.bytes()));
+                leastBytes(hours, minute - windowMinutes, now.bytes(), bucket.versioning() != Versioning.UNVERSIONED));
     }
 
-    /** The first day in which a bucket is filled does not count. */
-    private static long leastBytes(List<BucketActivity> hours, long fromMinute, long present) {
+    /**
+     * The first day in which a bucket is filled does not count.
+     *
+     * @param hides whether lost versions may only be hidden, and so be among the present bytes
+     */
+    private static long leastBytes(List<BucketActivity> hours, long fromMinute, long present, boolean hides) {
         NavigableMap<Long, Long> sizes = new TreeMap<>();
+        Map<Long, Long> leastSizes = new TreeMap<>();
         long size = present;
+        long perhapsHidden = 0;
         for (BucketActivity hour : hours.reversed()) {
             size += hour.lostBytes() - hour.writtenBytes();
+            perhapsHidden += hides ? hour.lostBytes() : 0;
             sizes.put(hour.minute(), size);
+            leastSizes.put(hour.minute(), size - perhapsHidden);
         }
-        long filled = sizes.entrySet().stream()
+        long filled = leastSizes.entrySet().stream()
                 .filter(one -> one.getValue() < NEARLY_EMPTY)
                 .mapToLong(one -> one.getKey() + DAY)
                 .reduce(fromMinute, Math::max);

@@ -251,7 +251,7 @@ public final class WindowWatch implements Step {
                                                     * UsualLosses.HOUR,
                                     UsualLosses.HOUR),
                             minute,
-                            TimeUnit.MILLISECONDS.toMinutes(bucket.window().lengthMillis()),
+                            bucket,
                             sample));
             learned.put(bucket.id(), known);
         }
