@@ -26,7 +26,7 @@ export function BackupTargets() {
   return (
     <Section title={t.target.title}>
       {error && <Failure error={error} retry={refetch} />}
-      <Table.ScrollContainer minWidth={640}>
+      <Table.ScrollContainer type="native" minWidth={640} tabIndex={0}>
         <Table aria-label={t.target.title}>
           <Table.Thead>
             <Table.Tr>
