@@ -70,7 +70,7 @@ final class OverviewIT {
                     .filter(one -> one.path("kind").asString().equals("DISK_MISSING"))
                     .findFirst()
                     .orElseThrow();
-            assertThat(missing).containsText(alarm.path("remedy").asString().replace("'", ""));
+            assertThat(missing).containsText("Mount it again. If it is broken, put in a new drive, and run coffer disk add");
             missing.getByRole(AriaRole.LINK).last().click();
             assertThat(console.page().url())
                     .endsWith("#/hardware?disk=" + alarm.path("diskId").asString());

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -207,8 +208,10 @@ final class SecurityConsoleIT {
             Locator gap =
                     console.page().getByRole(AriaRole.LISTITEM).filter(new Locator.FilterOptions().setHasText(bucket));
             assertThat(gap).containsText("Missing");
-            gap.getByRole(AriaRole.LINK).click();
-            assertThat(console.row(bucket)).isVisible();
+            console.link(bucket).click();
+            assertThat(console.page().getByRole(AriaRole.DIALOG)).isVisible();
+            assertThat(console.page()).hasURL(Pattern.compile("#/buckets/" + bucket + "/recovery"));
+            console.button("Cancel").click();
 
             admin("PUT", "buckets/" + bucket + "/window", "{'length': '1d'}");
             root.s3().putObject(put -> put.bucket(bucket).key("a"), RequestBody.fromString("x"));
