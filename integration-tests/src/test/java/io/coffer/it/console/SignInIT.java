@@ -92,6 +92,8 @@ final class SignInIT {
                 hanging.get(expected - 1).fulfill(outage);
             }
             page.unroute("**/v1/session");
+            // On a slow machine, the next round may have begun already.
+            hanging.stream().skip(3).forEach(Route::resume);
             assertThat(console.link("Hardware")).isVisible();
         }
     }
