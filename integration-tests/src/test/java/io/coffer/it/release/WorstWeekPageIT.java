@@ -293,6 +293,10 @@ class WorstWeekPageIT {
             typist.type(lines.subList(Rack.HOSTS + 1, lines.size()));
             assertThat(recovery.get()).contains("Nothing of the backup is lost");
         }
+        // The hosts have the night to start.
+        awaitDisks(DISKS);
+        await(() -> assertThat(json(admin("status --json")).path("alarms").findValuesAsString("kind"))
+                .doesNotContain("METADATA_UNREACHABLE", "METADATA_DEGRADED"));
     }
 
     private void undoAttack() throws Exception {

@@ -32,6 +32,9 @@ final class AttackedBucket {
     /** A repeated command must not remove the backups that have arrived since the first one. */
     private final boolean rollsBack;
 
+    /** The cause of a failure to plan the rollback, which the operator has then not confirmed. */
+    private @Nullable AdminFailure planFailure;
+
     /**
      * @param losses an item of the route ListUnusualLosses
      * @param chosen replaces the moment of the alarm; null for none
@@ -95,6 +98,7 @@ final class AttackedBucket {
                     rollback.print(admin, moment.toString(), null);
                 }
             } catch (AdminFailure e) {
+                planFailure = e;
                 plan.put("problem", e.getMessage());
                 steps.tell("The bucket %s cannot be rolled back, so it %s: %s\n"
                         .formatted(name, isTarget() ? "gets no new key" : "stays as it is", e.getMessage()));
@@ -131,6 +135,9 @@ final class AttackedBucket {
     }
 
     private String rollBack() throws AdminFailure, InterruptedException {
+        if (planFailure != null) {
+            throw planFailure;
+        }
         RollbackWatch watch = new RollbackWatch(admin, client);
         JsonNode status = watch.await(client.post(order(), "buckets", exactName(), "rollback"));
         if (!admin.printsJson()) {
