@@ -70,7 +70,8 @@ final class OverviewIT {
                     .filter(one -> one.path("kind").asString().equals("DISK_MISSING"))
                     .findFirst()
                     .orElseThrow();
-            assertThat(missing).containsText("Mount it again. If it is broken, put in a new drive, and run coffer disk add");
+            assertThat(missing)
+                    .containsText("Mount it again. If it is broken, put in a new drive, and run coffer disk add");
             missing.getByRole(AriaRole.LINK).last().click();
             assertThat(console.page().url())
                     .endsWith("#/hardware?disk=" + alarm.path("diskId").asString());
