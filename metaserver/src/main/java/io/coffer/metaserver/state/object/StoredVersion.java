@@ -20,7 +20,6 @@ import io.coffer.proto.metadata.RowMessages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +44,7 @@ public record StoredVersion(
     private static final String STORAGE_CLASS = "x-amz-storage-class";
     private static final int MD5_BYTES = 16;
     private static final int MD5_DIGITS = 2 * MD5_BYTES;
+    private static final long MICROS_PER_MILLI = 1000;
 
     /** All of a version. */
     static final Table.Codec<StoredVersion> FULL = new Table.Codec<>() {
@@ -249,7 +249,7 @@ public record StoredVersion(
      */
     public ObjectVersion toListedVersion(String key, boolean latest) {
         ObjectVersion version = toObjectVersion(key, latest);
-        long arrivedMillis = TimeUnit.MICROSECONDS.toMillis(identity());
+        long arrivedMillis = identity() / MICROS_PER_MILLI;
         return provenance.source() == Provenance.Source.CLIENT && !deleteMarker && arrivedMillis < modifiedMillis()
                 ? version.with(owner, attributes, provenance.withArrival(arrivedMillis))
                 : version;
