@@ -163,16 +163,21 @@ final class UndoAttackTest {
     }
 
     @Test
-    void anAlarmThatTheThiefHasAcknowledgedIsNotReportedAsEnded() throws Exception {
+    void theAlarmOfTheRollbackItselfIsAnnouncedAndCostsNoNewBackup() throws Exception {
+        String command = "undo-attack office --yes --to " + Instant.now();
         attack();
         json(ann, "alarm acknowledge office");
-        String out = run(host, "undo-attack office --yes").out();
-        if (out.contains("is acknowledged, and ends")) {
-            // The rollback's own alarm has come before the last step.
-            assertThat(run(ROOT, "health").out()).contains("and again after");
-        } else {
-            assertThat(out).contains("the rollback may raise it again");
-        }
+        String out = run(host, command).out();
+        assertThat(put(savedKey(), "next", 1000)).isEqualTo(200);
+        await().atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> run(ROOT, "health").out().contains("and again after"));
+        // That alarm may have come in time for the command's last step.
+        boolean isOpen = run(ROOT, "health").out().contains("'coffer admin alarm acknowledge office'");
+        assertThat(out).contains(isOpen ? "the rollback may raise it again" : "is acknowledged, and ends");
+
+        assertThat(run(host, command).out()).contains("already been rolled back");
+        assertThat(status(ROOT, "next")).isEqualTo(200);
     }
 
     @Test

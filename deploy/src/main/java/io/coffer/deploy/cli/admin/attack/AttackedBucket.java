@@ -46,13 +46,13 @@ final class AttackedBucket {
         this.name = losses.path("bucket").asString();
         this.moment =
                 chosen != null ? chosen : Instant.parse(losses.path("before").asString());
-        this.rollsBack = !isFinished(losses, moment)
+        this.rollsBack = !isRolledBack(losses, moment)
                 && (chosen != null || !losses.path("restored").asBoolean());
     }
 
-    private static boolean isFinished(JsonNode losses, Instant moment) {
-        return losses.path("acknowledged").asBoolean()
-                && losses.path("rolledBackTo")
+    /** The alarm may be open all the same, because the rollback itself raises it again. */
+    private static boolean isRolledBack(JsonNode losses, Instant moment) {
+        return losses.path("rolledBackTo")
                         .asString()
                         .equals(moment.truncatedTo(ChronoUnit.MICROS).toString());
     }
