@@ -35,6 +35,8 @@ class JobCommandIT {
             "metaserver/src/main/java/io/coffer/metaserver/background/ClusterBackground.java",
             "gateway/store/src/main/java/io/coffer/gateway/access/federation/Federation.java",
             "gateway/features/src/main/java/io/coffer/gateway/feature/acme/AcmeWatch.java",
+            "deploy/src/main/java/io/coffer/deploy/backup/DiskBackupWorker.java",
+            "deploy/src/main/java/io/coffer/deploy/backup/SeedKeeper.java",
             "deploy/src/main/java/io/coffer/deploy/node/HostKey.java",
             "metaserver/src/main/java/io/coffer/metaserver/join/SharedCertificate.java",
             "gateway/features/src/main/java/io/coffer/gateway/feature/address/AddressSignal.java",
