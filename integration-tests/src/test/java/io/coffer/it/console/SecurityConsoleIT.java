@@ -212,6 +212,7 @@ final class SecurityConsoleIT {
             assertThat(console.page().getByRole(AriaRole.DIALOG)).isVisible();
             assertThat(console.page()).hasURL(Pattern.compile("#/buckets/" + bucket + "/recovery"));
             console.button("Cancel").click();
+            assertThat(console.go("/buckets").row(bucket)).isVisible();
 
             admin("PUT", "buckets/" + bucket + "/window", "{'length': '1d'}");
             root.s3().putObject(put -> put.bucket(bucket).key("a"), RequestBody.fromString("x"));
