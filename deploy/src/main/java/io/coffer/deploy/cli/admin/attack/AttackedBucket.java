@@ -53,8 +53,8 @@ final class AttackedBucket {
     /** The alarm may be open all the same, because the rollback itself raises it again. */
     private static boolean isRolledBack(JsonNode losses, Instant moment) {
         return losses.path("rolledBackTo")
-                        .asString()
-                        .equals(moment.truncatedTo(ChronoUnit.MICROS).toString());
+                .asString()
+                .equals(moment.truncatedTo(ChronoUnit.MICROS).toString());
     }
 
     String name() {
