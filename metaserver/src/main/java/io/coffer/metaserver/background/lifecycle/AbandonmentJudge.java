@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.Restoration;
 import io.coffer.common.metadata.recovery.AbandonedPeriods.Period;
 import io.coffer.common.metadata.upload.Upload;
@@ -101,9 +102,10 @@ final class AbandonmentJudge {
         return periods.stream().filter(one -> one.covers(first, arrival)).toList();
     }
 
-    /** The sender chooses the id and the date of a replica, and later versions of this cluster are dated after it. */
+    /** The sender chooses the id and the date of a replica, and later versions of this cluster are dated after it. An adopted version is as old as its date. */
     private static long arrivalMicros(ObjectVersion version) {
-        return version.provenance().arrivedMillis() != 0
+        return version.provenance().source() != Provenance.Source.ADOPTION
+                        && version.provenance().arrivedMillis() != 0
                 ? MILLISECONDS.toMicros(version.provenance().arrivedMillis())
                 : version.version().sequence();
     }
