@@ -56,7 +56,7 @@ final class AbandonmentJudge {
         if (version.latest()) {
             end(nowMillis);
             isUnrestored = !version.deleteMarker() && !own.isEmpty();
-            if (version.deleteMarker() && periods.stream().anyMatch(one -> one.spans(arrivalMicros(version)))) {
+            if (version.deleteMarker() && periods.stream().anyMatch(one -> one.spans(originMicros(version)))) {
                 cover = version;
             }
             return;
@@ -96,16 +96,24 @@ final class AbandonmentJudge {
 
     /** The copy that an earlier rollback has made within a period has older content, which stays. */
     private List<Period> periodsOf(ObjectVersion version) {
-        long arrival = arrivalMicros(version);
+        long origin = originMicros(version);
         Restoration restoration = version.provenance().restoration();
-        long first = restoration == null ? arrival : Math.min(arrival, MILLISECONDS.toMicros(restoration.dateMillis()));
-        return periods.stream().filter(one -> one.covers(first, arrival)).toList();
+        long first = restoration == null ? origin : Math.min(origin, MILLISECONDS.toMicros(restoration.dateMillis()));
+        return periods.stream()
+                .filter(one -> one.covers(first, arrivalMicros(version)))
+                .toList();
     }
 
-    /** The sender chooses the id and the date of a replica, and later versions of this cluster are dated after it. An adopted version is as old as its date. */
+    /** An adopted version was in the old store before it arrived. */
+    private static long originMicros(ObjectVersion version) {
+        return version.provenance().source() == Provenance.Source.ADOPTION
+                ? Math.min(version.version().sequence(), arrivalMicros(version))
+                : arrivalMicros(version);
+    }
+
+    /** The sender chooses the id and the date of a replica, and later versions of this cluster are dated after it. */
     private static long arrivalMicros(ObjectVersion version) {
-        return version.provenance().source() != Provenance.Source.ADOPTION
-                        && version.provenance().arrivedMillis() != 0
+        return version.provenance().arrivedMillis() != 0
                 ? MILLISECONDS.toMicros(version.provenance().arrivedMillis())
                 : version.version().sequence();
     }

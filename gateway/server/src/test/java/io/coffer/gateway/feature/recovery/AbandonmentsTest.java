@@ -7,19 +7,27 @@ import io.coffer.common.job.Step;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.replica.ReplicaCommand;
+import io.coffer.common.metadata.replica.SourceEntry;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.MemoryGateways.Client;
+import io.coffer.gateway.Wiring;
+import io.coffer.gateway.store.bucket.BucketService;
+import io.coffer.gateway.store.change.Subscriptions;
+import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.background.lifecycle.LifecycleEngine;
 import io.coffer.metaserver.background.lifecycle.LifecyclePace;
 import io.coffer.metaserver.background.lifecycle.LifecycleTally;
 import io.coffer.metaserver.background.step.Calls;
 import io.coffer.metaserver.memory.LedGroups;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -204,6 +212,23 @@ final class AbandonmentsTest extends RecoveryFixture {
                         List.of("true", "false", "true", then), List.of("false", "false", "true", then));
     }
 
+    @Test
+    void onlyTheAlarmOfASecondAttackTellsThatTheRollbackIsOutOfDate() throws Exception {
+        IntStream.range(0, 30).forEach(i -> veeam.ok("PUT", "/vault/block" + i, "good"));
+        gateways.pass(Duration.ofHours(3));
+        String then = moment();
+        IntStream.range(0, 30).forEach(i -> veeam.ok("DELETE", "/vault/block" + i, ""));
+        assertThat(alarms("UNUSUAL_LOSSES")).hasSize(1);
+        rollBack("vault", then);
+
+        gateways.pass(Duration.ofHours(3));
+        IntStream.range(0, 30).forEach(i -> veeam.ok("DELETE", "/vault/block" + i, ""));
+        assertThat(alarms("UNUSUAL_LOSSES")).hasSize(2);
+        assertThat(losses())
+                .containsExactlyInAnyOrder(
+                        List.of("false", "true", "false", then), List.of("false", "false", "false", ""));
+    }
+
     private List<List<String>> losses() {
         return call(operator, "GET unusual-losses")
                 .path("items")
@@ -314,6 +339,70 @@ final class AbandonmentsTest extends RecoveryFixture {
                 partition.group(),
                 new ReplicaCommand.PutReplica(
                         MetadataService.ref(bucket, partition), marker, null, false, false, false));
+    }
+
+    @Test
+    void anAdoptedVersionFromBeforeTheMomentStaysAlthoughItWasFoundLater() throws Exception {
+        long old = gateways.now();
+        String then = moment();
+        adopt("block", old);
+        adopt("junk", gateways.now());
+        rollBack("vault", then);
+        veeam.ok("PUT", "/vault/block", "next");
+        veeam.ok("PUT", "/vault/junk", "next");
+        scanAfter(2);
+        assertThat(versions("vault")).containsExactly("block", "block", "junk", "-junk");
+    }
+
+    @Test
+    void aVersionThatIsAdoptedAfterTheRollbackStays() throws Exception {
+        String then = moment();
+        long inPeriod = gateways.now();
+        rollBack("vault", then);
+        adopt("block", inPeriod);
+        veeam.ok("PUT", "/vault/block", "next");
+        scanAfter(2);
+        assertThat(versions("vault")).containsExactly("block", "block");
+    }
+
+    /** Stores an empty version of an old store, in an adoption that ends at once. */
+    private void adopt(String key, long millis) throws Exception {
+        call(operator, "DELETE buckets/vault/quota");
+        moment();
+        Subscriptions subscriptions = new Subscriptions(
+                Wiring.find(gateways.gateway, BucketService.class),
+                Wiring.find(gateways.gateway, BucketDocuments.class));
+        Bucket bucket = subscriptions.change(
+                gateways.metadata.bucket("vault"),
+                _ -> List.of(new Subscription(SourceEntry.CONSUMER, ByteBuffer.allocate(0))));
+        Partition partition = bucket.partitions().getFirst();
+        Provenance origin = Provenance.of(Provenance.Source.ADOPTION, "old-" + key);
+        ObjectVersion version = new ObjectVersion(
+                key,
+                origin.id(millis * 1000),
+                false,
+                true,
+                false,
+                bucket.owner(),
+                "d41d8cd98f00b204e9800998ecf8427e",
+                0,
+                millis,
+                0,
+                null,
+                ObjectAttributes.EMPTY,
+                0,
+                origin);
+        gateways.metadata.tell(
+                partition.group(),
+                new ReplicaCommand.PutReplica(
+                        MetadataService.ref(bucket, partition),
+                        version,
+                        new Payload.Inline(ByteBuffer.allocate(0)),
+                        true,
+                        false,
+                        false));
+        subscriptions.change(bucket, _ -> List.of());
+        moment();
     }
 
     @Test
