@@ -7,10 +7,12 @@ import static io.coffer.metaserver.machine.TestGroup.PARTITION;
 import static io.coffer.metaserver.machine.TestGroup.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.PartitionCommand;
@@ -20,6 +22,7 @@ import io.coffer.common.metadata.bucket.PolicyChange;
 import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
@@ -91,6 +94,27 @@ final class HistoryRulesTest {
 
         group.releaseAll();
         assertThat(refusal(this::then)).isEqualTo(Refusal.OUTSIDE_WINDOW);
+    }
+
+    /** A gateway of release 0.4.0 would take the copy for an object from before a replication rule, and leave it out. */
+    @Test
+    void aListingGivesTheCopyOfARollbackNoArrivalUntilTheUpgradeIsFinished() throws RefusedException {
+        group.pass(1000);
+        group.tell(TestGroup.put("key", "bad"));
+        windowed.beginRollback();
+        windowed.rollBack(moment, windowed.differences(moment, ""));
+        assertThat(listedArrival()).isZero();
+        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_5));
+        assertThat(listedArrival()).isPositive();
+    }
+
+    private long listedArrival() throws RefusedException {
+        Entry<ObjectVersion> entry = group.ask(new ObjectQuery.ListVersions(PARTITION, "", "", "", null, 1, true, null))
+                .entries()
+                .getFirst();
+        return entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)
+                ? version.provenance().arrivedMillis()
+                : -1;
     }
 
     @Test
