@@ -29,6 +29,12 @@ final class AttackedBucket {
     private final String name;
     private final Instant moment;
 
+    /** Its open incidents, and the acknowledged ones that the rollback undoes too. */
+    private final List<JsonNode> incidents;
+
+    /** Whether a separate incident has followed the rollback of these losses. */
+    private final boolean isAttackedAgain;
+
     /** A repeated command must not remove the backups that have arrived since the first one. */
     private final boolean rollsBack;
 
@@ -37,17 +43,35 @@ final class AttackedBucket {
 
     /**
      * @param losses an item of the route ListUnusualLosses
+     * @param all the items of all buckets
      * @param chosen replaces the moment of the alarm; null for none
      */
-    AttackedBucket(Invocation admin, AdminClient client, JsonNode losses, @Nullable Instant chosen) {
+    AttackedBucket(
+            Invocation admin, AdminClient client, JsonNode losses, List<JsonNode> all, @Nullable Instant chosen) {
         this.admin = admin;
         this.client = client;
         this.losses = losses;
         this.name = losses.path("bucket").asString();
-        this.moment =
-                chosen != null ? chosen : Instant.parse(losses.path("before").asString());
-        this.rollsBack = !isRolledBack(losses, moment)
-                && (chosen != null || !losses.path("restored").asBoolean());
+        this.moment = chosen != null ? chosen : before(losses);
+        this.incidents = all.stream()
+                .filter(one -> one.path("exactName").asString().equals(exactName()))
+                .filter(one -> one.equals(losses)
+                        || !one.path("acknowledged").asBoolean()
+                        || !before(one).isBefore(moment))
+                .toList();
+        this.isAttackedAgain = hasRollback(losses)
+                && incidents.stream().anyMatch(one -> before(one).isAfter(before(losses)) && !hasRollback(one));
+        this.rollsBack = isAttackedAgain
+                || (!isRolledBack(losses, moment)
+                        && (chosen != null || !losses.path("restored").asBoolean()));
+    }
+
+    private static Instant before(JsonNode losses) {
+        return Instant.parse(losses.path("before").asString());
+    }
+
+    private static boolean hasRollback(JsonNode losses) {
+        return !losses.path("rolledBackTo").asString().isEmpty();
     }
 
     /** The alarm may be open all the same, because the rollback itself raises it again. */
@@ -65,12 +89,29 @@ final class AttackedBucket {
         return moment;
     }
 
+    /** Whether a return to the moment of its alarm would undo a rollback, or the writes since one. */
+    boolean needsChosenMoment() {
+        return isAttackedAgain || losses.path("undoesRollback").asBoolean();
+    }
+
+    boolean wasAcknowledged() {
+        return losses.path("acknowledged").asBoolean();
+    }
+
     List<String> keys() {
-        return losses.path("enabledKeys").valueStream().map(JsonNode::asString).toList();
+        return incidents.stream()
+                .flatMap(one -> one.path("enabledKeys").valueStream())
+                .map(JsonNode::asString)
+                .distinct()
+                .toList();
     }
 
     List<String> logins() {
-        return losses.path("logins").valueStream().map(JsonNode::asString).toList();
+        return incidents.stream()
+                .flatMap(one -> one.path("logins").valueStream())
+                .map(JsonNode::asString)
+                .distinct()
+                .toList();
     }
 
     boolean isTarget() {

@@ -127,6 +127,11 @@ public final class UndoAttackCommand extends Noun {
         }
         if (mustRepeat) {
             admin.warn("the attack is not wholly undone. Remove the causes above, and run the command again");
+            buckets.stream()
+                    .filter(bucket -> to == null && bucket.wasAcknowledged())
+                    .forEach(bucket -> admin.warn(
+                            "the alarm of %s is acknowledged, so the same command may skip that bucket. Finish it with 'coffer admin undo-attack %1$s --to %s' and the other options of this run"
+                                    .formatted(bucket.name(), bucket.moment())));
         } else if (!operators.isEmpty() || since != null) {
             steps.tell(
                     "\nThe thief's buckets, and its changes to policies, passwords, roles and quotas, remain. Find them in the audit log.");
@@ -144,14 +149,15 @@ public final class UndoAttackCommand extends Noun {
     /** A bucket with several incidents returns to its earliest open one, or else to its latest. */
     private List<AttackedBucket> choose(AdminClient client, Steps steps) throws AdminFailure {
         Map<String, JsonNode> byBucket = new LinkedHashMap<>();
-        client.list(Map.of(), "unusual-losses")
+        List<JsonNode> all = client.list(Map.of(), "unusual-losses")
                 .valueStream()
                 .sorted(Comparator.comparing(
                         one -> Instant.parse(one.path("before").asString())))
-                .forEach(one -> byBucket.merge(
-                        one.path("exactName").asString(),
-                        one,
-                        (earlier, later) -> earlier.path("acknowledged").asBoolean() ? later : earlier));
+                .toList();
+        all.forEach(one -> byBucket.merge(
+                one.path("exactName").asString(),
+                one,
+                (earlier, later) -> earlier.path("acknowledged").asBoolean() ? later : earlier));
         for (String name : names) {
             if (byBucket.values().stream().noneMatch(one -> isCalled(one, name))) {
                 throw new AdminFailure(
@@ -166,10 +172,12 @@ public final class UndoAttackCommand extends Noun {
             if (names.isEmpty()
                     ? isOpen
                     : names.stream().anyMatch(name -> isCalled(one, name)) && (isOpen || !isRestored || to != null)) {
-                if (to == null && one.path("undoesRollback").asBoolean()) {
+                AttackedBucket bucket =
+                        new AttackedBucket(admin, client, one, all, to == null ? null : Instant.parse(to));
+                if (to == null && bucket.needsChosenMoment()) {
                     throw undoesRollback(one);
                 }
-                chosen.add(new AttackedBucket(admin, client, one, to == null ? null : Instant.parse(to)));
+                chosen.add(bucket);
             } else if (names.isEmpty() && !isRestored) {
                 steps.tell(
                         "The bucket %s had unusual losses after %s, but somebody has acknowledged them. Name it to include it."

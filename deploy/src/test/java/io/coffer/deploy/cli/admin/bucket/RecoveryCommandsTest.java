@@ -12,6 +12,11 @@ import org.junit.jupiter.api.Test;
 final class RecoveryCommandsTest extends AdminCommandFixture {
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
     private static final String THEN = "2027-01-10T07:00:00.000001Z";
+    private static final String LATER = "2027-01-11T07:00:00Z";
+    private static final String ROLLBACK = "POST /v1/buckets/b~1/rollback";
+    private static final String ACKNOWLEDGEMENT = "POST /v1/buckets/b~1/acknowledge";
+    private static final String REFUSAL = "!{\"error\":{\"code\":\"x\",\"message\":\"not now\"}}";
+    private static final String RESTORED = "'restored':true,'rolledBackTo':'" + THEN + "'";
 
     @Test
     void aTimeMeansExactlyOneMoment() {
@@ -153,5 +158,103 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         answers.put("GET /v1/whoami", "{}");
         assertThat(run("bucket", "show", "b")).isOne();
         assertThat(err.toString()).contains("'coffer admin bucket window b' shows");
+    }
+
+    /** Lists incidents of the bucket b, and lets every step of undo-attack succeed. */
+    private void attacked(String... incidents) {
+        answers.put(
+                "GET /v1/unusual-losses",
+                "{'items':[%s]}".formatted(String.join(",", incidents)).replace('\'', '"'));
+        answers.put(ROLLBACK + "/plan", "{}");
+        answers.put(ROLLBACK, "{\"state\":\"done\"}");
+        answers.put("GET /v1/buckets/b/window", "{}");
+        answers.put(ACKNOWLEDGEMENT, "{}");
+        requests.clear();
+    }
+
+    private static String incident(String before, String members) {
+        return "{'bucket':'b','exactName':'b~1','before':'%s',%s}".formatted(before, members);
+    }
+
+    private List<String> rollbacks() {
+        return requests.stream().filter(one -> one.startsWith(ROLLBACK + " ")).toList();
+    }
+
+    @Test
+    void undoAttackStartsNoRollbackWhosePlanItCouldNotShow() {
+        attacked(incident(THEN, "'enabledKeys':['STOLEN']"));
+        answers.put(ROLLBACK + "/plan", REFUSAL);
+        assertThat(run("undo-attack", "--yes")).isOne();
+        assertThat(rollbacks()).isEmpty();
+        assertThat(err.toString()).contains("could not roll back b", "not now");
+        assertThat(requests).contains("POST /v1/keys/STOLEN/disable").noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT));
+    }
+
+    @Test
+    void undoAttackFailsAndKeepsTheAlarmIfALoginOrAHostsKeyHasCausedTheLosses() {
+        for (String actor : List.of("'logins':['a login of ann']", "'enabledKeys':['root@store-1_ABC123']")) {
+            attacked(incident(THEN, actor));
+            assertThat(run("undo-attack", "--yes")).as(actor).isOne();
+            assertThat(rollbacks()).hasSize(1);
+            assertThat(requests).noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT) || one.contains("/disable"));
+        }
+        assertThat(err.toString())
+                .contains("could not end all credentials: a login of ann")
+                .contains("could not end all credentials: the key root@store-1_ABC123");
+    }
+
+    @Test
+    void undoAttackDoesNotTakeAnEarlierRollbackForTheRepairOfALaterAttack() {
+        String first = incident(THEN, RESTORED);
+        String ofRollback = incident("2027-01-10T12:00:00Z", "'undoesRollback':true,'rolledBackTo':'" + THEN + "'");
+        attacked(first, ofRollback);
+        assertThat(run("undo-attack", "--yes")).isZero();
+        assertThat(rollbacks()).isEmpty();
+
+        attacked(first, ofRollback, incident(LATER, "'rolledBackTo':''"));
+        assertThat(run("undo-attack", "--yes")).isOne();
+        assertThat(err.toString()).contains("give it with --to");
+        assertThat(requests).allMatch(one -> one.startsWith("GET "));
+        assertThat(run("undo-attack", "--yes", "--to", THEN)).isZero();
+        assertThat(rollbacks()).singleElement().asString().contains(THEN);
+    }
+
+    @Test
+    void undoAttackEndsTheCredentialsOfAllLossesThatItUndoes() {
+        String harmless = incident("2027-01-09T07:00:00Z", "'acknowledged':true,'enabledKeys':['PRUNING']");
+        String second = incident(LATER, "'enabledKeys':['SECOND']");
+        attacked(harmless, incident(THEN, "'enabledKeys':['FIRST']"), second);
+        assertThat(run("undo-attack", "--yes")).isZero();
+        assertThat(disabledKeys()).containsExactly("FIRST", "SECOND");
+
+        attacked(harmless, incident(THEN, "'acknowledged':true,'enabledKeys':['FIRST']"), second);
+        assertThat(run("undo-attack", "--yes", "--to", THEN)).isZero();
+        assertThat(disabledKeys()).containsExactly("FIRST", "SECOND");
+
+        attacked(incident(THEN, "'logins':[]"), incident(LATER, "'logins':['a login of ann']"));
+        assertThat(run("undo-attack", "--yes")).isOne();
+        assertThat(requests).noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT));
+    }
+
+    private List<String> disabledKeys() {
+        return requests.stream()
+                .filter(one -> one.endsWith("/disable"))
+                .map(one -> one.split("/")[3])
+                .toList();
+    }
+
+    @Test
+    void undoAttackTellsHowToFinishABucketWhoseAlarmWasAcknowledged() {
+        String stolen = "'acknowledged':true,'enabledKeys':['STOLEN']";
+        attacked(incident(THEN, stolen));
+        answers.put("POST /v1/keys/STOLEN/disable", REFUSAL);
+        assertThat(run("undo-attack", "b", "--yes")).isOne();
+        assertThat(err.toString()).contains("'coffer admin undo-attack b --to " + THEN + "'");
+
+        attacked(incident(THEN, stolen + "," + RESTORED));
+        answers.remove("POST /v1/keys/STOLEN/disable");
+        assertThat(run("undo-attack", "b", "--yes", "--to", THEN)).isZero();
+        assertThat(disabledKeys()).containsExactly("STOLEN");
+        assertThat(rollbacks()).isEmpty();
     }
 }
