@@ -69,8 +69,10 @@ class SmallestBudgetIT {
 
     private final byte[] file = new byte[2_200_000];
     private final SshClient ssh = SshClient.setUpDefaultClient();
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+    /** Virtual threads are not preempted, so floods on them would hold up each other and the requests of other test classes. */
+    private final ExecutorService threads = Executors.newCachedThreadPool();
 
     private final List<Store> users = new ArrayList<>();
     private StoreProcess process;

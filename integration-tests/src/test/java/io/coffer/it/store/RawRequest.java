@@ -123,13 +123,14 @@ public final class RawRequest {
 
     /** The same, where it matters when which byte of the answer arrives. */
     public <T> T send(Reader<T> reader) {
+        // Signing comes first, because the store closes a new connection that stays silent.
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(head().getBytes(StandardCharsets.UTF_8));
+        int first = Math.min(body.length, BYTES_WITH_HEAD);
+        bytes.write(body, 0, first);
         try (Socket socket = new Socket(endpoint.getHost(), endpoint.getPort())) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             OutputStream out = socket.getOutputStream();
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            bytes.write(head().getBytes(StandardCharsets.UTF_8));
-            int first = Math.min(body.length, BYTES_WITH_HEAD);
-            bytes.write(body, 0, first);
             try {
                 out.write(bytes.toByteArray());
                 out.write(body, first, body.length - first);
