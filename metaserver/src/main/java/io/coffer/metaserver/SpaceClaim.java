@@ -87,14 +87,17 @@ enum SpaceClaim {
             case RollBackKeys c -> c.uncharged() ? RECOVERY : CHANGE;
             case TransferCommand.FinishRename _, TierCommand.BeginRestore _, IdentityCommand.PutEntity _ -> CHANGE;
             case BucketCommand.SetBucketDocument c
-            when c.content() != null -> disablesRules(c, state) ? RECOVERY : GROWTH;
+            when c.content() != null -> servesRollback(c, state) ? RECOVERY : GROWTH;
             default -> UPKEEP;
         };
     }
 
-    /** A rollback begins by disabling a thief's lifecycle rules. */
-    private static boolean disablesRules(BucketCommand.SetBucketDocument c, State state)
+    /** A rollback begins by disabling a thief's lifecycle rules. That of a backup target also records its few abandoned periods. */
+    private static boolean servesRollback(BucketCommand.SetBucketDocument c, State state)
             throws RefusedException, MetadataUnavailableException {
+        if (c.kind() == DocumentKind.ABANDONED_PERIODS) {
+            return true;
+        }
         return c.kind() == DocumentKind.LIFECYCLE
                 && state.answer(new WindowQuery.GetWindow(c.bucket()))
                                 .windows()

@@ -13,6 +13,8 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ObjectCommand;
@@ -115,6 +117,14 @@ final class MetadataSpaceTest implements SpaceClaim.State {
         List.of(purge, TestGroup.delete("key", null, Versioning.UNVERSIONED)).forEach(this::assertRefused);
         history = new HistoryReply(1, 0, 0, 0, 0, 0, 0, true);
         assertTaken(purge);
+    }
+
+    @Test
+    void theRollbackOfABackupTargetCanRecordItsPeriodInTheReserve() {
+        ByteBuffer content = ByteBuffer.allocate(1);
+        becomes(reserve / 3);
+        assertTaken(new BucketCommand.SetBucketDocument(TestGroup.BUCKET, DocumentKind.ABANDONED_PERIODS, content));
+        assertRefused(new BucketCommand.SetBucketDocument(TestGroup.BUCKET, DocumentKind.CORS, content));
     }
 
     private static Command<?> rollback(boolean ofOperator) {
