@@ -8,6 +8,7 @@ import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.client.SavedFile;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.gateway.feature.health.fitness.TargetFitness;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -70,7 +71,7 @@ final class AttackedBucket {
         return Instant.parse(losses.path("before").asString());
     }
 
-    private static boolean hasRollback(JsonNode losses) {
+    static boolean hasRollback(JsonNode losses) {
         return !losses.path("rolledBackTo").asString().isEmpty();
     }
 
@@ -91,7 +92,9 @@ final class AttackedBucket {
 
     /** Whether a return to the moment of its alarm would undo a rollback, or the writes since one. */
     boolean needsChosenMoment() {
-        return isAttackedAgain || losses.path("undoesRollback").asBoolean();
+        return isAttackedAgain
+                || losses.path("undoesRollback").asBoolean()
+                || (wasAcknowledged() && hasRollback(losses));
     }
 
     boolean wasAcknowledged() {
@@ -180,16 +183,35 @@ final class AttackedBucket {
             throw planFailure;
         }
         RollbackWatch watch = new RollbackWatch(admin, client);
-        JsonNode status = watch.await(client.post(order(), "buckets", exactName(), "rollback"));
+        JsonNode status = watch.await(startRollback());
         if (!admin.printsJson()) {
             admin.print("");
-            watch.print(status);
+            watch.printResult(status);
         }
         if (!RollbackWatch.isComplete(status)) {
             throw new AdminFailure(
                     "some objects are not restored; see 'coffer admin bucket rollback-status " + name + "'");
         }
-        return admin.printsJson() ? "The bucket " + name + " is rolled back to " + moment + '.' : "";
+        return admin.printsJson()
+                ? "The bucket %s is rolled back to %s. %s"
+                        .formatted(name, moment, RollbackWatch.unreadBytes(status))
+                        .strip()
+                : "";
+    }
+
+    private JsonNode startRollback() throws AdminFailure {
+        try {
+            return client.post(order(), "buckets", exactName(), "rollback");
+        } catch (AdminFailure e) {
+            if (!e.code().equals("RollbackRunning")) {
+                throw e;
+            }
+            throw new AdminFailure(
+                    ("a rollback of it is running, perhaps from an interrupted run of this command."
+                                    + " Wait for it with 'coffer admin bucket rollback-status %s --wait'. If it is not yours, stop it with 'coffer admin bucket cancel-rollback %1$s'")
+                            .formatted(name),
+                    e.code());
+        }
     }
 
     /** The acknowledgement would also end the alarm about a shortening. */
@@ -206,7 +228,27 @@ final class AttackedBucket {
     boolean reopen(Steps steps, File directory) throws InterruptedException {
         return !isTarget()
                 || (steps.take("raise the quota of " + name, this::raiseQuota)
-                        && steps.take("give " + name + " a new key", () -> newKey(directory)));
+                        && steps.take("give " + name + " a new key", () -> newKey(directory))
+                        && steps.take("check the quota of " + name, this::checkRoom));
+    }
+
+    /** Full disks limit the rise of the quota, and the thief may have written more since the plan. */
+    private String checkRoom() throws AdminFailure {
+        if (quota() == 0) {
+            return "";
+        }
+        JsonNode present = client.get("buckets", name, "quota");
+        long limit = present.path("bytes").asLong(0);
+        long used = present.path("usedBytes").asLong(0);
+        if (limit > 0 && 100.0 * used / limit >= TargetFitness.NEARLY_FULL_PERCENT) {
+            admin.warn(("%s still uses %s of its quota of %s, so new backups may fail."
+                            + " Add disks if 'coffer admin status' shows little free space, and raise the quota with 'coffer admin quota set %1$s --bytes SIZE'")
+                    .formatted(
+                            name,
+                            DataSize.ofBytes(used).rounded(),
+                            DataSize.ofBytes(limit).rounded()));
+        }
+        return "";
     }
 
     private String raiseQuota() throws AdminFailure {

@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.admin.attack;
 
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.gateway.core.error.RequestError;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -13,6 +14,7 @@ final class Steps {
     private final ObjectNode report = JsonNodeFactory.instance.objectNode();
     private final ArrayNode done = report.putArray("done");
     private final ArrayNode failed = report.putArray("failed");
+    private boolean lacksCode;
 
     @FunctionalInterface
     interface Step {
@@ -38,6 +40,7 @@ final class Steps {
             }
             return true;
         } catch (AdminFailure e) {
+            lacksCode |= e.is(RequestError.SECOND_FACTOR_REQUIRED);
             fail(task, e.getMessage());
             return false;
         }
@@ -54,6 +57,11 @@ final class Steps {
         if (!admin.printsJson()) {
             admin.print(line.replaceAll("[\\p{Cc}&&[^\\n]]", "?"));
         }
+    }
+
+    /** Whether a step has failed for lack of a valid one-time code. */
+    boolean lacksCode() {
+        return lacksCode;
     }
 
     int failures() {

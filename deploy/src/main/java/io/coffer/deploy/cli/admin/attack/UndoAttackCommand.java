@@ -125,6 +125,10 @@ public final class UndoAttackCommand extends Noun {
                         remaining + ". Then run 'coffer admin alarm acknowledge " + bucket.name() + "'");
             }
         }
+        if (steps.lacksCode()) {
+            admin.warn(
+                    "a one-time code from --code or COFFER_CODE is sent only after the plan, so it can expire first. Run the command at a terminal, where it asks for the code in time, or give a recovery code");
+        }
         if (mustRepeat) {
             admin.warn("the attack is not wholly undone. Remove the causes above, and run the command again");
             buckets.stream()
@@ -178,6 +182,13 @@ public final class UndoAttackCommand extends Noun {
                     throw undoesRollback(one);
                 }
                 chosen.add(bucket);
+            } else if (names.isEmpty() && !isRestored && AttackedBucket.hasRollback(one)) {
+                steps.tell(
+                        "The bucket %s had unusual losses after %s, and was rolled back to %s. If that was not your rollback, name the bucket and give --to TIME."
+                                .formatted(
+                                        one.path("bucket").asString(),
+                                        one.path("before").asString(),
+                                        one.path("rolledBackTo").asString()));
             } else if (names.isEmpty() && !isRestored) {
                 steps.tell(
                         "The bucket %s had unusual losses after %s, but somebody has acknowledged them. Name it to include it."

@@ -80,6 +80,14 @@ public final class RollbackWatch {
             admin.print(status);
             return;
         }
+        printResult(status);
+        if (!isRunning(status)) {
+            printFurtherRollbacks(status);
+        }
+    }
+
+    /** Prints the state as text, and offers no further rollback. */
+    public void printResult(JsonNode status) {
         String state = switch (text(status, "state")) {
             case "running" -> "is running";
             case "done" -> hasLeftKeys(status) ? "has ended, but has left some keys" : "is done";
@@ -96,15 +104,9 @@ public final class RollbackWatch {
         if (!isRunning(status)) {
             printAdvice(status);
         }
-        if (!isRunning(status) && !text(status, "undoTo").isEmpty()) {
-            admin.print("To undo its changes to objects, and all later ones:\n  coffer admin bucket rollback "
-                    + text(status, "bucket") + " --to " + text(status, "undoTo") + option(status, "prefix")
-                    + option(status, "key"));
-        }
     }
 
     private void printAdvice(JsonNode status) {
-        String into = text(status, "into");
         if (status.path("failed").asLong(0) > 0) {
             admin.print(
                     "The failed keys were left as they are, because their old bytes cannot be read or a lock forbids the change."
@@ -118,17 +120,32 @@ public final class RollbackWatch {
             admin.print(
                     "Public access was blocked. Check the bucket's policy and ACL before you remove its public-access block.");
         }
-        if (!text(status, "warning").isEmpty()) {
-            admin.print(text(status, "warning") + " 'coffer admin verify "
-                    + (into.isEmpty() ? text(status, "bucket") : into) + "' reads them.");
+        if (!unreadBytes(status).isEmpty()) {
+            admin.print(unreadBytes(status));
         }
-        if (into.isEmpty()
+    }
+
+    /** Returns the warning that the restored bytes were not read; empty if there are none. */
+    public static String unreadBytes(JsonNode status) {
+        String bucket = text(status, text(status, "into").isEmpty() ? "bucket" : "into");
+        return text(status, "warning").isEmpty()
+                ? ""
+                : text(status, "warning") + " 'coffer admin verify " + bucket + "' reads them.";
+    }
+
+    private void printFurtherRollbacks(JsonNode status) {
+        if (text(status, "into").isEmpty()
                 && status.path("keepsDates").asBoolean(false)
                 && status.path("restoredBytes").asLong(0) > 0) {
             admin.print(
                     "The objects have their earlier dates. If a program mirrors the bucket by dates alone, give them new ones:\n  coffer admin bucket rollback "
                             + text(status, "bucket") + " --new-dates --to " + text(status, "to")
                             + option(status, "prefix") + option(status, "key"));
+        }
+        if (!text(status, "undoTo").isEmpty()) {
+            admin.print("To undo its changes to objects, and all later ones:\n  coffer admin bucket rollback "
+                    + text(status, "bucket") + " --to " + text(status, "undoTo") + option(status, "prefix")
+                    + option(status, "key"));
         }
     }
 

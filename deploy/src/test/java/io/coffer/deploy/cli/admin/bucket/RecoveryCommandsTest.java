@@ -257,4 +257,70 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         assertThat(disabledKeys()).containsExactly("STOLEN");
         assertThat(rollbacks()).isEmpty();
     }
+
+    @Test
+    void undoAttackKeepsTheBackupsBetweenTwoAttacksThatItHasUndone() {
+        attacked(incident(THEN, "'acknowledged':true,'enabledKeys':['FRESH'],'rolledBackTo':'" + LATER + "'"));
+        assertThat(run("undo-attack", "b", "--yes")).isOne();
+        assertThat(run("undo-attack", "--yes")).isZero();
+        assertThat(requests).allMatch(one -> one.startsWith("GET "));
+        assertThat(out.toString()).contains("rolled back to " + LATER).doesNotContain("Name it to include it");
+
+        assertThat(run("undo-attack", "b", "--yes", "--to", THEN)).isZero();
+        assertThat(rollbacks()).hasSize(1);
+    }
+
+    @Test
+    void undoAttackTellsThatTheBytesAreUnreadAndAdvisesNoOtherRollback() {
+        attacked(incident(THEN, "'logins':[]"));
+        answers.put(
+                ROLLBACK,
+                "{'bucket':'b','state':'done','keepsDates':true,'restoredBytes':1,'undoTo':'T','warning':'Unread.'}"
+                        .replace('\'', '"'));
+        assertThat(run("undo-attack", "--yes", "--json")).isZero();
+        assertThat(out.toString()).containsOnlyOnce("Unread. 'coffer admin verify b'");
+
+        out.getBuffer().setLength(0);
+        assertThat(run("undo-attack", "--yes")).isZero();
+        assertThat(out.toString())
+                .containsOnlyOnce("Unread. 'coffer admin verify b'")
+                .doesNotContain("coffer admin bucket rollback");
+    }
+
+    @Test
+    void undoAttackTellsHowToAwaitTheRollbackOfAnInterruptedRun() {
+        attacked(incident(THEN, "'logins':[]"));
+        answers.put(ROLLBACK, REFUSAL.replace("\"x\"", "\"RollbackRunning\""));
+        assertThat(run("undo-attack", "--yes")).isOne();
+        assertThat(err.toString()).contains("interrupted", "'coffer admin bucket rollback-status b --wait'");
+    }
+
+    @Test
+    void undoAttackTellsThatAGivenCodeCanExpireDuringThePlan() {
+        attacked(incident(THEN, "'enabledKeys':['STOLEN']"));
+        answers.put("POST /v1/keys/STOLEN/disable", REFUSAL);
+        assertThat(run("undo-attack", "--yes")).isOne();
+        assertThat(err.toString()).doesNotContain("expire");
+
+        answers.put("POST /v1/keys/STOLEN/disable", REFUSAL.replace("\"x\"", "\"SecondFactorRequired\""));
+        answers.put("GET /v1/second-factor", "{\"enrolled\":true}");
+        answers.put("GET /v1/whoami", "{}");
+        answers.put("POST /v1/second-factor/session", REFUSAL.replace("\"x\"", "\"InvalidAuthenticationCode\""));
+        assertThat(run("undo-attack", "--yes", "--code", "123456")).isOne();
+        assertThat(err.toString()).contains("can expire", "at a terminal", "recovery code");
+    }
+
+    @Test
+    void undoAttackWarnsIfABackupTargetStillHasNoRoom() {
+        attacked(incident(THEN, "'program':'restic','quotaBytes':1000"));
+        answers.put("POST /v1/backup-targets", "{}");
+        answers.put("GET /v1/buckets/b/quota", "{\"bytes\":1000,\"usedBytes\":899}");
+        assertThat(run("undo-attack", "--yes")).isZero();
+        assertThat(err.toString()).isEmpty();
+
+        answers.put("POST /v1/backup-targets", "{\"accessKey\":\"SECOND\"}");
+        answers.put("GET /v1/buckets/b/quota", "{\"bytes\":1000,\"usedBytes\":900}");
+        assertThat(run("undo-attack", "--yes")).isZero();
+        assertThat(err.toString()).contains("new backups may fail", "'coffer admin quota set b --bytes SIZE'");
+    }
 }
