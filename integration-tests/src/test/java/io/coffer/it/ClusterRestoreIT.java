@@ -113,7 +113,7 @@ class ClusterRestoreIT {
             assertThat(cluster.adminStatus(0).path("nodes").asInt()).isEqualTo(3 + COPIES + 1);
 
             // Once more, with everything stopped.
-            run(cluster, "restore.md", " --take-over");
+            run(cluster, "restore.md", " backup create ");
             cluster.stop();
             loseMetaservers(cluster);
             assertThat(run(cluster, "restore.md", " cluster restore ")).contains("Nothing of the backup is lost");
