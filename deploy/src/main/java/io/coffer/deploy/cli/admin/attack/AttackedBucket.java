@@ -14,7 +14,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,56 +29,20 @@ final class AttackedBucket {
     private final String name;
     private final Instant moment;
 
-    /** Its open incidents, and the acknowledged ones that the rollback undoes too. */
-    private final List<JsonNode> incidents;
-
-    /** Whether a separate incident has followed the rollback of these losses. */
-    private final boolean isAttackedAgain;
-
-    /** A repeated command must not remove the backups that have arrived since the first one. */
-    private final boolean rollsBack;
-
     /** The cause of a failure to plan the rollback, which the operator has then not confirmed. */
     private @Nullable AdminFailure planFailure;
 
     /**
      * @param losses an item of the route ListUnusualLosses
-     * @param all the items of all buckets
      * @param chosen replaces the moment of the alarm; null for none
      */
-    AttackedBucket(
-            Invocation admin, AdminClient client, JsonNode losses, List<JsonNode> all, @Nullable Instant chosen) {
+    AttackedBucket(Invocation admin, AdminClient client, JsonNode losses, @Nullable String chosen) {
         this.admin = admin;
         this.client = client;
         this.losses = losses;
         this.name = losses.path("bucket").asString();
-        this.moment = chosen != null ? chosen : before(losses);
-        this.incidents = all.stream()
-                .filter(one -> one.path("exactName").asString().equals(exactName()))
-                .filter(one -> one.equals(losses)
-                        || !one.path("acknowledged").asBoolean()
-                        || !before(one).isBefore(moment))
-                .toList();
-        this.isAttackedAgain = hasRollback(losses)
-                && incidents.stream().anyMatch(one -> before(one).isAfter(before(losses)) && !hasRollback(one));
-        this.rollsBack = isAttackedAgain
-                || (!isRolledBack(losses, moment)
-                        && (chosen != null || !losses.path("restored").asBoolean()));
-    }
-
-    private static Instant before(JsonNode losses) {
-        return Instant.parse(losses.path("before").asString());
-    }
-
-    static boolean hasRollback(JsonNode losses) {
-        return !losses.path("rolledBackTo").asString().isEmpty();
-    }
-
-    /** The alarm may be open all the same, because the rollback itself raises it again. */
-    private static boolean isRolledBack(JsonNode losses, Instant moment) {
-        return losses.path("rolledBackTo")
-                .asString()
-                .equals(moment.truncatedTo(ChronoUnit.MICROS).toString());
+        this.moment =
+                Instant.parse(chosen != null ? chosen : losses.path("before").asString());
     }
 
     String name() {
@@ -90,11 +53,18 @@ final class AttackedBucket {
         return moment;
     }
 
+    boolean isCalled(String given) {
+        return given.equals(name) || given.equals(exactName());
+    }
+
     /** Whether a return to the moment of its alarm would undo a rollback, or the writes since one. */
     boolean needsChosenMoment() {
-        return isAttackedAgain
-                || losses.path("undoesRollback").asBoolean()
-                || (wasAcknowledged() && hasRollback(losses));
+        return losses.path("state").asString().equals("needs-moment");
+    }
+
+    /** Whether it was back at the moment before this command. A second rollback would remove the backups that have arrived since. */
+    boolean wasRestored() {
+        return losses.path("state").asString().equals("restored");
     }
 
     boolean wasAcknowledged() {
@@ -102,19 +72,11 @@ final class AttackedBucket {
     }
 
     List<String> keys() {
-        return incidents.stream()
-                .flatMap(one -> one.path("enabledKeys").valueStream())
-                .map(JsonNode::asString)
-                .distinct()
-                .toList();
+        return losses.path("enabledKeys").valueStream().map(JsonNode::asString).toList();
     }
 
     List<String> logins() {
-        return incidents.stream()
-                .flatMap(one -> one.path("logins").valueStream())
-                .map(JsonNode::asString)
-                .distinct()
-                .toList();
+        return losses.path("logins").valueStream().map(JsonNode::asString).toList();
     }
 
     boolean isTarget() {
@@ -132,7 +94,7 @@ final class AttackedBucket {
     /** Prints the plan unless the output is JSON, and returns it. */
     ObjectNode plan(Steps steps) {
         ObjectNode plan = JsonNodeFactory.instance.objectNode().put("bucket", name);
-        if (!rollsBack) {
+        if (wasRestored()) {
             steps.tell("The bucket " + name + " has already been rolled back.");
         } else {
             try {
@@ -174,7 +136,7 @@ final class AttackedBucket {
 
     /** Returns whether all objects are back. */
     boolean restore(Steps steps) throws InterruptedException {
-        return (!rollsBack || steps.take("roll back " + name, this::rollBack))
+        return (wasRestored() || steps.take("roll back " + name, this::rollBack))
                 && steps.take("keep the recovery window of " + name, this::keepWindow);
     }
 
@@ -292,7 +254,7 @@ final class AttackedBucket {
     void acknowledge(Steps steps) throws InterruptedException {
         steps.take("acknowledge the alarm of " + name, () -> {
             if (!hasOpenAlarm()) {
-                return rollsBack
+                return !wasRestored()
                         ? "The alarm of %s was acknowledged earlier, so the rollback may raise it again in the next minutes. End it then with 'coffer admin alarm acknowledge %1$s'."
                                 .formatted(name)
                         : "";

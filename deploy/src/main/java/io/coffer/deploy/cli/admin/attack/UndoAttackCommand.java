@@ -8,8 +8,6 @@ import io.coffer.deploy.cli.admin.shared.Noun;
 import java.io.File;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
 /** {@code coffer admin undo-attack}. The alarms are acknowledged last, so an interrupted run can be repeated. */
@@ -150,69 +147,44 @@ public final class UndoAttackCommand extends Noun {
         return steps.failures() == 0 ? 0 : 1;
     }
 
-    /** A bucket with several incidents returns to its earliest open one, or else to its latest. */
     private List<AttackedBucket> choose(AdminClient client, Steps steps) throws AdminFailure {
-        Map<String, JsonNode> byBucket = new LinkedHashMap<>();
-        List<JsonNode> all = client.list(Map.of(), "unusual-losses")
+        List<AttackedBucket> all = client.list(to == null ? Map.of() : Map.of("to", to), "unusual-losses")
                 .valueStream()
-                .sorted(Comparator.comparing(
-                        one -> Instant.parse(one.path("before").asString())))
+                .map(one -> new AttackedBucket(admin, client, one, to))
                 .toList();
-        all.forEach(one -> byBucket.merge(
-                one.path("exactName").asString(),
-                one,
-                (earlier, later) -> earlier.path("acknowledged").asBoolean() ? later : earlier));
         for (String name : names) {
-            if (byBucket.values().stream().noneMatch(one -> isCalled(one, name))) {
+            if (all.stream().noneMatch(bucket -> bucket.isCalled(name))) {
                 throw new AdminFailure(
                         "the bucket '" + name + "' has had no alarm about unusual losses in the last seven days."
                                 + " Check its name, or restore it with 'coffer admin bucket rollback'");
             }
         }
         List<AttackedBucket> chosen = new ArrayList<>();
-        for (JsonNode one : byBucket.values()) {
-            boolean isOpen = !one.path("acknowledged").asBoolean();
-            boolean isRestored = one.path("restored").asBoolean();
-            if (names.isEmpty()
-                    ? isOpen
-                    : names.stream().anyMatch(name -> isCalled(one, name)) && (isOpen || !isRestored || to != null)) {
-                AttackedBucket bucket =
-                        new AttackedBucket(admin, client, one, all, to == null ? null : Instant.parse(to));
-                if (to == null && bucket.needsChosenMoment()) {
-                    throw undoesRollback(one);
-                }
+        for (AttackedBucket bucket : all) {
+            boolean isNamed = names.stream().anyMatch(bucket::isCalled);
+            boolean isWanted = bucket.wasAcknowledged()
+                    ? isNamed && (!bucket.wasRestored() || to != null)
+                    : isNamed || names.isEmpty();
+            if (isWanted && bucket.needsChosenMoment()) {
+                throw undoesRollback(bucket);
+            } else if (isWanted) {
                 chosen.add(bucket);
-            } else if (names.isEmpty() && !isRestored && AttackedBucket.hasRollback(one)) {
-                steps.tell(
-                        "The bucket %s had unusual losses after %s, and was rolled back to %s. If that was not your rollback, name the bucket and give --to TIME."
-                                .formatted(
-                                        one.path("bucket").asString(),
-                                        one.path("before").asString(),
-                                        one.path("rolledBackTo").asString()));
-            } else if (names.isEmpty() && !isRestored) {
-                steps.tell(
-                        "The bucket %s had unusual losses after %s, but somebody has acknowledged them. Name it to include it."
-                                .formatted(
-                                        one.path("bucket").asString(),
-                                        one.path("before").asString()));
+            } else if (names.isEmpty() && !bucket.wasRestored()) {
+                steps.tell((bucket.needsChosenMoment()
+                                ? "The bucket %s had unusual losses and a rollback. If that was not your rollback, name the bucket and give --to TIME."
+                                : "The bucket %s had unusual losses, but somebody has acknowledged them. Name it to include it.")
+                        .formatted(bucket.name()));
             }
         }
         return chosen;
     }
 
     /** The response to an attack causes losses too, and the moment before those has the thief's data. */
-    private static AdminFailure undoesRollback(JsonNode losses) {
+    private static AdminFailure undoesRollback(AttackedBucket bucket) {
         return new AdminFailure(
                 ("a return of %s to the moment of its alarm, %s, would undo a rollback that may have repaired the bucket, or the backups since then. Nothing was changed."
                                 + " Find the moment before the attack with 'coffer admin bucket timeline %1$s' and give it with --to, or name only other buckets")
-                        .formatted(
-                                losses.path("bucket").asString(),
-                                losses.path("before").asString()));
-    }
-
-    private static boolean isCalled(JsonNode losses, String name) {
-        return name.equals(losses.path("bucket").asString())
-                || name.equals(losses.path("exactName").asString());
+                        .formatted(bucket.name(), bucket.moment()));
     }
 
     private Credentials credentials(AdminClient client, List<AttackedBucket> buckets) throws AdminFailure {

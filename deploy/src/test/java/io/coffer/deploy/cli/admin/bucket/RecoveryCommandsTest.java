@@ -12,11 +12,10 @@ import org.junit.jupiter.api.Test;
 final class RecoveryCommandsTest extends AdminCommandFixture {
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
     private static final String THEN = "2027-01-10T07:00:00.000001Z";
-    private static final String LATER = "2027-01-11T07:00:00Z";
     private static final String ROLLBACK = "POST /v1/buckets/b~1/rollback";
     private static final String ACKNOWLEDGEMENT = "POST /v1/buckets/b~1/acknowledge";
     private static final String REFUSAL = "!{\"error\":{\"code\":\"x\",\"message\":\"not now\"}}";
-    private static final String RESTORED = "'restored':true,'rolledBackTo':'" + THEN + "'";
+    private static final String RESTORED = "'state':'restored'";
 
     @Test
     void aTimeMeansExactlyOneMoment() {
@@ -160,20 +159,23 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         assertThat(err.toString()).contains("'coffer admin bucket window b' shows");
     }
 
-    /** Lists incidents of the bucket b, and lets every step of undo-attack succeed. */
-    private void attacked(String... incidents) {
+    /** Lists losses of the bucket b, and lets every step of undo-attack succeed. */
+    private void attacked(String members) {
+        attacked("", members);
+    }
+
+    /** @param to the moment for which the store gives this answer; empty for none */
+    private void attacked(String to, String members) {
         answers.put(
-                "GET /v1/unusual-losses",
-                "{'items':[%s]}".formatted(String.join(",", incidents)).replace('\'', '"'));
+                "GET /v1/unusual-losses" + (to.isEmpty() ? "" : "?to=" + to.replace(":", "%3A")),
+                "{'items':[{'bucket':'b','exactName':'b~1','before':'%s',%s}]}"
+                        .formatted(THEN, members)
+                        .replace('\'', '"'));
         answers.put(ROLLBACK + "/plan", "{}");
         answers.put(ROLLBACK, "{\"state\":\"done\"}");
         answers.put("GET /v1/buckets/b/window", "{}");
         answers.put(ACKNOWLEDGEMENT, "{}");
         requests.clear();
-    }
-
-    private static String incident(String before, String members) {
-        return "{'bucket':'b','exactName':'b~1','before':'%s',%s}".formatted(before, members);
     }
 
     private List<String> rollbacks() {
@@ -182,7 +184,7 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
 
     @Test
     void undoAttackStartsNoRollbackWhosePlanItCouldNotShow() {
-        attacked(incident(THEN, "'enabledKeys':['STOLEN']"));
+        attacked("'enabledKeys':['STOLEN']");
         answers.put(ROLLBACK + "/plan", REFUSAL);
         assertThat(run("undo-attack", "--yes")).isOne();
         assertThat(rollbacks()).isEmpty();
@@ -193,7 +195,7 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     @Test
     void undoAttackFailsAndKeepsTheAlarmIfALoginOrAHostsKeyHasCausedTheLosses() {
         for (String actor : List.of("'logins':['a login of ann']", "'enabledKeys':['root@store-1_ABC123']")) {
-            attacked(incident(THEN, actor));
+            attacked(actor);
             assertThat(run("undo-attack", "--yes")).as(actor).isOne();
             assertThat(rollbacks()).hasSize(1);
             assertThat(requests).noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT) || one.contains("/disable"));
@@ -204,36 +206,15 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     }
 
     @Test
-    void undoAttackDoesNotTakeAnEarlierRollbackForTheRepairOfALaterAttack() {
-        String first = incident(THEN, RESTORED);
-        String ofRollback = incident("2027-01-10T12:00:00Z", "'undoesRollback':true,'rolledBackTo':'" + THEN + "'");
-        attacked(first, ofRollback);
-        assertThat(run("undo-attack", "--yes")).isZero();
-        assertThat(rollbacks()).isEmpty();
-
-        attacked(first, ofRollback, incident(LATER, "'rolledBackTo':''"));
+    void undoAttackChangesNothingIfTheMomentIsInDoubt() {
+        attacked("'state':'needs-moment','enabledKeys':['FRESH']");
         assertThat(run("undo-attack", "--yes")).isOne();
         assertThat(err.toString()).contains("give it with --to");
         assertThat(requests).allMatch(one -> one.startsWith("GET "));
+
+        attacked(THEN, "'state':'needs-rollback'");
         assertThat(run("undo-attack", "--yes", "--to", THEN)).isZero();
         assertThat(rollbacks()).singleElement().asString().contains(THEN);
-    }
-
-    @Test
-    void undoAttackEndsTheCredentialsOfAllLossesThatItUndoes() {
-        String harmless = incident("2027-01-09T07:00:00Z", "'acknowledged':true,'enabledKeys':['PRUNING']");
-        String second = incident(LATER, "'enabledKeys':['SECOND']");
-        attacked(harmless, incident(THEN, "'enabledKeys':['FIRST']"), second);
-        assertThat(run("undo-attack", "--yes")).isZero();
-        assertThat(disabledKeys()).containsExactly("FIRST", "SECOND");
-
-        attacked(harmless, incident(THEN, "'acknowledged':true,'enabledKeys':['FIRST']"), second);
-        assertThat(run("undo-attack", "--yes", "--to", THEN)).isZero();
-        assertThat(disabledKeys()).containsExactly("FIRST", "SECOND");
-
-        attacked(incident(THEN, "'logins':[]"), incident(LATER, "'logins':['a login of ann']"));
-        assertThat(run("undo-attack", "--yes")).isOne();
-        assertThat(requests).noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT));
     }
 
     private List<String> disabledKeys() {
@@ -246,12 +227,12 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     @Test
     void undoAttackTellsHowToFinishABucketWhoseAlarmWasAcknowledged() {
         String stolen = "'acknowledged':true,'enabledKeys':['STOLEN']";
-        attacked(incident(THEN, stolen));
+        attacked(stolen);
         answers.put("POST /v1/keys/STOLEN/disable", REFUSAL);
         assertThat(run("undo-attack", "b", "--yes")).isOne();
         assertThat(err.toString()).contains("'coffer admin undo-attack b --to " + THEN + "'");
 
-        attacked(incident(THEN, stolen + "," + RESTORED));
+        attacked(THEN, stolen + "," + RESTORED);
         answers.remove("POST /v1/keys/STOLEN/disable");
         assertThat(run("undo-attack", "b", "--yes", "--to", THEN)).isZero();
         assertThat(disabledKeys()).containsExactly("STOLEN");
@@ -259,20 +240,17 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     }
 
     @Test
-    void undoAttackKeepsTheBackupsBetweenTwoAttacksThatItHasUndone() {
-        attacked(incident(THEN, "'acknowledged':true,'enabledKeys':['FRESH'],'rolledBackTo':'" + LATER + "'"));
+    void undoAttackOnlyMentionsAnAcknowledgedBucketWhoseMomentIsInDoubt() {
+        attacked("'acknowledged':true,'enabledKeys':['FRESH'],'state':'needs-moment'");
         assertThat(run("undo-attack", "b", "--yes")).isOne();
         assertThat(run("undo-attack", "--yes")).isZero();
         assertThat(requests).allMatch(one -> one.startsWith("GET "));
-        assertThat(out.toString()).contains("rolled back to " + LATER).doesNotContain("Name it to include it");
-
-        assertThat(run("undo-attack", "b", "--yes", "--to", THEN)).isZero();
-        assertThat(rollbacks()).hasSize(1);
+        assertThat(out.toString()).contains("not your rollback").doesNotContain("Name it to include it");
     }
 
     @Test
     void undoAttackTellsThatTheBytesAreUnreadAndAdvisesNoOtherRollback() {
-        attacked(incident(THEN, "'logins':[]"));
+        attacked("'logins':[]");
         answers.put(
                 ROLLBACK,
                 "{'bucket':'b','state':'done','keepsDates':true,'restoredBytes':1,'undoTo':'T','warning':'Unread.'}"
@@ -289,7 +267,7 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
 
     @Test
     void undoAttackTellsHowToAwaitTheRollbackOfAnInterruptedRun() {
-        attacked(incident(THEN, "'logins':[]"));
+        attacked("'logins':[]");
         answers.put(ROLLBACK, REFUSAL.replace("\"x\"", "\"RollbackRunning\""));
         assertThat(run("undo-attack", "--yes")).isOne();
         assertThat(err.toString()).contains("interrupted", "'coffer admin bucket rollback-status b --wait'");
@@ -297,7 +275,7 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
 
     @Test
     void undoAttackTellsThatAGivenCodeCanExpireDuringThePlan() {
-        attacked(incident(THEN, "'enabledKeys':['STOLEN']"));
+        attacked("'enabledKeys':['STOLEN']");
         answers.put("POST /v1/keys/STOLEN/disable", REFUSAL);
         assertThat(run("undo-attack", "--yes")).isOne();
         assertThat(err.toString()).doesNotContain("expire");
@@ -312,7 +290,7 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
 
     @Test
     void undoAttackWarnsIfABackupTargetStillHasNoRoom() {
-        attacked(incident(THEN, "'program':'restic','quotaBytes':1000"));
+        attacked("'program':'restic','quotaBytes':1000");
         answers.put("POST /v1/backup-targets", "{}");
         answers.put("GET /v1/buckets/b/quota", "{\"bytes\":1000,\"usedBytes\":899}");
         assertThat(run("undo-attack", "--yes")).isZero();

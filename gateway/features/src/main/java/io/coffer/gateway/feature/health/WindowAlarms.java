@@ -116,6 +116,11 @@ final class WindowAlarms {
                     "Inspect the data with 'coffer admin bucket view create %1$s --at %2$s --as NAME', and restore them with 'coffer admin bucket rollback %1$s --to %2$s'."
                             .formatted(bucket.qualifiedName(), moment(losses.beforeMicros())));
         }
+        if (response.state() == Response.State.NEEDS_MOMENT) {
+            steps.add(
+                    "That would undo a rollback or the writes since one, so first check the moment with 'coffer admin bucket timeline %s'."
+                            .formatted(bucket.qualifiedName()));
+        }
         if (!steps.isEmpty()) {
             steps.addFirst("If this was not intended, run 'coffer admin undo-attack " + bucket.qualifiedName()
                     + "', or take these steps yourself.");

@@ -193,51 +193,6 @@ final class AbandonmentsTest extends RecoveryFixture {
     }
 
     @Test
-    void theAlarmOfALateResponseDoesNotLeadBackToTheThiefsData() throws Exception {
-        IntStream.range(0, 30).forEach(i -> veeam.ok("PUT", "/vault/block" + i, "good"));
-        gateways.pass(Duration.ofHours(3));
-        String then = moment();
-        veeam.ok("PUT", "/vault/junk", "x");
-        gateways.pass(Duration.ofMinutes(10));
-        IntStream.range(0, 30).forEach(i -> veeam.ok("DELETE", "/vault/block" + i, ""));
-        assertThat(alarms("UNUSUAL_LOSSES")).hasSize(1);
-        assertThat(losses()).containsExactly(List.of("false", "false", "false", ""));
-        call(operator, "POST buckets/vault/acknowledge");
-
-        gateways.pass(Duration.ofDays(2));
-        rollBack("vault", then);
-        assertThat(alarms("UNUSUAL_LOSSES")).singleElement().asString().contains("a rollback");
-        assertThat(losses())
-                .containsExactlyInAnyOrder(
-                        List.of("true", "false", "true", then), List.of("false", "false", "true", then));
-    }
-
-    @Test
-    void onlyTheAlarmOfASecondAttackTellsThatTheRollbackIsOutOfDate() throws Exception {
-        IntStream.range(0, 30).forEach(i -> veeam.ok("PUT", "/vault/block" + i, "good"));
-        gateways.pass(Duration.ofHours(3));
-        String then = moment();
-        IntStream.range(0, 30).forEach(i -> veeam.ok("DELETE", "/vault/block" + i, ""));
-        assertThat(alarms("UNUSUAL_LOSSES")).hasSize(1);
-        rollBack("vault", then);
-
-        gateways.pass(Duration.ofHours(3));
-        IntStream.range(0, 30).forEach(i -> veeam.ok("DELETE", "/vault/block" + i, ""));
-        assertThat(alarms("UNUSUAL_LOSSES")).hasSize(2);
-        assertThat(losses())
-                .containsExactlyInAnyOrder(
-                        List.of("false", "true", "false", then), List.of("false", "false", "false", ""));
-    }
-
-    private List<List<String>> losses() {
-        return call(operator, "GET unusual-losses")
-                .path("items")
-                .valueStream()
-                .map(one -> values(one, "acknowledged", "restored", "undoesRollback", "rolledBackTo"))
-                .toList();
-    }
-
-    @Test
     void theRemovalsRaiseTheAlarmIfTheRollbackHasNot() throws Exception {
         String then = moment();
         IntStream.range(0, 30).forEach(i -> lock("hidden" + i, "x", 40));

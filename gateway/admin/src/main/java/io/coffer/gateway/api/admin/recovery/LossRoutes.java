@@ -3,8 +3,10 @@ package io.coffer.gateway.api.admin.recovery;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
@@ -29,20 +31,18 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
 
             String ownerId,
 
-            @Meaning("The moment before the losses began, to the microsecond.")
+            @Meaning(
+                    "The moment before the earliest losses with an open alarm, or else before the latest ones, to the microsecond.")
             String before,
 
+            @Meaning("Whether all its alarms about losses are acknowledged.")
             boolean acknowledged,
-            @Meaning("Whether a rollback has undone them.") boolean restored,
 
             @Meaning(
-                    "The moment of a complete rollback that has followed or caused them; empty for none, and after further losses.")
-            String rolledBackTo,
+                    "needs-rollback, restored, or needs-moment if a return to 'before' would undo a rollback or the writes since one. With 'to' it is one of the first two.")
+            String state,
 
-            @Meaning("Whether a return to the moment before them would undo a rollback.")
-            boolean undoesRollback,
-
-            @Meaning("Describes the logins that have caused them.")
+            @Meaning("Describes the logins that have caused the losses with an open alarm, or those since the moment.")
             List<String> logins,
 
             @Meaning("The enabled keys that have caused them, and the bucket's other backup keys.")
@@ -62,17 +62,16 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
                         "ListUnusualLosses",
                         "GET unusual-losses",
                         Access.READ_ONLY,
-                        "Lists the unusual losses that have an alarm, and the acknowledged ones of the last seven days.")
+                        "Lists the buckets with an open alarm about unusual losses, or an acknowledged one from the last seven days.")
+                .query(Field.name("to", "The moment to return to, in RFC 3339. The default is each bucket's 'before'."))
                 .lists(ListedLosses.class, this::list));
     }
 
-    private Page<ListedLosses> list(AdminRequest request) throws RefusedException, RequestException {
-        List<Incidents.Named> all = incidents.losses();
-        int attacked = (int) all.stream()
-                .filter(one -> !one.response().isRestored())
-                .map(one -> one.bucket().id())
-                .distinct()
-                .count();
+    private Page<ListedLosses> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        String to = request.parameter("to");
+        List<Incidents.Named> all = incidents.lossesByBucket(to.isEmpty() ? null : Times.moment("to", to));
+        int attacked =
+                (int) all.stream().filter(one -> !one.response().isRestored()).count();
         List<ListedLosses> listed = new ArrayList<>();
         for (Incidents.Named one : all) {
             Bucket bucket = one.bucket();
@@ -85,11 +84,7 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
                     bucket.owner().value(),
                     Times.moment(losses.beforeMicros()),
                     one.incident().acknowledgedMicros() != 0,
-                    one.response().isRestored(),
-                    one.response().rolledBackMicros() == 0
-                            ? ""
-                            : Times.moment(one.response().rolledBackMicros()),
-                    one.response().undoesRollback(),
+                    RollbackRoutes.label(one.response().state()),
                     losses.logins(),
                     Stream.concat(one.response().enabledKeys().stream(), target.enabledKeys().stream())
                             .distinct()

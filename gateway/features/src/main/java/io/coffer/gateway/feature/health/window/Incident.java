@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.metadata.recovery.WindowState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +114,29 @@ public record Incident(
 
     String customer() {
         return losses == null || losses.customer == null ? "" : losses.customer;
+    }
+
+    /** Only for losses. */
+    long beforeMicros() {
+        return Objects.requireNonNull(losses).beforeMicros;
+    }
+
+    /** Adds the losses of another incident. The beginning and the first actor stay. */
+    Incident including(Incident other) {
+        Losses own = Objects.requireNonNull(losses);
+        Losses more = Objects.requireNonNull(other.losses);
+        Losses both = new Losses(
+                own.beforeMicros,
+                Math.max(own.lastMicros, more.lastMicros),
+                own.objects + more.objects,
+                own.bytes + more.bytes,
+                Stream.concat(own.actors.stream(), more.actors.stream())
+                        .distinct()
+                        .toList(),
+                own.customer,
+                own.vitalKey,
+                own.resumedMicros);
+        return new Incident(bucket, raisedMillis, acknowledgedMicros, both, null);
     }
 
     Incident acknowledgedAt(long micros) {

@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The stored {@link Incident}s. Customers can cause them, so both their number and that of their alarms are bounded. Thread-safe; blocks. */
@@ -87,15 +89,33 @@ public final class Incidents {
         return active().stream().filter(one -> one.bucket() == bucket.value()).toList();
     }
 
-    /** The losses that have an alarm, and the acknowledged ones that are still remembered. */
-    public List<Named> losses() throws RefusedException, RequestException {
+    /**
+     * One entry for each bucket whose losses have an alarm or are still remembered.
+     *
+     * @param chosenMicros the operator's choice of the moment to return to; null for the one before the losses
+     */
+    public List<Named> lossesByBucket(@Nullable Long chosenMicros) throws RefusedException, RequestException {
+        Map<Long, List<Incident>> byBucket = all().stream()
+                .filter(one -> one.losses() != null && one.expiryMillis() > clock.millis())
+                .sorted(Comparator.comparingLong(Incident::beforeMicros))
+                .collect(Collectors.groupingBy(Incident::bucket, LinkedHashMap::new, Collectors.toList()));
         List<Named> named = new ArrayList<>();
-        for (Incident incident : all()) {
-            if (incident.losses() != null && incident.expiryMillis() > clock.millis()) {
-                name(incident).ifPresent(named::add);
-            }
+        for (List<Incident> incidents : byBucket.values()) {
+            name(joined(incidents, chosenMicros), chosenMicros).ifPresent(named::add);
         }
         return named;
+    }
+
+    /** The earliest open incident of a bucket, or else its latest, with the losses of all others that its rollback would undo or that are open. */
+    private static Incident joined(List<Incident> inOrder, @Nullable Long chosenMicros) {
+        Incident main = inOrder.stream()
+                .filter(one -> one.acknowledgedMicros() == 0)
+                .findFirst()
+                .orElse(inOrder.getLast());
+        long moment = chosenMicros == null ? main.beforeMicros() : chosenMicros;
+        return inOrder.stream()
+                .filter(one -> !one.equals(main) && (one.acknowledgedMicros() == 0 || one.beforeMicros() >= moment))
+                .reduce(main, Incident::including);
     }
 
     public Survey survey() throws RefusedException, RequestException {
@@ -105,7 +125,7 @@ public final class Incidents {
             int limit = named.size() + MAX_NAMED;
             for (Incident incident : kind) {
                 if (named.size() < limit) {
-                    name(incident).ifPresent(named::add);
+                    name(incident, null).ifPresent(named::add);
                 } else {
                     others.add(incident);
                 }
@@ -115,7 +135,8 @@ public final class Incidents {
     }
 
     /** Empty if the bucket is gone with its history, or the shortening no longer waits. */
-    private Optional<Named> name(Incident incident) throws RefusedException, RequestException {
+    private Optional<Named> name(Incident incident, @Nullable Long chosenMicros)
+            throws RefusedException, RequestException {
         try {
             WindowsReply reply = metadata.query(new WindowQuery.GetWindow(new BucketId(incident.bucket())));
             WindowsReply.BucketWindow window = reply.windows().getFirst();
@@ -126,7 +147,7 @@ public final class Incidents {
                             window.bucket(),
                             incident.losses() != null ? releaseMillis(incident.losses(), reply) : dueMillis(reply),
                             incident.losses() != null
-                                    ? Response.read(metadata, buckets, incident.losses(), window)
+                                    ? Response.read(metadata, buckets, incident.losses(), window, chosenMicros)
                                     : Response.NONE))
                     : Optional.empty();
         } catch (RefusedException e) {
@@ -157,7 +178,7 @@ public final class Incidents {
         for (Incident one : exist ? all() : List.<Incident>of()) {
             if (one.losses() != null
                     && !withWindows.contains(new BucketId(one.bucket()))
-                    && name(one).isEmpty()) {
+                    && name(one, null).isEmpty()) {
                 erased.add(one);
             }
         }

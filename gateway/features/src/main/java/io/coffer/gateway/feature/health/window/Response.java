@@ -26,28 +26,33 @@ import org.jspecify.annotations.Nullable;
  * The state of the response to unusual losses. It is not stored, but follows from the keys and the bucket.
  *
  * @param enabledKeys those among the actors that still work
- * @param rollback the last one, if it has changed the bucket after the losses began
- * @param isRestored whether that rollback has undone all the losses
- * @param rolledBackMicros the moment of a complete rollback that has followed or caused the losses, if nothing was lost since; otherwise 0
- * @param undoesRollback whether a return to the moment before the losses would undo a rollback, which may have been the response to an attack, or the writes since
+ * @param rollback the last one in place, if it has followed the beginning of the losses
  * @param program that of a backup target in which a key has caused losses; otherwise empty
  * @param account the id of the owner of such a target; empty for the root account
  */
 public record Response(
-        List<String> enabledKeys,
-        @Nullable Rollback rollback,
-        boolean isRestored,
-        long rolledBackMicros,
-        boolean undoesRollback,
-        String program,
-        String account) {
-    static final Response NONE = new Response(List.of(), null, false, 0, false, "", "");
+        List<String> enabledKeys, @Nullable Rollback rollback, State state, String program, String account) {
+    static final Response NONE = new Response(List.of(), null, State.NEEDS_ROLLBACK, "", "");
+
+    public enum State {
+        NEEDS_ROLLBACK,
+
+        /** A return to the moment before the losses would undo a rollback, or the writes since one. Only the operator knows whose rollback that was. */
+        NEEDS_MOMENT,
+
+        RESTORED
+    }
 
     /** The subject of the alarm gives the moment only to the minute. */
     private static final long NEAR_MICROS = TimeUnit.MINUTES.toMicros(1);
 
+    /** @param chosenMicros the operator's choice of the moment to return to; null for the one before the losses */
     static Response read(
-            MetadataService metadata, BucketService buckets, Incident.Losses losses, WindowsReply.BucketWindow window)
+            MetadataService metadata,
+            BucketService buckets,
+            Incident.Losses losses,
+            WindowsReply.BucketWindow window,
+            @Nullable Long chosenMicros)
             throws RefusedException, RequestException {
         Bucket bucket = window.bucket();
         List<String> enabled = new ArrayList<>();
@@ -56,39 +61,41 @@ public record Response(
                 enabled.add(key);
             }
         }
-        Rollback rollback = window.state().rollbackAfter(losses.beforeMicros());
         BucketDocumentReply target = bucket.isLive()
                         && KnownTarget.isTarget(bucket)
                         && !losses.accessKeys().isEmpty()
                 ? buckets.stored(bucket, DocumentKind.BACKUP_TARGET)
                 : null;
-        Rollback last = lastRollback(window, losses);
-        long rolledBack = last != null
-                        && bucket.isLive()
-                        && isComplete(last)
-                        && !hasLostSince(new RecoveryWindows(metadata, buckets), bucket, last, losses)
-                ? last.order().momentMicros()
-                : 0;
-        boolean isRestored = rollback != null && rolledBack != 0 && isNear(rolledBack, losses);
-        boolean wentFurther =
-                last != null && last.order().prefix().isEmpty() && last.order().momentMicros() < losses.beforeMicros();
-        boolean isRepeated =
-                last != null && isComplete(last) && isNear(last.order().momentMicros(), losses);
+        Rollback last = window.state().rollback();
+        Rollback later = last != null && last.progress().undoMicros() > losses.beforeMicros() ? last : null;
+        Rollback wanted = chosenMicros == null ? near(later, losses) : to(last, chosenMicros);
+        State state;
+        if (wanted != null
+                && bucket.isLive()
+                && isComplete(wanted)
+                && !hasLostSince(new RecoveryWindows(metadata, buckets), bucket, wanted, losses)) {
+            state = State.RESTORED;
+        } else {
+            state = chosenMicros == null && isInDoubt(later, losses) ? State.NEEDS_MOMENT : State.NEEDS_ROLLBACK;
+        }
         return new Response(
                 enabled,
-                rollback,
-                isRestored,
-                rolledBack,
-                !isRestored && (wentFurther || isRepeated || losses.beginWithRollback()),
+                later,
+                state,
                 target == null ? "" : KnownTarget.decode(target.content()).program(),
                 target == null ? "" : otherOwner(metadata, bucket));
     }
 
-    /** The last one in place, if it has followed or caused the losses. A repeated one counts although it changes nothing. */
-    private static @Nullable Rollback lastRollback(WindowsReply.BucketWindow window, Incident.Losses losses) {
-        Rollback last = window.state().rollback();
-        long after = losses.beginWithRollback() ? 0 : losses.beforeMicros();
-        return last != null && last.progress().undoMicros() > after ? last : null;
+    public boolean isRestored() {
+        return state == State.RESTORED;
+    }
+
+    /** The rollback of a part decides nothing, and an unfinished one to the moment before the losses may be repeated. */
+    private static boolean isInDoubt(@Nullable Rollback later, Incident.Losses losses) {
+        if (later == null || !later.order().prefix().isEmpty()) {
+            return losses.beginWithRollback();
+        }
+        return isComplete(later) || later.order().momentMicros() != losses.beforeMicros();
     }
 
     private static String otherOwner(MetadataService metadata, Bucket bucket)
@@ -115,13 +122,19 @@ public record Response(
     }
 
     /** A thief can roll back too, so a rollback to another moment does not count. */
-    private static boolean isNear(long momentMicros, Incident.Losses losses) {
-        long early = losses.beforeMicros() - momentMicros;
-        return early >= 0 && early < NEAR_MICROS;
+    private static @Nullable Rollback near(@Nullable Rollback rollback, Incident.Losses losses) {
+        long early =
+                rollback == null ? -1 : losses.beforeMicros() - rollback.order().momentMicros();
+        return early >= 0 && early < NEAR_MICROS ? rollback : null;
+    }
+
+    private static @Nullable Rollback to(@Nullable Rollback rollback, long momentMicros) {
+        return rollback != null && rollback.order().momentMicros() == momentMicros ? rollback : null;
     }
 
     private static boolean isComplete(Rollback rollback) {
         return rollback.state() == Rollback.State.DONE
+                && rollback.order().isInPlace()
                 && rollback.order().prefix().isEmpty()
                 && rollback.progress().failed().count()
                                 + rollback.progress().overtaken().count()
@@ -132,15 +145,11 @@ public record Response(
     private static boolean hasLostSince(
             RecoveryWindows windows, Bucket bucket, Rollback rollback, Incident.Losses losses) {
         long began = rollback.progress().undoMicros();
+        long from = TimeUnit.MICROSECONDS.toMinutes(began);
+        long to = TimeUnit.MICROSECONDS.toMinutes(losses.lastMicros()) + 1;
         try {
             return losses.lastMicros() > began
-                    && windows
-                            .activity(
-                                    bucket,
-                                    TimeUnit.MICROSECONDS.toMinutes(began),
-                                    TimeUnit.MICROSECONDS.toMinutes(losses.lastMicros()) + 1,
-                                    1)
-                            .stream()
+                    && windows.activity(bucket, from, to, to - from).stream()
                             .anyMatch(one -> one.losses() > 0
                                     && one.lastLossMicros() > began
                                     && !one.actor().equals(BucketActivity.ROLLBACK));
