@@ -37,7 +37,10 @@ final class Pod implements AutoCloseable {
     private static final String ENTER = """
             root=$1; shift
             mount --bind "$root" "$root"
-            while [ "$1" != -- ]; do mount --rbind --make-$3 "$1" "$root$2"; shift 3; done; shift
+            while [ "$1" != -- ]; do
+              [ -e "$root$2" ] || mkdir -p "$root$2"
+              mount --rbind --make-$3 "$1" "$root$2"; shift 3
+            done; shift
             mount -o remount,bind,ro "$root"
             exec chroot --userspec=%d:0 "$root" "$@"
             """.formatted(USER);
@@ -173,11 +176,6 @@ final class Pod implements AutoCloseable {
         List<String> words = new ArrayList<>(place.enter());
         words.addAll(List.of(
                 "setsid", "unshare", "--mount", "--propagation=slave", "sh", "-ec", ENTER, "sh", root.toString()));
-        String checkout = CofferCommand.program().getParent().toString();
-        for (String shared : List.of("/usr", "/proc", "/dev", checkout, System.getProperty("java.home"))) {
-            Files.createDirectories(Path.of(root + shared));
-            words.addAll(List.of(shared, shared, "rprivate"));
-        }
         words.addAll(List.of(place.hosts().toString(), "/etc/hosts", "rprivate"));
         for (JsonNode mount : container.path("volumeMounts")) {
             String path = mount.path("mountPath").asString();
@@ -193,6 +191,11 @@ final class Pod implements AutoCloseable {
             }
             boolean follows = mount.path("mountPropagation").asString("").equals("HostToContainer");
             words.addAll(List.of(source.toString(), path, follows ? "rslave" : "rprivate"));
+        }
+        // These come last, because the volume at /tmp would hide a checkout there.
+        String checkout = CofferCommand.program().getParent().toString();
+        for (String shared : List.of("/usr", "/proc", "/dev", checkout, System.getProperty("java.home"))) {
+            words.addAll(List.of(shared, shared, "rprivate"));
         }
         words.add("--");
         Map<String, String> variables = variables(container);
