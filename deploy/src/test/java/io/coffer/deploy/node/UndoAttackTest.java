@@ -190,7 +190,7 @@ final class UndoAttackTest {
 
         Outcome refused = run(ann, "undo-attack --yes");
         assertThat(refused.code()).isOne();
-        assertThat(refused.err()).contains("would undo a rollback", "--to");
+        assertThat(refused.err()).contains("may undo a repair", "--to");
         assertThat(status(backupKey, "junk")).isEqualTo(404);
     }
 

@@ -41,6 +41,10 @@ public abstract class AdminCommandFixture {
                     new Identity.Signed(ROOT, key), Secret.of("the-secret"), "", 0, Long.MAX_VALUE, null)));
     protected final List<String> requests = new ArrayList<>();
     protected final Map<String, String> answers = new HashMap<>();
+
+    /** Each of these replaces an answer after its first use. */
+    protected final Map<String, String> laterAnswers = new HashMap<>();
+
     protected final StringWriter out = new StringWriter();
     protected final StringWriter err = new StringWriter();
     final Map<String, String> environment = new HashMap<>();
@@ -81,6 +85,7 @@ public abstract class AdminCommandFixture {
                     System.currentTimeMillis());
             requests.add(body.isEmpty() ? request : request + " " + body);
             answer = answers.getOrDefault(request, "");
+            answers.computeIfPresent(request, laterAnswers::getOrDefault);
             if (answer.startsWith("!")) {
                 status = 409;
                 answer = answer.substring(1);

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -28,6 +29,7 @@ final class AttackedBucket {
     private final JsonNode losses;
     private final String name;
     private final Instant moment;
+    private final boolean isChosen;
 
     /** The cause of a failure to plan the rollback, which the operator has then not confirmed. */
     private @Nullable AdminFailure planFailure;
@@ -41,6 +43,7 @@ final class AttackedBucket {
         this.client = client;
         this.losses = losses;
         this.name = losses.path("bucket").asString();
+        this.isChosen = chosen != null;
         this.moment =
                 Instant.parse(chosen != null ? chosen : losses.path("before").asString());
     }
@@ -57,14 +60,18 @@ final class AttackedBucket {
         return given.equals(name) || given.equals(exactName());
     }
 
-    /** Whether a return to the moment of its alarm would undo a rollback, or the writes since one. */
+    /** Whether another rollback or earlier losses put the moment of its alarm in doubt. */
     boolean needsChosenMoment() {
         return losses.path("state").asString().equals("needs-moment");
     }
 
     /** Whether it was back at the moment before this command. A second rollback would remove the backups that have arrived since. */
     boolean wasRestored() {
-        return losses.path("state").asString().equals("restored");
+        return isRestored(losses);
+    }
+
+    private static boolean isRestored(JsonNode item) {
+        return item.path("state").asString().equals("restored");
     }
 
     boolean wasAcknowledged() {
@@ -77,6 +84,10 @@ final class AttackedBucket {
 
     List<String> logins() {
         return losses.path("logins").valueStream().map(JsonNode::asString).toList();
+    }
+
+    boolean hasOtherSenders() {
+        return losses.path("otherSenders").asBoolean();
     }
 
     boolean isTarget() {
@@ -136,8 +147,16 @@ final class AttackedBucket {
 
     /** Returns whether all objects are back. */
     boolean restore(Steps steps) throws InterruptedException {
-        return (wasRestored() || steps.take("roll back " + name, this::rollBack))
+        return steps.take("roll back " + name, wasRestored() ? this::checkRestored : this::rollBack)
                 && steps.take("keep the recovery window of " + name, this::keepWindow);
+    }
+
+    /** The thief's keys have worked since the plan was made. */
+    private String checkRestored() throws AdminFailure {
+        if (listed(isChosen ? Map.of("to", moment.toString()) : Map.of()).noneMatch(AttackedBucket::isRestored)) {
+            throw new AdminFailure("it has lost further objects since the plan was made");
+        }
+        return "";
     }
 
     private String rollBack() throws AdminFailure, InterruptedException {
@@ -266,9 +285,13 @@ final class AttackedBucket {
     }
 
     private boolean hasOpenAlarm() throws AdminFailure {
-        return client.list(Map.of(), "unusual-losses")
+        return listed(Map.of()).anyMatch(one -> !one.path("acknowledged").asBoolean());
+    }
+
+    /** Its present item of the route. */
+    private Stream<JsonNode> listed(Map<String, String> query) throws AdminFailure {
+        return client.list(query, "unusual-losses")
                 .valueStream()
-                .anyMatch(one -> one.path("exactName").asString().equals(exactName())
-                        && !one.path("acknowledged").asBoolean());
+                .filter(one -> one.path("exactName").asString().equals(exactName()));
     }
 }

@@ -7,6 +7,7 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -130,18 +131,27 @@ final class Credentials {
 
     /** Describes the credentials that have caused the losses of a bucket and that this command does not end, each with its remedy. */
     List<String> remainingFor(AttackedBucket bucket) {
-        return Stream.concat(
-                        bucket.keys().stream()
-                                .filter(this::spares)
-                                .map(
-                                        key -> "the key " + key + " has caused losses in " + bucket.name()
-                                                + ", but stays enabled, because it signs this command or belongs to a host. If it was stolen, replace it"),
-                        bucket.logins().stream()
-                                .filter(login -> operators.stream().noneMatch(login::endsWith))
-                                .map(
-                                        login -> login + " has caused losses in " + bucket.name()
-                                                + ", and only --operator ends logins here. If it was stolen, end it with 'coffer admin user revoke-sessions' and a new password"))
-                .toList();
+        List<String> remaining = new ArrayList<>();
+        for (String key : bucket.keys()) {
+            if (spares(key)) {
+                remaining.add(
+                        "the key " + key + " has caused losses in " + bucket.name()
+                                + ", but stays enabled, because it signs this command or belongs to a host. If it was stolen, replace it");
+            }
+        }
+        for (String login : bucket.logins()) {
+            if (operators.stream().noneMatch(login::endsWith)) {
+                remaining.add(
+                        login + " has caused losses in " + bucket.name()
+                                + ", and only --operator ends logins here. If it was stolen, end it with 'coffer admin user revoke-sessions' and a new password");
+            }
+        }
+        if (bucket.hasOtherSenders()) {
+            remaining.add(
+                    "further senders have caused losses in %s. Find them with 'coffer admin bucket timeline %1$s' or in the audit log, and end their access"
+                            .formatted(bucket.name()));
+        }
+        return remaining;
     }
 
     boolean isEmpty() {

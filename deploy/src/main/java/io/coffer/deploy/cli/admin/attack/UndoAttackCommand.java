@@ -166,12 +166,12 @@ public final class UndoAttackCommand extends Noun {
                     ? isNamed && (!bucket.wasRestored() || to != null)
                     : isNamed || names.isEmpty();
             if (isWanted && bucket.needsChosenMoment()) {
-                throw undoesRollback(bucket);
+                throw momentInDoubt(bucket);
             } else if (isWanted) {
                 chosen.add(bucket);
             } else if (names.isEmpty() && !bucket.wasRestored()) {
                 steps.tell((bucket.needsChosenMoment()
-                                ? "The bucket %s had unusual losses and a rollback. If that was not your rollback, name the bucket and give --to TIME."
+                                ? "The bucket %s had unusual losses, which somebody has acknowledged. Unless you have repaired it, name it and give --to TIME."
                                 : "The bucket %s had unusual losses, but somebody has acknowledged them. Name it to include it.")
                         .formatted(bucket.name()));
             }
@@ -180,10 +180,11 @@ public final class UndoAttackCommand extends Noun {
     }
 
     /** The response to an attack causes losses too, and the moment before those has the thief's data. */
-    private static AdminFailure undoesRollback(AttackedBucket bucket) {
+    private static AdminFailure momentInDoubt(AttackedBucket bucket) {
         return new AdminFailure(
-                ("a return of %s to the moment of its alarm, %s, would undo a rollback that may have repaired the bucket, or the backups since then. Nothing was changed."
-                                + " Find the moment before the attack with 'coffer admin bucket timeline %1$s' and give it with --to, or name only other buckets")
+                ("%s has had another rollback or earlier losses, so a return to the moment of its alarm, %s, may undo a repair or keep a thief's data. Nothing was changed."
+                                + " Find the moment before the attack with 'coffer admin bucket timeline %1$s' and give it with --to, or name only other buckets."
+                                + " If the bucket is already repaired, run 'coffer admin alarm acknowledge %1$s'")
                         .formatted(bucket.name(), bucket.moment()));
     }
 

@@ -194,7 +194,8 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
 
     @Test
     void undoAttackFailsAndKeepsTheAlarmIfALoginOrAHostsKeyHasCausedTheLosses() {
-        for (String actor : List.of("'logins':['a login of ann']", "'enabledKeys':['root@store-1_ABC123']")) {
+        for (String actor : List.of(
+                "'logins':['a login of ann']", "'otherSenders':true", "'enabledKeys':['root@store-1_ABC123']")) {
             attacked(actor);
             assertThat(run("undo-attack", "--yes")).as(actor).isOne();
             assertThat(rollbacks()).hasSize(1);
@@ -202,6 +203,7 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         }
         assertThat(err.toString())
                 .contains("could not end all credentials: a login of ann")
+                .contains("could not end all credentials: further senders")
                 .contains("could not end all credentials: the key root@store-1_ABC123");
     }
 
@@ -215,6 +217,17 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         attacked(THEN, "'state':'needs-rollback'");
         assertThat(run("undo-attack", "--yes", "--to", THEN)).isZero();
         assertThat(rollbacks()).singleElement().asString().contains(THEN);
+    }
+
+    @Test
+    void undoAttackAcknowledgesNoLossesThatFollowedItsPlan() {
+        String listing = "GET /v1/unusual-losses";
+        attacked("'state':'needs-moment'");
+        laterAnswers.put(listing, answers.get(listing));
+        attacked(RESTORED + ",'enabledKeys':['STOLEN']");
+        assertThat(run("undo-attack", "--yes")).isOne();
+        assertThat(err.toString()).contains("lost further objects");
+        assertThat(requests).contains("POST /v1/keys/STOLEN/disable").noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT));
     }
 
     private List<String> disabledKeys() {
@@ -245,7 +258,7 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         assertThat(run("undo-attack", "b", "--yes")).isOne();
         assertThat(run("undo-attack", "--yes")).isZero();
         assertThat(requests).allMatch(one -> one.startsWith("GET "));
-        assertThat(out.toString()).contains("not your rollback").doesNotContain("Name it to include it");
+        assertThat(out.toString()).contains("Unless you have repaired it").doesNotContain("Name it to include it");
     }
 
     @Test

@@ -118,7 +118,7 @@ final class WindowAlarms {
         }
         if (response.state() == Response.State.NEEDS_MOMENT) {
             steps.add(
-                    "That would undo a rollback or the writes since one, so first check the moment with 'coffer admin bucket timeline %s'."
+                    "Another rollback or earlier losses may call for another moment, so first check it with 'coffer admin bucket timeline %s'."
                             .formatted(bucket.qualifiedName()));
         }
         if (!steps.isEmpty()) {

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.gateway.MemoryGateways.Client;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The route of unusual losses states one state for each bucket, whatever its attacks and rollbacks have been. */
@@ -74,13 +79,9 @@ final class LossResponseTest extends RecoveryFixture {
     }
 
     @Test
-    void aCancelledRollbackOrThatOfAPartNeedsNoChoice() throws Exception {
+    void aCancelledRollbackToTheAlarmsMomentNeedsNoChoice() throws Exception {
         attack(backups);
         String before = listed("").path("before").asString();
-        complete(operator, order(before).replace("}", ",'key':'file1'}"));
-        assertThat(state("")).isEqualTo("needs-rollback");
-        assertThat(state(before)).isEqualTo("needs-rollback");
-
         call(operator, order(before));
         RollbackJob job = newJob();
         job.run();
@@ -103,7 +104,7 @@ final class LossResponseTest extends RecoveryFixture {
         rollBack(then);
         assertThat(alarms("UNUSUAL_LOSSES")).singleElement().asString().contains("a rollback");
         assertThat(state("")).isEqualTo("needs-moment");
-        assertThat(advice()).contains("would undo a rollback", "'coffer admin bucket timeline office'");
+        assertThat(advice()).contains("may call for another moment", "'coffer admin bucket timeline office'");
         assertThat(state(then)).isEqualTo("restored");
     }
 
@@ -152,6 +153,79 @@ final class LossResponseTest extends RecoveryFixture {
         assertThat(listed("").path("acknowledged").asBoolean()).isFalse();
         assertThat(state("")).isEqualTo("needs-moment");
         assertThat(state(second)).isEqualTo("restored");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {",'key':'file1'", ",'into':'copy'"})
+    void aLaterRollbackOfAnotherKindDoesNotMakeTheRepairDueAgain(String kind) throws Exception {
+        rollBack(attack(backups));
+        backups.ok("PUT", "/office/next", "good");
+        String now = moment();
+        complete(operator, order(now).replace("}", kind + "}"));
+        assertThat(state("")).isEqualTo("needs-moment");
+        assertThat(state(now)).isEqualTo("needs-rollback");
+    }
+
+    @Test
+    void aRepeatedRollbackOfAThiefIsNoRepair() throws Exception {
+        String then = moment();
+        backups.ok("PUT", "/office/newest", "good");
+        rollBack(then);
+        rollBack(then);
+        assertThat(state("")).isEqualTo("needs-moment");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,1,needs-moment", "false,30,needs-moment", "false,1,restored"})
+    void lossesThatTheAlarmDoesNotKnowYetCountToo(boolean byThief, int files, String state) throws Exception {
+        String then = attack(backups);
+        rollBack(then);
+        gateways.pass(Duration.ofMinutes(5));
+        IntStream.range(0, files).forEach(i -> (byThief ? backups : lab).ok("DELETE", "/office/file" + i, ""));
+        assertThat(state("")).isEqualTo(state);
+        acknowledge();
+        assertThat(state("")).isEqualTo(state);
+        assertThat(state(then)).isEqualTo(state.replace("moment", "rollback"));
+    }
+
+    @Test
+    void anAcknowledgedAttackDoesNotVanishBehindALaterOne() throws Exception {
+        String then = moment();
+        IntStream.range(0, FILES).forEach(i -> lab.ok("PUT", "/office/file" + i, "evil"));
+        assertThat(alarms("UNUSUAL_LOSSES")).isNotEmpty();
+        acknowledge();
+        gateways.pass(Duration.ofHours(3));
+        attack(backups);
+        assertThat(state("")).isEqualTo("needs-moment");
+        assertThat(listed(then).path("enabledKeys")).hasSize(2);
+    }
+
+    @Test
+    void theAlarmOfARepairAdvisesNoFurtherRollback() throws Exception {
+        String then = moment();
+        IntStream.range(0, FILES).forEach(i -> backups.ok("PUT", "/office/file" + i, "evil"));
+        assertThat(alarms("UNUSUAL_LOSSES")).hasSize(1);
+        gateways.pass(Duration.ofHours(5));
+        rollBack(then);
+        assertThat(alarms("UNUSUAL_LOSSES")).hasSize(2);
+        assertThat(advice()).doesNotContain("bucket rollback");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3,false", "4,true"})
+    void moreKeysThanTheAlarmNamesAreReported(int keys, boolean hasOthers) throws Exception {
+        List<Client> thieves = Stream.generate(this::anotherKey).limit(keys).toList();
+        IntStream.range(0, FILES).forEach(i -> thieves.get(i % keys).ok("DELETE", "/office/file" + i, ""));
+        assertThat(alarms("UNUSUAL_LOSSES")).hasSize(1);
+        assertThat(listed("").path("otherSenders").asBoolean()).isEqualTo(hasOthers);
+    }
+
+    private Client anotherKey() {
+        JsonNode key = call(operator, "POST keys {'account':'lab'}");
+        return gateways.withKey(
+                lab.account,
+                key.path("accessKey").asString(),
+                key.path("secretKey").asString());
     }
 
     @Test

@@ -39,7 +39,7 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
             boolean acknowledged,
 
             @Meaning(
-                    "needs-rollback, restored, or needs-moment if a return to 'before' would undo a rollback or the writes since one. With 'to' it is one of the first two.")
+                    "needs-rollback, restored, or needs-moment if another rollback or earlier losses put 'before' in doubt. With 'to' it is one of the first two.")
             String state,
 
             @Meaning("Describes the logins that have caused the losses with an open alarm, or those since the moment.")
@@ -47,6 +47,10 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
 
             @Meaning("The enabled keys that have caused them, and the bucket's other backup keys.")
             List<String> enabledKeys,
+
+            @Meaning(
+                    "Whether further senders have caused some of the losses: anonymous ones, replication, or more than an alarm names.")
+            boolean otherSenders,
 
             @Meaning("The backup program; empty for an ordinary bucket.")
             String program,
@@ -89,6 +93,7 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
                     Stream.concat(one.response().enabledKeys().stream(), target.enabledKeys().stream())
                             .distinct()
                             .toList(),
+                    losses.involveUnknownSenders(),
                     target.program(),
                     target.quotaBytes(),
                     target.raisedQuotaBytes()));

@@ -54,6 +54,8 @@ public record Incident(
         static final String LOGIN = "a login of ";
         static final String LIFECYCLE = "a lifecycle rule";
         static final String ROLLBACK = "a rollback";
+        static final String ANONYMOUS = "anonymous requests";
+        static final String OTHERS = "replication or other senders";
 
         List<String> accessKeys() {
             return actors.stream()
@@ -68,6 +70,16 @@ public record Incident(
 
         public boolean involveLogin() {
             return !logins().isEmpty();
+        }
+
+        /** Whether senders without a known key or login have caused some of them. */
+        public boolean involveUnknownSenders() {
+            return actors.contains(ANONYMOUS) || actors.contains(OTHERS);
+        }
+
+        /** @param actor a key or a login, as the activity of a bucket names it */
+        boolean involve(String actor) {
+            return accessKeys().contains(actor) || actors.contains(LOGIN + actor);
         }
 
         boolean beginWithRollback() {

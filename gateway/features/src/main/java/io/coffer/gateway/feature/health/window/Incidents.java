@@ -11,6 +11,7 @@ import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.bucket.BucketService;
+import io.coffer.gateway.store.bucket.RecoveryWindows;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -81,12 +82,14 @@ public final class Incidents {
     }
 
     /** Those whose alarms have not ended, the gravest first. */
-    private List<Incident> active() throws RequestException {
-        return all().stream().filter(one -> one.endMillis() > clock.millis()).toList();
+    private List<Incident> active(List<Incident> all) {
+        return all.stream().filter(one -> one.endMillis() > clock.millis()).toList();
     }
 
     public List<Incident> activeIn(BucketId bucket) throws RequestException {
-        return active().stream().filter(one -> one.bucket() == bucket.value()).toList();
+        return active(all()).stream()
+                .filter(one -> one.bucket() == bucket.value())
+                .toList();
     }
 
     /**
@@ -95,15 +98,19 @@ public final class Incidents {
      * @param chosenMicros the operator's choice of the moment to return to; null for the one before the losses
      */
     public List<Named> lossesByBucket(@Nullable Long chosenMicros) throws RefusedException, RequestException {
-        Map<Long, List<Incident>> byBucket = all().stream()
+        List<Named> named = new ArrayList<>();
+        for (List<Incident> incidents : remembered(all()).values()) {
+            name(joined(incidents, chosenMicros), incidents, chosenMicros).ifPresent(named::add);
+        }
+        return named;
+    }
+
+    /** The losses of each bucket, in the order of time. */
+    private Map<Long, List<Incident>> remembered(List<Incident> all) {
+        return all.stream()
                 .filter(one -> one.losses() != null && one.expiryMillis() > clock.millis())
                 .sorted(Comparator.comparingLong(Incident::beforeMicros))
                 .collect(Collectors.groupingBy(Incident::bucket, LinkedHashMap::new, Collectors.toList()));
-        List<Named> named = new ArrayList<>();
-        for (List<Incident> incidents : byBucket.values()) {
-            name(joined(incidents, chosenMicros), chosenMicros).ifPresent(named::add);
-        }
-        return named;
     }
 
     /** The earliest open incident of a bucket, or else its latest, with the losses of all others that its rollback would undo or that are open. */
@@ -121,11 +128,14 @@ public final class Incidents {
     public Survey survey() throws RefusedException, RequestException {
         List<Named> named = new ArrayList<>();
         List<Incident> others = new ArrayList<>();
-        for (List<Incident> kind : byKind(active())) {
+        List<Incident> all = all();
+        Map<Long, List<Incident>> losses = remembered(all);
+        for (List<Incident> kind : byKind(active(all))) {
             int limit = named.size() + MAX_NAMED;
             for (Incident incident : kind) {
                 if (named.size() < limit) {
-                    name(incident, null).ifPresent(named::add);
+                    name(incident, losses.getOrDefault(incident.bucket(), List.of()), null)
+                            .ifPresent(named::add);
                 } else {
                     others.add(incident);
                 }
@@ -135,7 +145,7 @@ public final class Incidents {
     }
 
     /** Empty if the bucket is gone with its history, or the shortening no longer waits. */
-    private Optional<Named> name(Incident incident, @Nullable Long chosenMicros)
+    private Optional<Named> name(Incident incident, List<Incident> ofBucket, @Nullable Long chosenMicros)
             throws RefusedException, RequestException {
         try {
             WindowsReply reply = metadata.query(new WindowQuery.GetWindow(new BucketId(incident.bucket())));
@@ -146,9 +156,7 @@ public final class Incidents {
                             incident,
                             window.bucket(),
                             incident.losses() != null ? releaseMillis(incident.losses(), reply) : dueMillis(reply),
-                            incident.losses() != null
-                                    ? Response.read(metadata, buckets, incident.losses(), window, chosenMicros)
-                                    : Response.NONE))
+                            response(incident, ofBucket, window, chosenMicros)))
                     : Optional.empty();
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
@@ -156,6 +164,28 @@ public final class Incidents {
             }
             return Optional.empty();
         }
+    }
+
+    private Response response(
+            Incident incident, List<Incident> ofBucket, WindowsReply.BucketWindow window, @Nullable Long chosenMicros)
+            throws RefusedException, RequestException {
+        Incident.Losses losses = incident.losses();
+        if (losses == null) {
+            return Response.NONE;
+        }
+        BucketRepair repair = new BucketRepair(
+                new RecoveryWindows(metadata, buckets),
+                window.bucket(),
+                window.state().rollback());
+        List<Incident> earlier = ofBucket.stream()
+                .filter(one -> one.beforeMicros() < losses.beforeMicros())
+                .toList();
+        return Response.read(
+                metadata,
+                buckets,
+                losses,
+                window,
+                chosenMicros == null ? repair.state(incident, earlier) : repair.stateAt(chosenMicros, incident));
     }
 
     private static long dueMillis(WindowsReply reply) {
@@ -178,7 +208,7 @@ public final class Incidents {
         for (Incident one : exist ? all() : List.<Incident>of()) {
             if (one.losses() != null
                     && !withWindows.contains(new BucketId(one.bucket()))
-                    && name(one, null).isEmpty()) {
+                    && name(one, List.of(), null).isEmpty()) {
                 erased.add(one);
             }
         }

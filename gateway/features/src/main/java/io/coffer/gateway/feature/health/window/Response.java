@@ -9,17 +9,14 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.identity.IdentityQuery;
-import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.recovery.Rollback;
 import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.backup.KnownTarget;
 import io.coffer.gateway.store.bucket.BucketService;
-import io.coffer.gateway.store.bucket.RecoveryWindows;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,22 +34,18 @@ public record Response(
     public enum State {
         NEEDS_ROLLBACK,
 
-        /** A return to the moment before the losses would undo a rollback, or the writes since one. Only the operator knows whose rollback that was. */
+        /** A return to the moment before the losses may undo a repair and the writes since then, or keep the harm of earlier losses. */
         NEEDS_MOMENT,
 
         RESTORED
     }
 
-    /** The subject of the alarm gives the moment only to the minute. */
-    private static final long NEAR_MICROS = TimeUnit.MINUTES.toMicros(1);
-
-    /** @param chosenMicros the operator's choice of the moment to return to; null for the one before the losses */
     static Response read(
             MetadataService metadata,
             BucketService buckets,
             Incident.Losses losses,
             WindowsReply.BucketWindow window,
-            @Nullable Long chosenMicros)
+            State state)
             throws RefusedException, RequestException {
         Bucket bucket = window.bucket();
         List<String> enabled = new ArrayList<>();
@@ -68,16 +61,6 @@ public record Response(
                 : null;
         Rollback last = window.state().rollback();
         Rollback later = last != null && last.progress().undoMicros() > losses.beforeMicros() ? last : null;
-        Rollback wanted = chosenMicros == null ? near(later, losses) : to(last, chosenMicros);
-        State state;
-        if (wanted != null
-                && bucket.isLive()
-                && isComplete(wanted)
-                && !hasLostSince(new RecoveryWindows(metadata, buckets), bucket, wanted, losses)) {
-            state = State.RESTORED;
-        } else {
-            state = chosenMicros == null && isInDoubt(later, losses) ? State.NEEDS_MOMENT : State.NEEDS_ROLLBACK;
-        }
         return new Response(
                 enabled,
                 later,
@@ -88,14 +71,6 @@ public record Response(
 
     public boolean isRestored() {
         return state == State.RESTORED;
-    }
-
-    /** The rollback of a part decides nothing, and an unfinished one to the moment before the losses may be repeated. */
-    private static boolean isInDoubt(@Nullable Rollback later, Incident.Losses losses) {
-        if (later == null || !later.order().prefix().isEmpty()) {
-            return losses.beginWithRollback();
-        }
-        return isComplete(later) || later.order().momentMicros() != losses.beforeMicros();
     }
 
     private static String otherOwner(MetadataService metadata, Bucket bucket)
@@ -118,44 +93,6 @@ public record Response(
                 throw e;
             }
             return false;
-        }
-    }
-
-    /** A thief can roll back too, so a rollback to another moment does not count. */
-    private static @Nullable Rollback near(@Nullable Rollback rollback, Incident.Losses losses) {
-        long early =
-                rollback == null ? -1 : losses.beforeMicros() - rollback.order().momentMicros();
-        return early >= 0 && early < NEAR_MICROS ? rollback : null;
-    }
-
-    private static @Nullable Rollback to(@Nullable Rollback rollback, long momentMicros) {
-        return rollback != null && rollback.order().momentMicros() == momentMicros ? rollback : null;
-    }
-
-    private static boolean isComplete(Rollback rollback) {
-        return rollback.state() == Rollback.State.DONE
-                && rollback.order().isInPlace()
-                && rollback.order().prefix().isEmpty()
-                && rollback.progress().failed().count()
-                                + rollback.progress().overtaken().count()
-                        == 0;
-    }
-
-    /** Whether the losses went on after the rollback began, apart from its own. */
-    private static boolean hasLostSince(
-            RecoveryWindows windows, Bucket bucket, Rollback rollback, Incident.Losses losses) {
-        long began = rollback.progress().undoMicros();
-        long from = TimeUnit.MICROSECONDS.toMinutes(began);
-        long to = TimeUnit.MICROSECONDS.toMinutes(losses.lastMicros()) + 1;
-        try {
-            return losses.lastMicros() > began
-                    && windows.activity(bucket, from, to, to - from).stream()
-                            .anyMatch(one -> one.losses() > 0
-                                    && one.lastLossMicros() > began
-                                    && !one.actor().equals(BucketActivity.ROLLBACK));
-        } catch (RefusedException | RequestException _) {
-            // The alarm must not depend on the groups of the bucket's partitions.
-            return true;
         }
     }
 }
