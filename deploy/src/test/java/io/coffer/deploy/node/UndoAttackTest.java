@@ -145,7 +145,7 @@ final class UndoAttackTest {
         }
         await().atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(1))
-                .until(() -> run(ann, "undo-attack --dry-run").err().contains("give it with --to"));
+                .until(() -> run(ann, "undo-attack --dry-run").err().contains(", and just after "));
     }
 
     @Test
@@ -191,7 +191,8 @@ final class UndoAttackTest {
         Outcome refused = run(ann, "undo-attack --yes");
         assertThat(refused.code()).isOne();
         assertThat(refused.err()).contains("may undo a repair", "--to");
-        assertThat(status(backupKey, "junk")).isEqualTo(404);
+        assertThat(status(ROOT, "junk")).isEqualTo(404);
+        await().until(() -> status(backupKey, "file-0") == 403);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.coffer.common.metadata.recovery;
 import io.coffer.proto.metadata.RecoveryMessages;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -29,6 +30,12 @@ public record BucketActivity(
 
     public static BucketActivity none(long minute, String actor) {
         return new BucketActivity(minute, actor, 0, 0, 0, 0, 0, 0);
+    }
+
+    public static boolean isKey(String actor) {
+        return !actor.startsWith("arn:")
+                && !Set.of("", "anonymous", LIFECYCLE, FORCED_DELETION, ROLLBACK)
+                        .contains(actor);
     }
 
     public static long minuteOf(long micros) {

@@ -60,7 +60,7 @@ final class AttackedBucket {
         return given.equals(name) || given.equals(exactName());
     }
 
-    /** Whether another rollback or earlier losses put the moment of its alarm in doubt. */
+    /** Whether a rollback or other losses put the moment of its alarm in doubt. */
     boolean needsChosenMoment() {
         return losses.path("state").asString().equals("needs-moment");
     }
@@ -79,15 +79,19 @@ final class AttackedBucket {
     }
 
     List<String> keys() {
-        return losses.path("enabledKeys").valueStream().map(JsonNode::asString).toList();
+        return texts("enabledKeys");
     }
 
     List<String> logins() {
-        return losses.path("logins").valueStream().map(JsonNode::asString).toList();
+        return texts("logins");
     }
 
-    boolean hasOtherSenders() {
-        return losses.path("otherSenders").asBoolean();
+    List<String> otherSenders() {
+        return texts("otherSenders");
+    }
+
+    private List<String> texts(String member) {
+        return losses.path(member).valueStream().map(JsonNode::asString).toList();
     }
 
     boolean isTarget() {
@@ -109,6 +113,9 @@ final class AttackedBucket {
             steps.tell("The bucket " + name + " has already been rolled back.");
         } else {
             try {
+                if (needsChosenMoment()) {
+                    throw momentInDoubt();
+                }
                 RollbackPlan rollback = RollbackPlan.ask(admin, client, exactName(), order());
                 plan.set("rollback", rollback.json());
                 if (!admin.printsJson()) {
@@ -137,6 +144,20 @@ final class AttackedBucket {
         return plan;
     }
 
+    private AdminFailure momentInDoubt() {
+        List<String> moments = texts("moments");
+        return new AdminFailure(
+                "it has had a rollback or several alarms, so the moment of its alarm may undo a repair or keep a thief's data. "
+                        + (moments.isEmpty()
+                                ? ""
+                                : "Losses began just after " + String.join(", and just after ", moments) + ". ")
+                        + ("Choose the last good moment, perhaps with 'coffer admin bucket timeline %s', and run 'coffer admin undo-attack %1$s --to TIME'"
+                                        + (wasAcknowledged()
+                                                ? " unless you have already repaired it"
+                                                : ". If it is already repaired, run 'coffer admin alarm acknowledge %1$s'"))
+                                .formatted(name));
+    }
+
     private long quota() {
         return losses.path("quotaBytes").asLong();
     }
@@ -147,16 +168,8 @@ final class AttackedBucket {
 
     /** Returns whether all objects are back. */
     boolean restore(Steps steps) throws InterruptedException {
-        return steps.take("roll back " + name, wasRestored() ? this::checkRestored : this::rollBack)
+        return (wasRestored() || steps.take("roll back " + name, this::rollBack))
                 && steps.take("keep the recovery window of " + name, this::keepWindow);
-    }
-
-    /** The thief's keys have worked since the plan was made. */
-    private String checkRestored() throws AdminFailure {
-        if (listed(isChosen ? Map.of("to", moment.toString()) : Map.of()).noneMatch(AttackedBucket::isRestored)) {
-            throw new AdminFailure("it has lost further objects since the plan was made");
-        }
-        return "";
     }
 
     private String rollBack() throws AdminFailure, InterruptedException {
@@ -272,6 +285,11 @@ final class AttackedBucket {
     /** An earlier acknowledgement does not cover the losses of the rollback. A second one must not either, or a thief could hide losses by it. */
     void acknowledge(Steps steps) throws InterruptedException {
         steps.take("acknowledge the alarm of " + name, () -> {
+            if (!isStillRestored()) {
+                throw new AdminFailure(
+                        "the bucket has lost further objects since its rollback. Find their sender with 'coffer admin bucket timeline "
+                                + name + "'");
+            }
             if (!hasOpenAlarm()) {
                 return !wasRestored()
                         ? "The alarm of %s was acknowledged earlier, so the rollback may raise it again in the next minutes. End it then with 'coffer admin alarm acknowledge %1$s'."
@@ -282,6 +300,11 @@ final class AttackedBucket {
             return "The alarm of %s is acknowledged, and ends at %s."
                     .formatted(name, alarms.path("end").asString());
         });
+    }
+
+    private boolean isStillRestored() throws AdminFailure {
+        return listed(wasRestored() && !isChosen ? Map.of() : Map.of("to", moment.toString()))
+                .anyMatch(AttackedBucket::isRestored);
     }
 
     private boolean hasOpenAlarm() throws AdminFailure {

@@ -146,10 +146,14 @@ final class Credentials {
                                 + ", and only --operator ends logins here. If it was stolen, end it with 'coffer admin user revoke-sessions' and a new password");
             }
         }
-        if (bucket.hasOtherSenders()) {
+        List<String> others = bucket.otherSenders().stream()
+                .filter(sender -> !operators.contains(sender) && !calls.containsValue(disabling(sender)))
+                .map(sender -> sender.isEmpty() ? "(unknown)" : sender)
+                .toList();
+        if (!others.isEmpty()) {
             remaining.add(
-                    "further senders have caused losses in %s. Find them with 'coffer admin bucket timeline %1$s' or in the audit log, and end their access"
-                            .formatted(bucket.name()));
+                    "%s has had further losses since the moment, through %s. Find their senders in the audit log, and end any stolen access"
+                            .formatted(bucket.name(), String.join(", ", others)));
         }
         return remaining;
     }

@@ -129,7 +129,7 @@ public final class UndoAttackCommand extends Noun {
         if (mustRepeat) {
             admin.warn("the attack is not wholly undone. Remove the causes above, and run the command again");
             buckets.stream()
-                    .filter(bucket -> to == null && bucket.wasAcknowledged())
+                    .filter(bucket -> to == null && bucket.wasAcknowledged() && !bucket.needsChosenMoment())
                     .forEach(bucket -> admin.warn(
                             "the alarm of %s is acknowledged, so the same command may skip that bucket. Finish it with 'coffer admin undo-attack %1$s --to %s' and the other options of this run"
                                     .formatted(bucket.name(), bucket.moment())));
@@ -165,9 +165,7 @@ public final class UndoAttackCommand extends Noun {
             boolean isWanted = bucket.wasAcknowledged()
                     ? isNamed && (!bucket.wasRestored() || to != null)
                     : isNamed || names.isEmpty();
-            if (isWanted && bucket.needsChosenMoment()) {
-                throw momentInDoubt(bucket);
-            } else if (isWanted) {
+            if (isWanted) {
                 chosen.add(bucket);
             } else if (names.isEmpty() && !bucket.wasRestored()) {
                 steps.tell((bucket.needsChosenMoment()
@@ -177,15 +175,6 @@ public final class UndoAttackCommand extends Noun {
             }
         }
         return chosen;
-    }
-
-    /** The response to an attack causes losses too, and the moment before those has the thief's data. */
-    private static AdminFailure momentInDoubt(AttackedBucket bucket) {
-        return new AdminFailure(
-                ("%s has had another rollback or earlier losses, so a return to the moment of its alarm, %s, may undo a repair or keep a thief's data. Nothing was changed."
-                                + " Find the moment before the attack with 'coffer admin bucket timeline %1$s' and give it with --to, or name only other buckets."
-                                + " If the bucket is already repaired, run 'coffer admin alarm acknowledge %1$s'")
-                        .formatted(bucket.name(), bucket.moment()));
     }
 
     private Credentials credentials(AdminClient client, List<AttackedBucket> buckets) throws AdminFailure {

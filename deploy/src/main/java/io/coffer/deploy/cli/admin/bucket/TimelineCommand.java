@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin.bucket;
 
+import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
@@ -79,7 +80,9 @@ final class TimelineCommand implements Callable<Integer> {
         Duration length = Duration.ofSeconds(timeline.path("stepSeconds").asLong(0));
         List<List<LossStep>> runs = new ArrayList<>();
         for (JsonNode item : timeline.path("steps")) {
-            if (item.path("losses").asLong(0) > 0) {
+            // The moment before a repair has the thief's data.
+            if (item.path("losses").asLong(0) > 0
+                    && !item.path("actor").asString("").equals(BucketActivity.ROLLBACK)) {
                 LossStep step = new LossStep(
                         Instant.parse(item.path("time").asString("")),
                         Instant.parse(item.path("before").asString("")));

@@ -159,23 +159,33 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         assertThat(err.toString()).contains("'coffer admin bucket window b' shows");
     }
 
+    private static final String LISTING_TO_THEN = "GET /v1/unusual-losses?to=" + THEN.replace(":", "%3A");
+
     /** Lists losses of the bucket b, and lets every step of undo-attack succeed. */
     private void attacked(String members) {
         attacked("", members);
     }
 
-    /** @param to the moment for which the store gives this answer; empty for none */
+    /** @param to {@link #THEN} if the command gets that moment; otherwise empty */
     private void attacked(String to, String members) {
-        answers.put(
-                "GET /v1/unusual-losses" + (to.isEmpty() ? "" : "?to=" + to.replace(":", "%3A")),
-                "{'items':[{'bucket':'b','exactName':'b~1','before':'%s',%s}]}"
-                        .formatted(THEN, members)
-                        .replace('\'', '"'));
+        String restored = listing(RESTORED);
+        answers.put(LISTING_TO_THEN, restored);
+        laterAnswers.put(LISTING_TO_THEN, restored);
+        answers.put("GET /v1/unusual-losses", listing(members));
+        if (!to.isEmpty()) {
+            answers.put(LISTING_TO_THEN, listing(members));
+        }
         answers.put(ROLLBACK + "/plan", "{}");
         answers.put(ROLLBACK, "{\"state\":\"done\"}");
         answers.put("GET /v1/buckets/b/window", "{}");
         answers.put(ACKNOWLEDGEMENT, "{}");
         requests.clear();
+    }
+
+    private static String listing(String members) {
+        return "{'items':[{'bucket':'b','exactName':'b~1','before':'%s',%s}]}"
+                .formatted(THEN, members)
+                .replace('\'', '"');
     }
 
     private List<String> rollbacks() {
@@ -195,7 +205,9 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     @Test
     void undoAttackFailsAndKeepsTheAlarmIfALoginOrAHostsKeyHasCausedTheLosses() {
         for (String actor : List.of(
-                "'logins':['a login of ann']", "'otherSenders':true", "'enabledKeys':['root@store-1_ABC123']")) {
+                "'logins':['a login of ann']",
+                "'otherSenders':['anonymous']",
+                "'enabledKeys':['root@store-1_ABC123']")) {
             attacked(actor);
             assertThat(run("undo-attack", "--yes")).as(actor).isOne();
             assertThat(rollbacks()).hasSize(1);
@@ -203,16 +215,16 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         }
         assertThat(err.toString())
                 .contains("could not end all credentials: a login of ann")
-                .contains("could not end all credentials: further senders")
+                .contains("could not end all credentials: b has had further losses since the moment, through anonymous")
                 .contains("could not end all credentials: the key root@store-1_ABC123");
     }
 
     @Test
-    void undoAttackChangesNothingIfTheMomentIsInDoubt() {
-        attacked("'state':'needs-moment','enabledKeys':['FRESH']");
+    void undoAttackOnlyEndsTheKeysIfTheMomentIsInDoubt() {
+        attacked("'state':'needs-moment','moments':['T1','T2'],'enabledKeys':['STOLEN']");
         assertThat(run("undo-attack", "--yes")).isOne();
-        assertThat(err.toString()).contains("give it with --to");
-        assertThat(requests).allMatch(one -> one.startsWith("GET "));
+        assertThat(err.toString()).contains("after T1, and just after T2", "'coffer admin undo-attack b --to TIME'");
+        assertThat(requests).filteredOn(one -> !one.startsWith("GET ")).containsExactly("POST /v1/keys/STOLEN/disable");
 
         attacked(THEN, "'state':'needs-rollback'");
         assertThat(run("undo-attack", "--yes", "--to", THEN)).isZero();
@@ -220,11 +232,9 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     }
 
     @Test
-    void undoAttackAcknowledgesNoLossesThatFollowedItsPlan() {
-        String listing = "GET /v1/unusual-losses";
-        attacked("'state':'needs-moment'");
-        laterAnswers.put(listing, answers.get(listing));
-        attacked(RESTORED + ",'enabledKeys':['STOLEN']");
+    void undoAttackAcknowledgesNoLossesThatFollowedTheRollback() {
+        attacked("'enabledKeys':['STOLEN']");
+        answers.put(LISTING_TO_THEN, listing("'state':'needs-rollback'"));
         assertThat(run("undo-attack", "--yes")).isOne();
         assertThat(err.toString()).contains("lost further objects");
         assertThat(requests).contains("POST /v1/keys/STOLEN/disable").noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT));
@@ -255,7 +265,6 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     @Test
     void undoAttackOnlyMentionsAnAcknowledgedBucketWhoseMomentIsInDoubt() {
         attacked("'acknowledged':true,'enabledKeys':['FRESH'],'state':'needs-moment'");
-        assertThat(run("undo-attack", "b", "--yes")).isOne();
         assertThat(run("undo-attack", "--yes")).isZero();
         assertThat(requests).allMatch(one -> one.startsWith("GET "));
         assertThat(out.toString()).contains("Unless you have repaired it").doesNotContain("Name it to include it");

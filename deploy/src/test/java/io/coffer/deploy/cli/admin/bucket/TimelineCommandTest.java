@@ -11,6 +11,7 @@ final class TimelineCommandTest extends AdminCommandFixture {
         answers.put("GET /v1/buckets/b/timeline", """
                 {"stepSeconds":300,"steps":[
                   {"time":"2027-01-10T06:00:00Z","losses":2,"before":"2027-01-10T06:04:00.000001Z"},
+                  {"time":"2027-01-10T06:55:00Z","losses":1,"before":"2027-01-10T06:59:00.000001Z","actor":"(rollback)"},
                   {"time":"2027-01-10T07:00:00Z","losses":9,"before":"2027-01-10T07:00:58.000002Z"},
                   {"time":"2027-01-10T07:05:00Z","losses":5,"before":"2027-01-10T07:05:00.000003Z"},
                   {"time":"2027-01-10T07:10:00Z","losses":1,"before":"2027-01-10T07:13:00.000004Z"},

@@ -118,7 +118,7 @@ final class WindowAlarms {
         }
         if (response.state() == Response.State.NEEDS_MOMENT) {
             steps.add(
-                    "Another rollback or earlier losses may call for another moment, so first check it with 'coffer admin bucket timeline %s'."
+                    "A rollback or other losses may call for another moment, so first check it with 'coffer admin bucket timeline %s'."
                             .formatted(bucket.qualifiedName()));
         }
         if (!steps.isEmpty()) {

@@ -60,6 +60,10 @@ final class LossResponseTest extends RecoveryFixture {
         return listed(to).path("state").asString();
     }
 
+    private List<String> moments() {
+        return listed("").path("moments").valueStream().map(JsonNode::asString).toList();
+    }
+
     private String advice() {
         return String.join(" ", call(operator, "GET health").path("alarms").findValuesAsString("remedy"));
     }
@@ -79,17 +83,18 @@ final class LossResponseTest extends RecoveryFixture {
     }
 
     @Test
-    void aCancelledRollbackToTheAlarmsMomentNeedsNoChoice() throws Exception {
+    void aRunningRollbackMayBeRepeatedButACancelledOneMayHideARepair() throws Exception {
         attack(backups);
         String before = listed("").path("before").asString();
         call(operator, order(before));
         RollbackJob job = newJob();
         job.run();
         job.run();
+        assertThat(state("")).isEqualTo("needs-rollback");
         call(operator, "DELETE buckets/office/rollback");
         assertThat(call(operator, "GET buckets/office/rollback").path("state").asString())
                 .isEqualTo("cancelled");
-        assertThat(state("")).isEqualTo("needs-rollback");
+        assertThat(state("")).isEqualTo("needs-moment");
     }
 
     @Test
@@ -104,6 +109,7 @@ final class LossResponseTest extends RecoveryFixture {
         rollBack(then);
         assertThat(alarms("UNUSUAL_LOSSES")).singleElement().asString().contains("a rollback");
         assertThat(state("")).isEqualTo("needs-moment");
+        assertThat(moments()).as("the moment before the repair is not offered").hasSize(1);
         assertThat(advice()).contains("may call for another moment", "'coffer admin bucket timeline office'");
         assertThat(state(then)).isEqualTo("restored");
     }
@@ -135,9 +141,10 @@ final class LossResponseTest extends RecoveryFixture {
         acknowledge();
         gateways.pass(Duration.ofHours(3));
         String second = attack(backups);
-        assertThat(state("")).isEqualTo("needs-rollback");
+        assertThat(state("")).isEqualTo("needs-moment");
+        assertThat(moments()).hasSize(2).last().asString().isGreaterThanOrEqualTo(second);
         rollBack(second);
-        assertThat(state("")).isEqualTo("restored");
+        assertThat(state(second)).isEqualTo("restored");
     }
 
     @Test
@@ -148,6 +155,7 @@ final class LossResponseTest extends RecoveryFixture {
         gateways.pass(Duration.ofMinutes(10));
         String second = attack(backups);
         assertThat(state("")).isEqualTo("needs-moment");
+        assertThat(moments()).hasSize(2).last().asString().isGreaterThanOrEqualTo(second);
 
         rollBack(second);
         assertThat(listed("").path("acknowledged").asBoolean()).isFalse();
@@ -198,6 +206,19 @@ final class LossResponseTest extends RecoveryFixture {
         attack(backups);
         assertThat(state("")).isEqualTo("needs-moment");
         assertThat(listed(then).path("enabledKeys")).hasSize(2);
+
+        rollBack(moments().getLast());
+        assertThat(state("")).isEqualTo("needs-moment");
+    }
+
+    @Test
+    void anOldOpenAlarmDoesNotChooseTheMomentOfALaterAttack() throws Exception {
+        attack(lab);
+        IntStream.range(0, FILES).forEach(i -> backups.ok("PUT", "/office/file" + i, "newer"));
+        gateways.pass(Duration.ofDays(5));
+        attack(backups);
+        assertThat(state("")).isEqualTo("needs-moment");
+        assertThat(moments()).hasSize(2);
     }
 
     @Test
@@ -212,12 +233,14 @@ final class LossResponseTest extends RecoveryFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"3,false", "4,true"})
-    void moreKeysThanTheAlarmNamesAreReported(int keys, boolean hasOthers) throws Exception {
+    @CsvSource({"3,0", "4,1"})
+    void moreKeysThanTheAlarmNamesAreReported(int keys, int others) throws Exception {
         List<Client> thieves = Stream.generate(this::anotherKey).limit(keys).toList();
         IntStream.range(0, FILES).forEach(i -> thieves.get(i % keys).ok("DELETE", "/office/file" + i, ""));
         assertThat(alarms("UNUSUAL_LOSSES")).hasSize(1);
-        assertThat(listed("").path("otherSenders").asBoolean()).isEqualTo(hasOthers);
+        assertThat(listed("").path("otherSenders")).hasSize(others);
+        listed("").path("otherSenders").forEach(key -> call(operator, "POST keys/" + key.asString() + "/disable"));
+        assertThat(listed("").path("otherSenders")).isEmpty();
     }
 
     private Client anotherKey() {

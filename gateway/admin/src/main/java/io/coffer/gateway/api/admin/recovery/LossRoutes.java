@@ -39,8 +39,12 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
             boolean acknowledged,
 
             @Meaning(
-                    "needs-rollback, restored, or needs-moment if another rollback or earlier losses put 'before' in doubt. With 'to' it is one of the first two.")
+                    "needs-rollback, restored, or needs-moment if a rollback or other losses put 'before' in doubt. With 'to' it is one of the first two.")
             String state,
+
+            @Meaning(
+                    "The moments before all its remembered losses, except for those of rollbacks, in the order of time.")
+            List<String> moments,
 
             @Meaning("Describes the logins that have caused the losses with an open alarm, or those since the moment.")
             List<String> logins,
@@ -48,9 +52,8 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
             @Meaning("The enabled keys that have caused them, and the bucket's other backup keys.")
             List<String> enabledKeys,
 
-            @Meaning(
-                    "Whether further senders have caused some of the losses: anonymous ones, replication, or more than an alarm names.")
-            boolean otherSenders,
+            @Meaning("The further causes of losses since the moment, named as in the timeline.")
+            List<String> otherSenders,
 
             @Meaning("The backup program; empty for an ordinary bucket.")
             String program,
@@ -73,15 +76,19 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
 
     private Page<ListedLosses> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String to = request.parameter("to");
-        List<Incidents.Named> all = incidents.lossesByBucket(to.isEmpty() ? null : Times.moment("to", to));
-        int attacked =
-                (int) all.stream().filter(one -> !one.response().isRestored()).count();
+        List<Incidents.Attacked> all = incidents.lossesByBucket(to.isEmpty() ? null : Times.moment("to", to));
+        int attacked = (int)
+                all.stream().filter(one -> !one.named().response().isRestored()).count();
         List<ListedLosses> listed = new ArrayList<>();
-        for (Incidents.Named one : all) {
+        for (Incidents.Attacked entry : all) {
+            Incidents.Named one = entry.named();
             Bucket bucket = one.bucket();
             Incident.Losses losses = Objects.requireNonNull(one.incident().losses());
             AttackedTarget target =
                     AttackedTarget.read(targets, parts.identities().keys(), bucket, Math.max(1, attacked));
+            List<String> keys = Stream.concat(one.response().enabledKeys().stream(), target.enabledKeys().stream())
+                    .distinct()
+                    .toList();
             listed.add(new ListedLosses(
                     RecoverableBuckets.liveName(bucket),
                     RecoverableBuckets.exactName(bucket),
@@ -89,11 +96,12 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
                     Times.moment(losses.beforeMicros()),
                     one.incident().acknowledgedMicros() != 0,
                     RollbackRoutes.label(one.response().state()),
+                    entry.moments().stream().map(Times::moment).toList(),
                     losses.logins(),
-                    Stream.concat(one.response().enabledKeys().stream(), target.enabledKeys().stream())
-                            .distinct()
+                    keys,
+                    entry.otherSenders().stream()
+                            .filter(sender -> !keys.contains(sender))
                             .toList(),
-                    losses.involveUnknownSenders(),
                     target.program(),
                     target.quotaBytes(),
                     target.raisedQuotaBytes()));

@@ -54,8 +54,6 @@ public record Incident(
         static final String LOGIN = "a login of ";
         static final String LIFECYCLE = "a lifecycle rule";
         static final String ROLLBACK = "a rollback";
-        static final String ANONYMOUS = "anonymous requests";
-        static final String OTHERS = "replication or other senders";
 
         List<String> accessKeys() {
             return actors.stream()
@@ -70,11 +68,6 @@ public record Incident(
 
         public boolean involveLogin() {
             return !logins().isEmpty();
-        }
-
-        /** Whether senders without a known key or login have caused some of them. */
-        public boolean involveUnknownSenders() {
-            return actors.contains(ANONYMOUS) || actors.contains(OTHERS);
         }
 
         /** @param actor a key or a login, as the activity of a bucket names it */

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.recovery.WindowsReply;
@@ -22,6 +23,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -53,7 +55,19 @@ public final class Incidents {
     private volatile boolean exist;
 
     /** @param dueMillis the time of day at which a shortening is expected to apply, or the window lets the first of the lost objects go */
-    public record Named(Incident incident, Bucket bucket, long dueMillis, Response response) {}
+    public record Named(Incident incident, WindowsReply.BucketWindow window, long dueMillis, Response response) {
+        public Bucket bucket() {
+            return window.bucket();
+        }
+    }
+
+    /**
+     * All remembered losses of a bucket.
+     *
+     * @param moments those before its attacks, in microseconds
+     * @param otherSenders the actors of further losses since the moment to return to, except for keys that no longer work
+     */
+    public record Attacked(Named named, List<Long> moments, List<String> otherSenders) {}
 
     /** The incidents that raise alarms. */
     public record Survey(List<Named> named, List<Incident> others) {}
@@ -97,12 +111,30 @@ public final class Incidents {
      *
      * @param chosenMicros the operator's choice of the moment to return to; null for the one before the losses
      */
-    public List<Named> lossesByBucket(@Nullable Long chosenMicros) throws RefusedException, RequestException {
-        List<Named> named = new ArrayList<>();
+    public List<Attacked> lossesByBucket(@Nullable Long chosenMicros) throws RefusedException, RequestException {
+        List<Attacked> attacked = new ArrayList<>();
         for (List<Incident> incidents : remembered(all()).values()) {
-            name(joined(incidents, chosenMicros), incidents, chosenMicros).ifPresent(named::add);
+            Named named = name(joined(incidents, chosenMicros), incidents, chosenMicros)
+                    .orElse(null);
+            if (named != null) {
+                Incident.Losses losses = Objects.requireNonNull(named.incident().losses());
+                BucketRepair repair = repair(named.window());
+                List<String> others =
+                        repair.otherSenders(Objects.requireNonNullElse(chosenMicros, losses.beforeMicros()), losses);
+                attacked.add(new Attacked(named, repair.moments(incidents), withoutEndedKeys(others)));
+            }
         }
-        return named;
+        return attacked;
+    }
+
+    private List<String> withoutEndedKeys(List<String> actors) throws RefusedException, RequestException {
+        List<String> left = new ArrayList<>();
+        for (String actor : actors) {
+            if (!BucketActivity.isKey(actor) || Response.isEnabled(metadata, actor)) {
+                left.add(actor);
+            }
+        }
+        return left;
     }
 
     /** The losses of each bucket, in the order of time. */
@@ -154,7 +186,7 @@ public final class Incidents {
             return shortening == null || shortening.equals(window.state().shortening())
                     ? Optional.of(new Named(
                             incident,
-                            window.bucket(),
+                            window,
                             incident.losses() != null ? releaseMillis(incident.losses(), reply) : dueMillis(reply),
                             response(incident, ofBucket, window, chosenMicros)))
                     : Optional.empty();
@@ -173,19 +205,20 @@ public final class Incidents {
         if (losses == null) {
             return Response.NONE;
         }
-        BucketRepair repair = new BucketRepair(
-                new RecoveryWindows(metadata, buckets),
-                window.bucket(),
-                window.state().rollback());
-        List<Incident> earlier = ofBucket.stream()
-                .filter(one -> one.beforeMicros() < losses.beforeMicros())
-                .toList();
+        BucketRepair repair = repair(window);
         return Response.read(
                 metadata,
                 buckets,
                 losses,
                 window,
-                chosenMicros == null ? repair.state(incident, earlier) : repair.stateAt(chosenMicros, incident));
+                chosenMicros == null ? repair.state(incident, ofBucket) : repair.stateAt(chosenMicros, incident));
+    }
+
+    private BucketRepair repair(WindowsReply.BucketWindow window) {
+        return new BucketRepair(
+                new RecoveryWindows(metadata, buckets),
+                window.bucket(),
+                window.state().rollback());
     }
 
     private static long dueMillis(WindowsReply reply) {

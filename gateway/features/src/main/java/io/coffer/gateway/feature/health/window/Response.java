@@ -82,8 +82,7 @@ public record Response(
                 : owner.id().value();
     }
 
-    private static boolean isEnabled(MetadataService metadata, String accessKey)
-            throws RefusedException, RequestException {
+    static boolean isEnabled(MetadataService metadata, String accessKey) throws RefusedException, RequestException {
         try {
             AccessKey key =
                     metadata.query(new IdentityQuery.ResolveKey(accessKey)).key();

@@ -33,7 +33,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -272,6 +271,14 @@ public final class WindowWatch implements Step {
         if (byActor.isEmpty()) {
             return;
         }
+        List<String> actors = new ArrayList<>();
+        for (BucketActivity main : byActor.stream()
+                .sorted(Comparator.comparingLong(BucketActivity::losses).reversed())
+                .limit(NAMED_ACTORS)
+                .sorted(Comparator.comparingLong(BucketActivity::firstLossMicros))
+                .toList()) {
+            actors.add(Redaction.forLog(describe(main.actor()), MAX_ACTOR_CHARS));
+        }
         BucketActivity sum = BucketActivity.sum(byActor);
         incidents.add(
                 bucket.id(),
@@ -280,37 +287,16 @@ public final class WindowWatch implements Step {
                         sum.lastLossMicros(),
                         sum.losses(),
                         sum.lostBytes(),
-                        describeMain(byActor),
+                        actors,
                         metadata.hasReached(KnownVersions.RELEASE_0_5) ? buckets.customerOf(bucket) : null,
                         ofConfig ? KnownTarget.RESTIC_CONFIG : null,
                         null));
     }
 
-    /** A thief may have more keys than the alarm names, so it tells of the rest unless their losses are trifling. */
-    private List<String> describeMain(List<BucketActivity> byActor) throws RefusedException, RequestException {
-        List<BucketActivity> main = byActor.stream()
-                .sorted(Comparator.comparingLong(BucketActivity::losses).reversed())
-                .limit(NAMED_ACTORS)
-                .toList();
-        Set<String> actors = new LinkedHashSet<>();
-        List<BucketActivity> rest = new ArrayList<>();
-        for (BucketActivity one : byActor) {
-            if (main.contains(one)) {
-                actors.add(Redaction.forLog(describe(one.actor()), MAX_ACTOR_CHARS));
-            } else if (!one.actor().equals(BucketActivity.ROLLBACK)) {
-                rest.add(one);
-            }
-        }
-        if (!UsualLosses.areTrifling(BucketActivity.sum(rest))) {
-            actors.add(Incident.Losses.OTHERS);
-        }
-        return List.copyOf(actors);
-    }
-
     private String describe(String actor) throws RefusedException, RequestException {
         return switch (actor) {
-            case "" -> Incident.Losses.OTHERS;
-            case "anonymous" -> Incident.Losses.ANONYMOUS;
+            case "" -> "replication or other senders";
+            case "anonymous" -> "anonymous requests";
             case BucketActivity.LIFECYCLE -> Incident.Losses.LIFECYCLE;
             case BucketActivity.ROLLBACK -> Incident.Losses.ROLLBACK;
             case BucketActivity.FORCED_DELETION -> "the forced deletion of the bucket";
