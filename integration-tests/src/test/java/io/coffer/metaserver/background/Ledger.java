@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
@@ -13,6 +14,7 @@ import io.coffer.common.erasure.PackIndex;
 import io.coffer.common.erasure.Striping;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.PartitionRef;
@@ -44,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -163,7 +166,8 @@ final class Ledger implements Interceptor {
                                 .map(slice -> new PackIndex.Entry(
                                         slice.origin(), slice.packStart(), (int) slice.extentLength()))
                                 .toList()));
-                assertThat(tolerableRacks(volume))
+                // The packer may have chosen the volume just before one of its members began to move.
+                assertThat(Math.max(tolerableRacks(volume), tolerableRacks(volume, Ledger::nodeBeforeMove)))
                         .as("lost racks that %s tolerates", volume)
                         .isGreaterThanOrEqualTo(metadata.map().volumes().values().stream()
                                 .filter(other -> other.scheme().equals(policy.small()))
@@ -175,11 +179,19 @@ final class Ledger implements Interceptor {
         keys().forEach(this::look);
     }
 
+    private static NodeId nodeBeforeMove(Member member) {
+        return member.previous() == null ? member.node() : member.previous().node();
+    }
+
     private int tolerableRacks(Volume volume) {
+        return tolerableRacks(volume, Member::node);
+    }
+
+    private int tolerableRacks(Volume volume, Function<Member, NodeId> place) {
         List<Long> racks = volume.members().stream()
                 .collect(Collectors.groupingBy(
                         member -> FailureDomains.name(
-                                FailureDomain.RACK, metadata.map().nodes().get(member.node())),
+                                FailureDomain.RACK, metadata.map().nodes().get(place.apply(member))),
                         Collectors.counting()))
                 .values()
                 .stream()
