@@ -268,6 +268,10 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         assertThat(run("undo-attack", "--yes")).isZero();
         assertThat(requests).allMatch(one -> one.startsWith("GET "));
         assertThat(out.toString()).contains("Unless you have repaired it").doesNotContain("Name it to include it");
+
+        assertThat(run("undo-attack", "b", "--yes")).isOne();
+        assertThat(rollbacks()).isEmpty();
+        assertThat(err.toString()).contains("--to TIME").doesNotContain("alarm acknowledge", "--to " + THEN);
     }
 
     @Test

@@ -243,6 +243,15 @@ final class LossResponseTest extends RecoveryFixture {
         assertThat(listed("").path("otherSenders")).isEmpty();
     }
 
+    @Test
+    void theSenderOfAForcedDeletionRemainsToBeFound() throws Exception {
+        put("good", "file");
+        purge();
+        assertThat(alarms("UNUSUAL_LOSSES")).hasSize(1);
+        assertThat(listed("").path("otherSenders").valueStream().map(JsonNode::asString))
+                .containsExactly("(forced deletion)");
+    }
+
     private Client anotherKey() {
         JsonNode key = call(operator, "POST keys {'account':'lab'}");
         return gateways.withKey(
