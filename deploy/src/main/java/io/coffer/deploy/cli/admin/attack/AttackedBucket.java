@@ -287,7 +287,7 @@ final class AttackedBucket {
         steps.take("acknowledge the alarm of " + name, () -> {
             if (!isStillRestored()) {
                 throw new AdminFailure(
-                        "the bucket has lost further objects since its rollback. Find their sender with 'coffer admin bucket timeline "
+                        "the bucket has lost further objects since its rollback, or its metadata did not answer. Look for their sender with 'coffer admin bucket timeline "
                                 + name + "'");
             }
             if (!hasOpenAlarm()) {
