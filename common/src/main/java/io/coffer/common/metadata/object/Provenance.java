@@ -152,7 +152,7 @@ public record Provenance(
         return restoration == null ? TimeUnit.MICROSECONDS.toMillis(sequence) : restoration.dateMillis();
     }
 
-    /** For the listing of a version of this cluster whose content is older than its date. No row stores that. */
+    /** For the listing of a version of this cluster whose date differs from its arrival. No row stores that. */
     public Provenance withArrival(long millis) {
         return new Provenance(source, millis, foreignId, absent, revision, stamps, receipts, restoration);
     }

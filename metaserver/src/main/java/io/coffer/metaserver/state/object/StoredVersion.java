@@ -244,13 +244,15 @@ public record StoredVersion(
     }
 
     /**
-     * As a listing of versions sees it. A replica from a site whose clock is ahead makes later versions of this cluster be dated ahead too, so the
-     * listing has the time of their arrival.
+     * As a listing of versions sees it, with the time of its arrival where its date is misleading. A replica from a site whose clock is ahead makes
+     * later versions of this cluster be dated ahead too. A rollback that uncovers a version of another store makes it this cluster's own, with its old id.
      */
     public ObjectVersion toListedVersion(String key, boolean latest) {
         ObjectVersion version = toObjectVersion(key, latest);
         long arrivedMillis = identity() / MICROS_PER_MILLI;
-        return provenance.source() == Provenance.Source.CLIENT && !deleteMarker && arrivedMillis < modifiedMillis()
+        boolean isDatedAhead = arrivedMillis < modifiedMillis();
+        boolean isDatedBack = provenance.restoration() != null && arrivedMillis > sequence / MICROS_PER_MILLI;
+        return provenance.source() == Provenance.Source.CLIENT && !deleteMarker && (isDatedAhead || isDatedBack)
                 ? version.with(owner, attributes, provenance.withArrival(arrivedMillis))
                 : version;
     }

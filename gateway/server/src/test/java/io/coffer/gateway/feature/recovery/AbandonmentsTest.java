@@ -320,6 +320,21 @@ final class AbandonmentsTest extends RecoveryFixture {
         assertThat(versions("vault")).containsExactly("block", "block");
     }
 
+    @Test
+    void aVersionThatHasArrivedAfterTheRollbackStaysWhenTheNextOneUncoversIt() throws Exception {
+        String then = moment();
+        long inPeriod = gateways.now();
+        rollBack("vault", then);
+        adopt("block", inPeriod);
+        String later = moment();
+        veeam.ok("DELETE", "/vault/block", "");
+        rollBack("vault", later);
+        assertThat(versions("vault")).containsExactly("block");
+        veeam.ok("PUT", "/vault/block", "next");
+        scanAfter(2);
+        assertThat(versions("vault")).containsExactly("block", "block");
+    }
+
     /** Stores an empty version of an old store, in an adoption that ends at once. */
     private void adopt(String key, long millis) throws Exception {
         call(operator, "DELETE buckets/vault/quota");
