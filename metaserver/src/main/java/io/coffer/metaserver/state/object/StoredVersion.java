@@ -46,6 +46,9 @@ public record StoredVersion(
     private static final int MD5_DIGITS = 2 * MD5_BYTES;
     private static final long MICROS_PER_MILLI = 1000;
 
+    /** An arrival before every abandoned period; 0 would mean none. */
+    private static final long EARLIEST_MILLIS = 1;
+
     /** All of a version. */
     static final Table.Codec<StoredVersion> FULL = new Table.Codec<>() {
         @Override
@@ -246,10 +249,12 @@ public record StoredVersion(
     /**
      * As a listing of versions sees it, with the time of its arrival where its date is misleading. A replica from a site whose clock is ahead makes
      * later versions of this cluster be dated ahead too. A rollback that uncovers a version of another store makes it this cluster's own, with its old id.
+     * A rollback's copy with a new date no longer shows the age of its content, so it counts as old.
      */
     public ObjectVersion toListedVersion(String key, boolean latest) {
         ObjectVersion version = toObjectVersion(key, latest);
-        long arrivedMillis = identity() / MICROS_PER_MILLI;
+        boolean isRedatedCopy = mark.original() != 0 && provenance.restoration() == null;
+        long arrivedMillis = isRedatedCopy ? EARLIEST_MILLIS : identity() / MICROS_PER_MILLI;
         boolean isDatedAhead = arrivedMillis < modifiedMillis();
         boolean isDatedBack = provenance.restoration() != null && arrivedMillis > sequence / MICROS_PER_MILLI;
         return provenance.source() == Provenance.Source.CLIENT && !deleteMarker && (isDatedAhead || isDatedBack)

@@ -335,6 +335,24 @@ final class AbandonmentsTest extends RecoveryFixture {
         assertThat(versions("vault")).containsExactly("block", "block");
     }
 
+    @Test
+    void theCopyOfAnAdoptedVersionStaysAlthoughItHasANewDate() throws Exception {
+        long old = gateways.now();
+        String then = moment();
+        adopt("block", old);
+        rollBack("vault", then);
+        String later = moment();
+        veeam.ok("PUT", "/vault/block", "spoilt");
+        moment();
+        complete(operator, "POST buckets/vault/rollback {'to':'" + later + "','newDates':true}");
+        moment();
+        String copy = veeam.ok("GET", "/vault/block", "").headers().first("x-amz-version-id");
+        veeam.ok("PUT", "/vault/block", "next");
+        scanAfter(2);
+        assertThat(veeam.ok("GET", "/vault/block?versionId=" + copy, "").text()).isEmpty();
+        assertThat(versions("vault")).containsExactly("block", "block", "block");
+    }
+
     /** Stores an empty version of an old store, in an adoption that ends at once. */
     private void adopt(String key, long millis) throws Exception {
         call(operator, "DELETE buckets/vault/quota");
