@@ -45,6 +45,9 @@ public abstract class AdminCommandFixture {
     /** Each of these replaces an answer after its first use. */
     protected final Map<String, String> laterAnswers = new HashMap<>();
 
+    /** Each of these runs after its request. */
+    protected final Map<String, Runnable> effects = new HashMap<>();
+
     protected final StringWriter out = new StringWriter();
     protected final StringWriter err = new StringWriter();
     final Map<String, String> environment = new HashMap<>();
@@ -86,6 +89,7 @@ public abstract class AdminCommandFixture {
             requests.add(body.isEmpty() ? request : request + " " + body);
             answer = answers.getOrDefault(request, "");
             answers.computeIfPresent(request, laterAnswers::getOrDefault);
+            effects.getOrDefault(request, () -> {}).run();
             if (answer.startsWith("!")) {
                 status = 409;
                 answer = answer.substring(1);

@@ -34,6 +34,9 @@ final class AttackedBucket {
     /** The cause of a failure to plan the rollback, which the operator has then not confirmed. */
     private @Nullable AdminFailure planFailure;
 
+    /** Its item after the rollback, which names the senders that have appeared since the plan. */
+    private JsonNode latest;
+
     /**
      * @param losses an item of the route ListUnusualLosses
      * @param chosen replaces the moment of the alarm; null for none
@@ -42,6 +45,7 @@ final class AttackedBucket {
         this.admin = admin;
         this.client = client;
         this.losses = losses;
+        this.latest = losses;
         this.name = losses.path("bucket").asString();
         this.isChosen = chosen != null;
         this.moment =
@@ -91,7 +95,19 @@ final class AttackedBucket {
     }
 
     private List<String> texts(String member) {
-        return losses.path(member).valueStream().map(JsonNode::asString).toList();
+        return Stream.of(losses, latest)
+                .flatMap(item -> item.path(member).valueStream())
+                .map(JsonNode::asString)
+                .distinct()
+                .toList();
+    }
+
+    /** Reads its senders again, and returns the keys that are still enabled. */
+    List<String> readEnabledKeys() throws AdminFailure {
+        latest = listed(queryOfRepair())
+                .findFirst()
+                .orElseThrow(() -> new AdminFailure("the store no longer lists the losses of the bucket"));
+        return latest.path("enabledKeys").valueStream().map(JsonNode::asString).toList();
     }
 
     boolean isTarget() {
@@ -176,6 +192,10 @@ final class AttackedBucket {
         if (planFailure != null) {
             throw planFailure;
         }
+        if (listed(isChosen ? queryOfRepair() : Map.of()).noneMatch(this::isAsPlanned)) {
+            throw new AdminFailure(
+                    "its plan is out of date, because another rollback or further losses have followed it");
+        }
         RollbackWatch watch = new RollbackWatch(admin, client);
         JsonNode status = watch.await(startRollback());
         if (!admin.printsJson()) {
@@ -191,6 +211,12 @@ final class AttackedBucket {
                         .formatted(name, moment, RollbackWatch.unreadBytes(status))
                         .strip()
                 : "";
+    }
+
+    /** The plan may have waited for its confirmation while somebody else repaired the bucket and new backups arrived. */
+    private boolean isAsPlanned(JsonNode item) {
+        return item.path("state").equals(losses.path("state"))
+                && (isChosen || item.path("before").equals(losses.path("before")));
     }
 
     private JsonNode startRollback() throws AdminFailure {
@@ -303,8 +329,11 @@ final class AttackedBucket {
     }
 
     private boolean isStillRestored() throws AdminFailure {
-        return listed(wasRestored() && !isChosen ? Map.of() : Map.of("to", moment.toString()))
-                .anyMatch(AttackedBucket::isRestored);
+        return listed(queryOfRepair()).anyMatch(AttackedBucket::isRestored);
+    }
+
+    private Map<String, String> queryOfRepair() {
+        return wasRestored() && !isChosen ? Map.of() : Map.of("to", moment.toString());
     }
 
     private boolean hasOpenAlarm() throws AdminFailure {

@@ -33,6 +33,8 @@ final class Credentials {
     /** The paths of the calls by their tasks. Sessions come first, because they could create further credentials. */
     private final Map<String, List<String>> calls = new LinkedHashMap<>();
 
+    private final Set<String> tried = new HashSet<>();
+    private final Set<String> succeeded = new HashSet<>();
     private final Set<String> earlier = new LinkedHashSet<>();
     private final Set<String> operators = new HashSet<>();
     private @Nullable Instant since;
@@ -123,7 +125,11 @@ final class Credentials {
                 .max(Instant::compareTo)
                 .orElse(Instant.MIN);
         if (!made.isBefore(moment.minusMillis(1))) {
-            calls.put("disable " + name, call);
+            String task = "disable " + name;
+            calls.put(task, call);
+            if (succeeded.remove(task)) {
+                tried.remove(task);
+            }
         } else if (made.isAfter(moment.minus(LONGEST_SESSION))) {
             earlier.add(name);
         }
@@ -187,14 +193,14 @@ final class Credentials {
         steps.tell("");
     }
 
-    /** The thief may have created further credentials since the plan was made, so the search is repeated until it finds none. */
+    /** The thief may create further credentials or enable the ended ones meanwhile, so the search is repeated until it finds none. */
     void end(Steps steps) throws InterruptedException {
-        Set<String> tried = new HashSet<>();
         for (int round = 1; tried.size() < calls.size(); round++) {
             for (Map.Entry<String, List<String>> call : calls.entrySet()) {
                 if (tried.add(call.getKey())) {
                     steps.take(call.getKey(), () -> {
                         client.tell("POST", call.getValue().toArray(String[]::new));
+                        succeeded.add(call.getKey());
                         return "Done: " + call.getKey() + '.';
                     });
                 }
@@ -204,13 +210,28 @@ final class Credentials {
             if (moment != null) {
                 steps.take("end all new credentials", () -> {
                     if (isLast) {
-                        throw new AdminFailure("somebody keeps creating them; the audit log names the sender");
+                        throw new AdminFailure(
+                                "somebody keeps creating or enabling them; the audit log names the sender");
                     }
                     addNewerThan(moment);
                     return "";
                 });
             }
         }
+    }
+
+    /** Returns whether the keys of a bucket's attack are disabled now, including any that have joined it since the plan. */
+    boolean confirmEnd(AttackedBucket bucket, Steps steps) throws InterruptedException {
+        return steps.take("end all keys of " + bucket.name(), () -> {
+            List<String> enabled = bucket.readEnabledKeys().stream()
+                    .filter(key -> !spares(key))
+                    .toList();
+            if (!enabled.isEmpty()) {
+                throw new AdminFailure(
+                        "since the plan, these have been enabled or have caused losses: " + String.join(", ", enabled));
+            }
+            return "";
+        });
     }
 
     private static String capitalised(String task) {

@@ -109,6 +109,7 @@ public final class UndoAttackCommand extends Noun {
             // A thief who still has a key could use the room, and only the alarm would remind of that key.
             if (isThiefOut
                     && isRestored
+                    && credentials.confirmEnd(bucket, steps)
                     && bucket.reopen(steps, directory)
                     && credentials.remainingFor(bucket).isEmpty()) {
                 bucket.acknowledge(steps);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.unit.Moments;
 import io.coffer.deploy.cli.admin.AdminCommandFixture;
+import io.coffer.gateway.api.admin.route.AdminRequest;
 import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -163,23 +164,18 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
 
     /** Lists losses of the bucket b, and lets every step of undo-attack succeed. */
     private void attacked(String members) {
-        attacked("", members);
-    }
-
-    /** @param to {@link #THEN} if the command gets that moment; otherwise empty */
-    private void attacked(String to, String members) {
-        String restored = listing(RESTORED);
-        answers.put(LISTING_TO_THEN, restored);
-        laterAnswers.put(LISTING_TO_THEN, restored);
         answers.put("GET /v1/unusual-losses", listing(members));
-        if (!to.isEmpty()) {
-            answers.put(LISTING_TO_THEN, listing(members));
-        }
+        answers.put(LISTING_TO_THEN, listing(members));
+        listAfter(members.contains(RESTORED) ? "POST /v1/keys/STOLEN/disable" : ROLLBACK, RESTORED);
         answers.put(ROLLBACK + "/plan", "{}");
         answers.put(ROLLBACK, "{\"state\":\"done\"}");
         answers.put("GET /v1/buckets/b/window", "{}");
         answers.put(ACKNOWLEDGEMENT, "{}");
         requests.clear();
+    }
+
+    private void listAfter(String request, String members) {
+        effects.put(request, () -> answers.put(LISTING_TO_THEN, listing(members)));
     }
 
     private static String listing(String members) {
@@ -226,7 +222,7 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         assertThat(err.toString()).contains("after T1, and just after T2", "'coffer admin undo-attack b --to TIME'");
         assertThat(requests).filteredOn(one -> !one.startsWith("GET ")).containsExactly("POST /v1/keys/STOLEN/disable");
 
-        attacked(THEN, "'state':'needs-rollback'");
+        attacked("'state':'needs-rollback'");
         assertThat(run("undo-attack", "--yes", "--to", THEN)).isZero();
         assertThat(rollbacks()).singleElement().asString().contains(THEN);
     }
@@ -234,10 +230,56 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     @Test
     void undoAttackAcknowledgesNoLossesThatFollowedTheRollback() {
         attacked("'enabledKeys':['STOLEN']");
-        answers.put(LISTING_TO_THEN, listing("'state':'needs-rollback'"));
+        listAfter(ROLLBACK, "'state':'needs-rollback'");
         assertThat(run("undo-attack", "--yes")).isOne();
         assertThat(err.toString()).contains("lost further objects");
         assertThat(requests).contains("POST /v1/keys/STOLEN/disable").noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT));
+    }
+
+    @Test
+    void undoAttackFailsAndKeepsTheAlarmIfASenderWorksAfterTheRollback() {
+        for (String sender :
+                List.of("'enabledKeys':['STOLEN']", "'enabledKeys':['SECOND']", "'otherSenders':['THIRD']")) {
+            attacked("'enabledKeys':['STOLEN']");
+            listAfter(ROLLBACK, RESTORED + "," + sender);
+            assertThat(run("undo-attack", "--yes")).as(sender).isOne();
+            assertThat(requests).noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT));
+        }
+        assertThat(err.toString()).contains("caused losses: STOLEN", "caused losses: SECOND", "through THIRD");
+    }
+
+    @Test
+    void undoAttackDisablesANewKeyAgainThatTheThiefHasEnabled() {
+        String limit = "limit=" + AdminRequest.MAX_LIMIT;
+        for (String empty : List.of("unusual-losses", "accounts?" + limit, "users?" + limit)) {
+            answers.put("GET /v1/" + empty, "{\"items\":[]}");
+        }
+        String keys = "GET /v1/keys?users=true&" + limit;
+        answers.put(
+                keys,
+                "{'items':[{'accessKey':'NEW','enabled':true,'created':'%s'}]}"
+                        .formatted(THEN)
+                        .replace('\'', '"'));
+        effects.put("POST /v1/keys/NEW/disable", () -> {
+            if (disabledKeys().size() == 2) {
+                answers.put(keys, "{\"items\":[]}");
+            }
+        });
+        assertThat(run("undo-attack", "--yes", "--since", THEN)).as("%s", err).isZero();
+        assertThat(disabledKeys()).containsExactly("NEW", "NEW");
+    }
+
+    @Test
+    void undoAttackStartsNoRollbackWhosePlanIsOutOfDate() {
+        for (String now : List.of(listing(RESTORED), listing("'logins':[]").replace(THEN, "2027-01-09T07:00:00Z"))) {
+            attacked("'enabledKeys':['STOLEN']");
+            effects.put(ROLLBACK + "/plan", () -> answers.put("GET /v1/unusual-losses", now));
+            assertThat(run("undo-attack", "--yes")).isOne();
+            assertThat(requests)
+                    .filteredOn(one -> !one.startsWith("GET ") && !one.contains("/plan "))
+                    .containsExactly("POST /v1/keys/STOLEN/disable");
+        }
+        assertThat(err.toString()).contains("its plan is out of date", "run the command again");
     }
 
     private List<String> disabledKeys() {
@@ -255,7 +297,7 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         assertThat(run("undo-attack", "b", "--yes")).isOne();
         assertThat(err.toString()).contains("'coffer admin undo-attack b --to " + THEN + "'");
 
-        attacked(THEN, stolen + "," + RESTORED);
+        attacked(stolen + "," + RESTORED);
         answers.remove("POST /v1/keys/STOLEN/disable");
         assertThat(run("undo-attack", "b", "--yes", "--to", THEN)).isZero();
         assertThat(disabledKeys()).containsExactly("STOLEN");
