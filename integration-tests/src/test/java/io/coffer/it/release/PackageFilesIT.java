@@ -20,6 +20,8 @@ class PackageFilesIT {
             "dir-or-file-in-opt",
             "jar-not-in-usr-share",
             "codeless-jar",
+            // Lintian reads only the first line of a class path, which may end within a name.
+            "classpath-contains-relative-path",
             "unknown-java-class-version",
             "embedded-library",
             "unstripped-binary-or-object");
