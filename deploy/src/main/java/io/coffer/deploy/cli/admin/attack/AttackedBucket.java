@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -33,6 +34,9 @@ final class AttackedBucket {
 
     /** The cause of a failure to plan the rollback, which the operator has then not confirmed. */
     private @Nullable AdminFailure planFailure;
+
+    /** The start of the last rollback before the plan; empty if there was none. */
+    private String rollbackBeforePlan = "";
 
     /** Its item after the rollback, which names the senders that have appeared since the plan. */
     private JsonNode latest;
@@ -102,12 +106,18 @@ final class AttackedBucket {
                 .toList();
     }
 
-    /** Reads its senders again, and returns the keys that are still enabled. */
-    List<String> readEnabledKeys() throws AdminFailure {
+    /**
+     * Reads its senders again, and returns the keys that are still enabled.
+     *
+     * @param isWanted chooses among the senders that no alarm names
+     */
+    List<String> readEnabledKeys(Predicate<String> isWanted) throws AdminFailure {
         latest = listed(queryOfRepair())
                 .findFirst()
                 .orElseThrow(() -> new AdminFailure("the store no longer lists the losses of the bucket"));
-        return latest.path("enabledKeys").valueStream().map(JsonNode::asString).toList();
+        Stream<String> named = latest.path("enabledKeys").valueStream().map(JsonNode::asString);
+        Stream<String> others = latest.path("otherSenders").valueStream().map(JsonNode::asString);
+        return Stream.concat(named, others.filter(isWanted)).toList();
     }
 
     boolean isTarget() {
@@ -132,6 +142,7 @@ final class AttackedBucket {
                 if (needsChosenMoment()) {
                     throw momentInDoubt();
                 }
+                rollbackBeforePlan = readLastRollback();
                 RollbackPlan rollback = RollbackPlan.ask(admin, client, exactName(), order());
                 plan.set("rollback", rollback.json());
                 if (!admin.printsJson()) {
@@ -192,7 +203,8 @@ final class AttackedBucket {
         if (planFailure != null) {
             throw planFailure;
         }
-        if (listed(isChosen ? queryOfRepair() : Map.of()).noneMatch(this::isAsPlanned)) {
+        if (listed(isChosen ? queryOfRepair() : Map.of()).noneMatch(this::isAsPlanned)
+                || !readLastRollback().equals(rollbackBeforePlan)) {
             throw new AdminFailure(
                     "its plan is out of date, because another rollback or further losses have followed it");
         }
@@ -217,6 +229,19 @@ final class AttackedBucket {
     private boolean isAsPlanned(JsonNode item) {
         return item.path("state").equals(losses.path("state"))
                 && (isChosen || item.path("before").equals(losses.path("before")));
+    }
+
+    private String readLastRollback() throws AdminFailure {
+        try {
+            return client.get("buckets", exactName(), "rollback")
+                    .path("started")
+                    .asString("");
+        } catch (AdminFailure e) {
+            if (!e.code().equals("NoSuchRollback")) {
+                throw e;
+            }
+            return "";
+        }
     }
 
     private JsonNode startRollback() throws AdminFailure {
@@ -308,14 +333,21 @@ final class AttackedBucket {
         return "The new key of " + name + " is in " + file + ". Move that file to the backup machine once it is clean.";
     }
 
-    /** An earlier acknowledgement does not cover the losses of the rollback. A second one must not either, or a thief could hide losses by it. */
-    void acknowledge(Steps steps) throws InterruptedException {
-        steps.take("acknowledge the alarm of " + name, () -> {
-            if (!isStillRestored()) {
+    /** Returns whether it is still restored. An acknowledgement would otherwise hide the later losses. */
+    boolean confirmRepair(Steps steps) throws InterruptedException {
+        return steps.take("confirm the repair of " + name, () -> {
+            if (listed(queryOfRepair()).noneMatch(AttackedBucket::isRestored)) {
                 throw new AdminFailure(
                         "the bucket has lost further objects since its rollback, or its metadata did not answer. Look for their sender with 'coffer admin bucket timeline "
                                 + name + "'");
             }
+            return "";
+        });
+    }
+
+    /** An earlier acknowledgement does not cover the losses of the rollback. A second one must not either, or a thief could hide losses by it. */
+    void acknowledge(Steps steps) throws InterruptedException {
+        steps.take("acknowledge the alarm of " + name, () -> {
             if (!hasOpenAlarm()) {
                 return !wasRestored()
                         ? "The alarm of %s was acknowledged earlier, so the rollback may raise it again in the next minutes. End it then with 'coffer admin alarm acknowledge %1$s'."
@@ -326,10 +358,6 @@ final class AttackedBucket {
             return "The alarm of %s is acknowledged, and ends at %s."
                     .formatted(name, alarms.path("end").asString());
         });
-    }
-
-    private boolean isStillRestored() throws AdminFailure {
-        return listed(queryOfRepair()).anyMatch(AttackedBucket::isRestored);
     }
 
     private Map<String, String> queryOfRepair() {

@@ -102,6 +102,10 @@ final class Credentials {
         return key.equals(ownKey) || AccessKey.looksLikeHostKey(key);
     }
 
+    private boolean disables(String key) {
+        return calls.containsValue(disabling(key));
+    }
+
     private static List<String> disabling(String key) {
         return List.of("keys", key, "disable");
     }
@@ -153,7 +157,7 @@ final class Credentials {
             }
         }
         List<String> others = bucket.otherSenders().stream()
-                .filter(sender -> !operators.contains(sender) && !calls.containsValue(disabling(sender)))
+                .filter(sender -> !operators.contains(sender) && !disables(sender))
                 .map(sender -> sender.isEmpty() ? "(unknown)" : sender)
                 .toList();
         if (!others.isEmpty()) {
@@ -195,7 +199,7 @@ final class Credentials {
 
     /** The thief may create further credentials or enable the ended ones meanwhile, so the search is repeated until it finds none. */
     void end(Steps steps) throws InterruptedException {
-        for (int round = 1; tried.size() < calls.size(); round++) {
+        for (int round = 1; round == 1 || tried.size() < calls.size(); round++) {
             for (Map.Entry<String, List<String>> call : calls.entrySet()) {
                 if (tried.add(call.getKey())) {
                     steps.take(call.getKey(), () -> {
@@ -223,7 +227,7 @@ final class Credentials {
     /** Returns whether the keys of a bucket's attack are disabled now, including any that have joined it since the plan. */
     boolean confirmEnd(AttackedBucket bucket, Steps steps) throws InterruptedException {
         return steps.take("end all keys of " + bucket.name(), () -> {
-            List<String> enabled = bucket.readEnabledKeys().stream()
+            List<String> enabled = bucket.readEnabledKeys(this::disables).stream()
                     .filter(key -> !spares(key))
                     .toList();
             if (!enabled.isEmpty()) {

@@ -104,6 +104,7 @@ public final class UndoAttackCommand extends Noun {
 
         credentials.end(steps);
         boolean isThiefOut = steps.failures() == 0;
+        List<AttackedBucket> repaired = new ArrayList<>();
         for (AttackedBucket bucket : buckets) {
             boolean isRestored = bucket.restore(steps);
             // A thief who still has a key could use the room, and only the alarm would remind of that key.
@@ -111,16 +112,20 @@ public final class UndoAttackCommand extends Noun {
                     && isRestored
                     && credentials.confirmEnd(bucket, steps)
                     && bucket.reopen(steps, directory)
-                    && credentials.remainingFor(bucket).isEmpty()) {
-                bucket.acknowledge(steps);
+                    && bucket.confirmRepair(steps)) {
+                repaired.add(bucket);
+                if (credentials.remainingFor(bucket).isEmpty()) {
+                    bucket.acknowledge(steps);
+                }
             }
         }
         boolean mustRepeat = steps.failures() > 0;
         for (AttackedBucket bucket : buckets) {
+            String next = repaired.contains(bucket)
+                    ? ". Then run 'coffer admin alarm acknowledge " + bucket.name() + "'"
+                    : "";
             for (String remaining : credentials.remainingFor(bucket)) {
-                steps.fail(
-                        "end all credentials",
-                        remaining + ". Then run 'coffer admin alarm acknowledge " + bucket.name() + "'");
+                steps.fail("end all credentials", remaining + next);
             }
         }
         if (steps.lacksCode()) {

@@ -8,12 +8,14 @@ import io.coffer.deploy.cli.admin.AdminCommandFixture;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class RecoveryCommandsTest extends AdminCommandFixture {
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
     private static final String THEN = "2027-01-10T07:00:00.000001Z";
     private static final String ROLLBACK = "POST /v1/buckets/b~1/rollback";
+    private static final String LAST_ROLLBACK = "GET /v1/buckets/b~1/rollback";
     private static final String ACKNOWLEDGEMENT = "POST /v1/buckets/b~1/acknowledge";
     private static final String REFUSAL = "!{\"error\":{\"code\":\"x\",\"message\":\"not now\"}}";
     private static final String RESTORED = "'state':'restored'";
@@ -167,6 +169,7 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         answers.put("GET /v1/unusual-losses", listing(members));
         answers.put(LISTING_TO_THEN, listing(members));
         listAfter(members.contains(RESTORED) ? "POST /v1/keys/STOLEN/disable" : ROLLBACK, RESTORED);
+        answers.put(LAST_ROLLBACK, REFUSAL.replace("\"x\"", "\"NoSuchRollback\""));
         answers.put(ROLLBACK + "/plan", "{}");
         answers.put(ROLLBACK, "{\"state\":\"done\"}");
         answers.put("GET /v1/buckets/b/window", "{}");
@@ -229,11 +232,17 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
 
     @Test
     void undoAttackAcknowledgesNoLossesThatFollowedTheRollback() {
-        attacked("'enabledKeys':['STOLEN']");
-        listAfter(ROLLBACK, "'state':'needs-rollback'");
-        assertThat(run("undo-attack", "--yes")).isOne();
-        assertThat(err.toString()).contains("lost further objects");
-        assertThat(requests).contains("POST /v1/keys/STOLEN/disable").noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT));
+        for (String senders : List.of("[]", "['SECOND']")) {
+            err.getBuffer().setLength(0);
+            attacked("'enabledKeys':['STOLEN']");
+            listAfter(ROLLBACK, "'state':'needs-rollback','otherSenders':" + senders);
+            assertThat(run("undo-attack", "--yes")).isOne();
+            assertThat(err.toString())
+                    .contains("lost further objects", "run the command again")
+                    .doesNotContain("alarm acknowledge");
+            assertThat(disabledKeys()).containsExactly("STOLEN");
+            assertThat(requests).noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT));
+        }
     }
 
     @Test
@@ -248,25 +257,65 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         assertThat(err.toString()).contains("caused losses: STOLEN", "caused losses: SECOND", "through THIRD");
     }
 
+    /** Lists the enabled keys that are newer than the attack, and no accounts or users. */
+    private void listNewKeys(String... keys) {
+        String limit = "limit=" + AdminRequest.MAX_LIMIT;
+        answers.put("GET /v1/accounts?" + limit, "{\"items\":[]}");
+        answers.put("GET /v1/users?" + limit, "{\"items\":[]}");
+        List<String> items = Stream.of(keys)
+                .map(key -> "{'accessKey':'%s','enabled':true,'created':'%s'}".formatted(key, THEN))
+                .toList();
+        answers.put("GET /v1/keys?users=true&" + limit, ("{'items':" + items + "}").replace('\'', '"'));
+    }
+
     @Test
     void undoAttackDisablesANewKeyAgainThatTheThiefHasEnabled() {
-        String limit = "limit=" + AdminRequest.MAX_LIMIT;
-        for (String empty : List.of("unusual-losses", "accounts?" + limit, "users?" + limit)) {
-            answers.put("GET /v1/" + empty, "{\"items\":[]}");
-        }
-        String keys = "GET /v1/keys?users=true&" + limit;
-        answers.put(
-                keys,
-                "{'items':[{'accessKey':'NEW','enabled':true,'created':'%s'}]}"
-                        .formatted(THEN)
-                        .replace('\'', '"'));
+        answers.put("GET /v1/unusual-losses", "{\"items\":[]}");
+        listNewKeys("NEW");
         effects.put("POST /v1/keys/NEW/disable", () -> {
             if (disabledKeys().size() == 2) {
-                answers.put(keys, "{\"items\":[]}");
+                listNewKeys();
             }
         });
         assertThat(run("undo-attack", "--yes", "--since", THEN)).as("%s", err).isZero();
         assertThat(disabledKeys()).containsExactly("NEW", "NEW");
+    }
+
+    @Test
+    void undoAttackDisablesAKeyThatHasFollowedAPlanWithoutCredentials() {
+        attacked("'logins':[]");
+        listNewKeys();
+        effects.put(ROLLBACK + "/plan", () -> listNewKeys("NEW"));
+        effects.put("POST /v1/keys/NEW/disable", this::listNewKeys);
+        assertThat(run("undo-attack", "--yes", "--since", THEN)).as("%s", err).isZero();
+        assertThat(disabledKeys()).containsExactly("NEW");
+    }
+
+    @Test
+    void undoAttackFailsIfAKeyThatNoAlarmNamesIsEnabledAgain() {
+        attacked("'otherSenders':['NEW']");
+        listNewKeys("NEW");
+        effects.put("POST /v1/keys/NEW/disable", this::listNewKeys);
+        assertThat(run("undo-attack", "--yes", "--since", THEN)).as("%s", err).isZero();
+
+        attacked("'otherSenders':['NEW']");
+        listNewKeys("NEW");
+        listAfter(ROLLBACK, RESTORED + ",'otherSenders':['NEW']");
+        assertThat(run("undo-attack", "--yes", "--since", THEN)).isOne();
+        assertThat(err.toString()).contains("caused losses: NEW");
+        assertThat(requests).noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT));
+    }
+
+    @Test
+    void undoAttackDoesNotUndoARepairToAnotherMomentThatHasFollowedItsPlan() {
+        attacked("'state':'needs-rollback'");
+        effects.put(ROLLBACK + "/plan", () -> answers.put(LAST_ROLLBACK, "{\"started\":\"T\"}"));
+        assertThat(run("undo-attack", "--yes", "--to", THEN)).isOne();
+        assertThat(err.toString()).contains("its plan is out of date");
+        assertThat(rollbacks()).isEmpty();
+
+        assertThat(run("undo-attack", "--yes", "--to", THEN)).isZero();
+        assertThat(rollbacks()).hasSize(1);
     }
 
     @Test
