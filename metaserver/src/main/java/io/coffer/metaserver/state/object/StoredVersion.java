@@ -249,11 +249,12 @@ public record StoredVersion(
     /**
      * As a listing of versions sees it, with the time of its arrival where its date is misleading. A replica from a site whose clock is ahead makes
      * later versions of this cluster be dated ahead too. A rollback that uncovers a version of another store makes it this cluster's own, with its old id.
-     * A rollback's copy with a new date no longer shows the age of its content, so it counts as old.
+     * A rollback's copy with a new date no longer shows the age of its content, so it counts as old, also after a later rollback has restored it.
      */
     public ObjectVersion toListedVersion(String key, boolean latest) {
         ObjectVersion version = toObjectVersion(key, latest);
-        boolean isRedatedCopy = mark.original() != 0 && provenance.restoration() == null;
+        boolean isRedatedCopy = mark.original() != 0
+                && (provenance.restoration() == null || identity() / MICROS_PER_MILLI < modifiedMillis());
         long arrivedMillis = isRedatedCopy ? EARLIEST_MILLIS : identity() / MICROS_PER_MILLI;
         boolean isDatedAhead = arrivedMillis < modifiedMillis();
         boolean isDatedBack = provenance.restoration() != null && arrivedMillis > sequence / MICROS_PER_MILLI;

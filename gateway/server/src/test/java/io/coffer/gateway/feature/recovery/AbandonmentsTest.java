@@ -36,6 +36,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The space that a thief has taken in a backup target comes back after a rollback. */
@@ -335,8 +337,9 @@ final class AbandonmentsTest extends RecoveryFixture {
         assertThat(versions("vault")).containsExactly("block", "block");
     }
 
-    @Test
-    void theCopyOfAnAdoptedVersionStaysAlthoughItHasANewDate() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "PUT", "DELETE"})
+    void theCopyOfAnAdoptedVersionStaysAlthoughItHasANewDate(String laterAttack) throws Exception {
         long old = gateways.now();
         String then = moment();
         adopt("block", old);
@@ -345,12 +348,16 @@ final class AbandonmentsTest extends RecoveryFixture {
         veeam.ok("PUT", "/vault/block", "spoilt");
         moment();
         complete(operator, "POST buckets/vault/rollback {'to':'" + later + "','newDates':true}");
-        moment();
+        String restored = moment();
+        if (!laterAttack.equals("none")) {
+            veeam.ok(laterAttack, "/vault/block", laterAttack.equals("PUT") ? "spoilt again" : "");
+            rollBack("vault", restored);
+        }
         String copy = veeam.ok("GET", "/vault/block", "").headers().first("x-amz-version-id");
         veeam.ok("PUT", "/vault/block", "next");
         scanAfter(2);
         assertThat(veeam.ok("GET", "/vault/block?versionId=" + copy, "").text()).isEmpty();
-        assertThat(versions("vault")).containsExactly("block", "block", "block");
+        assertThat(versions("vault")).hasSize(laterAttack.equals("PUT") ? 4 : 3);
     }
 
     /** Stores an empty version of an old store, in an adoption that ends at once. */
