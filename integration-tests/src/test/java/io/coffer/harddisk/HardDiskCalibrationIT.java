@@ -11,6 +11,7 @@ import io.coffer.common.io.model.HardDisk;
 import io.coffer.common.sim.Simulation;
 import io.coffer.common.sim.SteadyTime;
 import io.coffer.common.suite.Suite;
+import io.coffer.dataserver.disk.BackupFiles;
 import io.coffer.it.ClusterProcesses;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnStore;
@@ -127,7 +128,10 @@ final class HardDiskCalibrationIT {
         }
     }
 
-    /** Moves only the dataserver's disk to the file system, and returns its directory of segments. */
+    /**
+     * Moves only the dataserver's disk to the file system, and returns its directory of segments. The metadata backup stays behind, because its rounds
+     * would add their flushes to any load that they meet.
+     */
     private static Path moveDisk(ClusterProcesses cluster, Path mounted) throws Exception {
         String name = cluster.names("dataserver").getFirst();
         cluster.stop(name);
@@ -137,6 +141,8 @@ final class HardDiskCalibrationIT {
                     .toList()
                     .getFirst()
                     .getParent();
+            Path backup = Files.createDirectories(disk.resolve(BackupFiles.DIRECTORY));
+            Files.createSymbolicLink(backup, Files.move(backup, mounted.resolveSibling(BackupFiles.DIRECTORY)));
             LoopFileSystem.run(List.of("mv", disk.toString(), moved.toString()));
             Files.createSymbolicLink(disk, moved);
         }
