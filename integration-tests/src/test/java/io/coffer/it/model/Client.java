@@ -143,6 +143,7 @@ final class Client implements AutoCloseable {
             Version old = key.current().orElseThrow();
             Content more = Content.any(random);
             Version longer = Version.of(old.body().followedBy(more), old.encryption(), old.tag(), Lock.NONE);
+            key.extended.add(old.body());
             List<String> headers = new ArrayList<>(old.encryption().toCreate());
             headers.addAll(List.of(
                     "x-amz-write-offset-bytes", Integer.toString(old.body().length())));
@@ -364,7 +365,9 @@ final class Client implements AutoCloseable {
     private void sftpAppend() {
         joinable(_ -> true).ifPresent(key -> {
             Content more = Content.any(random);
-            Version longer = plainVersion(key.current().orElseThrow().body().followedBy(more), "");
+            Content old = key.current().orElseThrow().body();
+            Version longer = plainVersion(old.followedBy(more), "");
+            key.extended.add(old);
             answers.write(key, new Change().add(key, longer), () -> sftp.write(key, more.bytes(), OpenMode.Append));
         });
     }

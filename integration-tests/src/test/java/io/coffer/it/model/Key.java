@@ -31,6 +31,9 @@ final class Key {
     /** The serials of the versions that were deleted after the backup and that the other site's rollback has replicated again, with new chunks. */
     final Set<Long> resent = new HashSet<>();
 
+    /** The contents to which a client has appended here. */
+    final Set<Content> extended = new HashSet<>();
+
     Key(Bucket bucket, String name, int client) {
         this.bucket = bucket;
         this.name = name;

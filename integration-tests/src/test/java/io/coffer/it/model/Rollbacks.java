@@ -153,10 +153,14 @@ final class Rollbacks {
 
     /** The most bytes of a bucket's versions that count for another version. */
     long sharedBytes(Bucket bucket) {
-        return Version.bytesOf(bucket.keys.stream()
-                .filter(_ -> bucket.is(Bucket.Trait.VERSIONED))
-                .flatMap(key -> key.versions.stream())
-                .filter(version -> originals.containsValue(original(version))));
+        return Version.bytesOf(
+                bucket.keys.stream().flatMap(key -> key.versions.stream().filter(version -> mayShare(key, version))));
+    }
+
+    /** After the rollback of an append, the longer version in the window counts for both. */
+    private boolean mayShare(Key key, Version version) {
+        return (key.bucket.is(Bucket.Trait.VERSIONED) && originals.containsValue(original(version)))
+                || (key.bucket.is(Bucket.Trait.RECOVERABLE) && key.extended.contains(version.content()));
     }
 
     void start(Bucket bucket, String time, String prefix) {
