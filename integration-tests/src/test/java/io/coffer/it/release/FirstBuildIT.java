@@ -34,8 +34,10 @@ class FirstBuildIT {
         Path checkout = home.resolve("coffer");
         Path program = withoutRoot(checkout.resolve("coffer"), home);
 
-        try (StoreProcess process = StoreProcess.start(
-                        program, List.of(checkout.resolve("data")), Map.of("COFFER_MEMORY", "4GiB"));
+        // The tests run with KEEP_COFFER_BUILD=yes, which would prevent the class cache.
+        Map<String, String> environment = Map.of("COFFER_MEMORY", "4GiB", "KEEP_COFFER_BUILD", "");
+
+        try (StoreProcess process = StoreProcess.start(program, List.of(checkout.resolve("data")), environment);
                 Store store =
                         new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)) {
             store.s3().createBucket(create -> create.bucket("first"));
