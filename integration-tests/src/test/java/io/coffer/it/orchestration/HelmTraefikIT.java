@@ -108,12 +108,19 @@ final class HelmTraefikIT {
             throws Exception {
         assertThat(manual()).contains(option);
         try (var _ = traefik(api, port, option);
-                ProxiedClient client = new ProxiedClient("https", port);
-                S3Client s3 = client.s3(false)) {
-            await().pollInterval(Duration.ofSeconds(1)).ignoreExceptions().untilAsserted(() -> s3.listBuckets());
+                ProxiedClient client = new ProxiedClient("https", port)) {
+            await().pollInterval(Duration.ofSeconds(1)).ignoreExceptions().untilAsserted(() -> listBuckets(port));
             check.accept(client);
         } finally {
             System.out.println(Files.readString(temp.resolve("traefik.log")));
+        }
+    }
+
+    /** Uses a new connection, because Traefik itself keeps answering one that has preceded the route. */
+    private static void listBuckets(int port) throws Exception {
+        try (ProxiedClient client = new ProxiedClient("https", port);
+                S3Client s3 = client.s3(false)) {
+            s3.listBuckets();
         }
     }
 
