@@ -25,6 +25,9 @@ final class Rollbacks {
     /** The serials of the versions above which a rollback has removed delete markers. */
     private final Set<Long> uncovered = new HashSet<>();
 
+    /** The contents that a rollback has restored after an append. The longer version in the window counts for them. */
+    private final Set<Content> shortened = new HashSet<>();
+
     private record Order(Moment moment, String time, String prefix) {
         List<Key> keys() {
             return moment.bucket.keys.stream()
@@ -157,10 +160,9 @@ final class Rollbacks {
                 bucket.keys.stream().flatMap(key -> key.versions.stream().filter(version -> mayShare(key, version))));
     }
 
-    /** After the rollback of an append, the longer version in the window counts for both. */
     private boolean mayShare(Key key, Version version) {
         return (key.bucket.is(Bucket.Trait.VERSIONED) && originals.containsValue(original(version)))
-                || (key.bucket.is(Bucket.Trait.RECOVERABLE) && key.extended.contains(version.content()));
+                || (shortened.contains(version.content()) && key.extended.contains(version.content()));
     }
 
     void start(Bucket bucket, String time, String prefix) {
@@ -192,6 +194,7 @@ final class Rollbacks {
         Optional<Version> hidden = hidden(key, then);
         then.stream().limit(1).forEach(version -> bringBack(key, version));
         Optional<Version> wanted = then.stream().findFirst().filter(version -> !version.isMarker());
+        wanted.map(Version::body).filter(key.extended::contains).ifPresent(shortened::add);
         if (hidden.isPresent()) {
             uncover(key, hidden.get());
         } else if (!wanted.map(this::original).equals(key.current().map(this::original))

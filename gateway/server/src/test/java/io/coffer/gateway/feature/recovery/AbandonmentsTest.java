@@ -357,7 +357,7 @@ final class AbandonmentsTest extends RecoveryFixture {
         veeam.ok("PUT", "/vault/block", "next");
         scanAfter(2);
         assertThat(veeam.ok("GET", "/vault/block?versionId=" + copy, "").text()).isEmpty();
-        assertThat(versions("vault")).hasSize(laterAttack.equals("PUT") ? 4 : 3);
+        assertThat(versions("vault")).containsOnly("block").hasSize(laterAttack.equals("PUT") ? 4 : 3);
     }
 
     /** Stores an empty version of an old store, in an adoption that ends at once. */
