@@ -156,8 +156,8 @@ final class Rollbacks {
 
     /** The most bytes of a bucket's versions that count for another version. */
     long sharedBytes(Bucket bucket) {
-        return Version.bytesOf(
-                bucket.keys.stream().flatMap(key -> key.versions.stream().filter(version -> mayShare(key, version))));
+        return Version.bytesOf(bucket.keys.stream()
+                .flatMap(key -> key.versions.stream().filter(version -> mayShare(key, version))));
     }
 
     private boolean mayShare(Key key, Version version) {
