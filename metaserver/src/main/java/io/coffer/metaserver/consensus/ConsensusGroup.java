@@ -14,6 +14,7 @@ import io.coffer.metaserver.command.Proposer;
 import io.coffer.metaserver.consensus.ratis.LeadershipCheck;
 import io.coffer.metaserver.consensus.ratis.LogLock;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.client.impl.OrderedAsync;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -151,9 +153,16 @@ public final class ConsensusGroup implements Proposer {
         return machine.integrity();
     }
 
-    /** Reads the state, the newest checkpoint and the log. {@link #damage} tells the result. */
+    /**
+     * Reads the state, the newest checkpoint and the log. {@link #damage} tells the result.
+     *
+     * <p>A pass has no result if the files are taken away meanwhile: those of a dropped member are deleted, and a received checkpoint, which is
+     * verified when it is opened, replaces the state, the checkpoints and the log.
+     */
     public void scrub(ScrubPace pace) throws IOException {
-        if (failure().isPresent()) {
+        BooleanSupplier open = machine.state().staysOpen();
+        BooleanSupplier counts = () -> open.getAsBoolean() && failure().isEmpty();
+        if (!counts.getAsBoolean()) {
             return;
         }
         GroupIntegrity integrity = machine.integrity();
@@ -169,13 +178,16 @@ public final class ConsensusGroup implements Proposer {
             scrub.verifyState(machine.state()::files);
             scrub.verifyCheckpoint();
             scrub.verifyLog(() -> Math.min(log.getFlushIndex(), log.getLastCommittedIndex()), alone ? self : null);
-            if (complete.get() && failure().isEmpty()) {
+            if (complete.get() && counts.getAsBoolean()) {
                 before.ifPresent(integrity::clear);
             }
         } catch (DamagedFileException e) {
-            // The files of a member that was dropped meanwhile are being deleted.
-            if (failure().isEmpty()) {
+            if (counts.getAsBoolean()) {
                 integrity.report(e);
+            }
+        } catch (IOException e) {
+            if (e instanceof InterruptedIOException || counts.getAsBoolean()) {
+                throw e;
             }
         }
     }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.StampedLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.ratis.util.function.CheckedConsumer;
@@ -50,6 +51,11 @@ final class GuardedState {
 
     boolean isOpen() {
         return state != null;
+    }
+
+    /** Returns a condition that holds as long as the present state stays open. It never holds if the state is closed now. */
+    BooleanSupplier staysOpen() throws IOException {
+        return use(open -> () -> open.equals(state), () -> false);
     }
 
     /** Runs the work unless the state is closed. */

@@ -21,6 +21,8 @@ import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.metaserver.consensus.RaftNode;
+import io.coffer.metaserver.consensus.ReplicatedState;
+import io.coffer.metaserver.consensus.ScrubPace;
 import io.coffer.metaserver.consensus.TextState;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -86,6 +88,10 @@ final class CheckpointTransferTest {
     }
 
     private void start(int i, List<GroupSpec> groups) throws IOException {
+        start(i, groups, TextState.withTables(i == 0 ? TABLES : 0));
+    }
+
+    private void start(int i, List<GroupSpec> groups, ReplicatedState.Opener opener) throws IOException {
         nodes[i] = RaftNode.start(
                 RealFileSystem.at(directory.resolve("node-" + i)),
                 CLUSTER,
@@ -93,7 +99,7 @@ final class CheckpointTransferTest {
                 Optional.of(peers.get(i).address()),
                 Optional.empty(),
                 SETTINGS,
-                TextState.withTables(i == 0 ? TABLES : 0),
+                opener,
                 groups);
     }
 
@@ -164,10 +170,7 @@ final class CheckpointTransferTest {
     void aMemberRejectsADamagedCheckpointFromALeaderThatDoesNotVerifyIt() throws Exception {
         nodes[0].close();
         Files.createFile(group(0).resolve(TextState.UNVERIFIED));
-        Path table = group(0).resolve("store").resolve(TextState.TABLE + 7);
-        byte[] content = Files.readAllBytes(table);
-        content[content.length / 2] ^= 1;
-        Files.write(table, content);
+        rot(0);
         start(0, List.of());
         start(1, List.of(GroupSpec.joining(DATA)));
         ConsensusGroup member = nodes[1].group(DATA).orElseThrow();
@@ -176,6 +179,45 @@ final class CheckpointTransferTest {
         assertThat(member.damage().orElseThrow().path()).endsWith(TextState.TABLE + 7);
         assertThat(member.failure()).isPresent();
         assertThat(tables(1)).isEmpty();
+    }
+
+    /** For a moment the member has neither a log nor a checkpoint, because the received one becomes its state. */
+    @Test
+    @Tag(Suite.CI)
+    void aScrubFindsNoDamageInAMemberThatIsInstallingACheckpoint() throws Exception {
+        CompletableFuture<Boolean> moved = new CompletableFuture<>();
+        CompletableFuture<Boolean> scrubbed = new CompletableFuture<>();
+        start(1, List.of(GroupSpec.joining(DATA)), (group, store) -> {
+            if (Files.exists(Path.of(store, TextState.TABLE + (TABLES - 1)))) {
+                moved.complete(true);
+                scrubbed.join();
+            }
+            return TextState.withTables(1).open(group, store);
+        });
+        ConsensusGroup member = nodes[1].group(DATA).orElseThrow();
+        AtomicBoolean invited = new AtomicBoolean();
+        try {
+            member.scrub(_ -> {
+                if (!invited.getAndSet(true)) {
+                    leading(nodes[0], DATA).setMembers(peers);
+                    await().atMost(PATIENCE).until(moved::isDone);
+                }
+                return true;
+            });
+        } finally {
+            scrubbed.complete(true);
+        }
+        assertThat(moved).isDone();
+        assertThat(member.damage()).isEmpty();
+
+        // The next pass reads the received files.
+        put(leading(nodes[0], DATA), "last", "it");
+        assertThat(get(member, "last")).isEqualTo("it");
+        member.scrub(ScrubPace.UNLIMITED);
+        assertThat(member.damage()).isEmpty();
+        rot(1);
+        member.scrub(ScrubPace.UNLIMITED);
+        assertThat(member.damage().orElseThrow().path()).endsWith(TextState.TABLE + 7);
     }
 
     /** So that nobody asks for it again. */
@@ -189,6 +231,13 @@ final class CheckpointTransferTest {
         change.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         await().atMost(PATIENCE).until(() -> leader.status().stable());
         assertThat(leader.status().members()).hasSize(2);
+    }
+
+    private void rot(int node) throws IOException {
+        Path table = group(node).resolve("store").resolve(TextState.TABLE + 7);
+        byte[] content = Files.readAllBytes(table);
+        content[content.length / 2] ^= 1;
+        Files.write(table, content);
     }
 
     /** The tables of a node's state, by the system's numbers for their contents: a copy has another. */
