@@ -25,6 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A bucket with unusual losses, and the steps that bring it back into service. */
 final class AttackedBucket {
+    private static final String ROLLBACK_RUNNING = "RollbackRunning";
+
     private final Invocation admin;
     private final AdminClient client;
     private final JsonNode losses;
@@ -231,11 +233,14 @@ final class AttackedBucket {
                 && (isChosen || item.path("before").equals(losses.path("before")));
     }
 
+    /** Refuses a running one, because it can end, and new backups can follow it, while the plan waits for its confirmation. */
     private String readLastRollback() throws AdminFailure {
         try {
-            return client.get("buckets", exactName(), "rollback")
-                    .path("started")
-                    .asString("");
+            JsonNode last = client.get("buckets", exactName(), "rollback");
+            if (RollbackWatch.isRunning(last)) {
+                throw rollbackRunning();
+            }
+            return last.path("started").asString("");
         } catch (AdminFailure e) {
             if (!e.code().equals("NoSuchRollback")) {
                 throw e;
@@ -248,15 +253,16 @@ final class AttackedBucket {
         try {
             return client.post(order(), "buckets", exactName(), "rollback");
         } catch (AdminFailure e) {
-            if (!e.code().equals("RollbackRunning")) {
-                throw e;
-            }
-            throw new AdminFailure(
-                    ("a rollback of it is running, perhaps from an interrupted run of this command."
-                                    + " Wait for it with 'coffer admin bucket rollback-status %s --wait'. If it is not yours, stop it with 'coffer admin bucket cancel-rollback %1$s'")
-                            .formatted(name),
-                    e.code());
+            throw e.code().equals(ROLLBACK_RUNNING) ? rollbackRunning() : e;
         }
+    }
+
+    private AdminFailure rollbackRunning() {
+        return new AdminFailure(
+                ("a rollback of it is running, perhaps from an interrupted run of this command."
+                                + " Wait for it with 'coffer admin bucket rollback-status %s --wait'. If it is not yours, stop it with 'coffer admin bucket cancel-rollback %1$s'")
+                        .formatted(name),
+                ROLLBACK_RUNNING);
     }
 
     /** The acknowledgement would also end the alarm about a shortening. */

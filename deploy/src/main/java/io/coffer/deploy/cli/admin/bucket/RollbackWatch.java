@@ -166,7 +166,7 @@ public final class RollbackWatch {
         return value.isEmpty() ? "" : " --" + name + "='" + quoted + "'";
     }
 
-    private static boolean isRunning(JsonNode status) {
+    public static boolean isRunning(JsonNode status) {
         return text(status, "state").equals("running");
     }
 

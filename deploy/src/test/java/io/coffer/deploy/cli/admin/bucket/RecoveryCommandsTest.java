@@ -319,6 +319,21 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     }
 
     @Test
+    void undoAttackDoesNotUndoARepairThatWasRunningDuringItsPlan() {
+        attacked("'enabledKeys':['STOLEN']");
+        answers.put(LAST_ROLLBACK, "{\"started\":\"T\",\"state\":\"running\"}");
+        effects.put(
+                "POST /v1/keys/STOLEN/disable",
+                () -> answers.put(LAST_ROLLBACK, "{\"started\":\"T\",\"state\":\"done\"}"));
+        assertThat(run("undo-attack", "--yes", "--to", THEN)).isOne();
+        assertThat(err.toString()).contains("'coffer admin bucket rollback-status b --wait'");
+        assertThat(requests).filteredOn(one -> !one.startsWith("GET ")).containsExactly("POST /v1/keys/STOLEN/disable");
+
+        assertThat(run("undo-attack", "--yes", "--to", THEN)).isZero();
+        assertThat(rollbacks()).hasSize(1);
+    }
+
+    @Test
     void undoAttackStartsNoRollbackWhosePlanIsOutOfDate() {
         for (String now : List.of(listing(RESTORED), listing("'logins':[]").replace(THEN, "2027-01-09T07:00:00Z"))) {
             attacked("'enabledKeys':['STOLEN']");
