@@ -100,7 +100,10 @@ final class Checkpointer {
         if (open.applied().index() <= checkpoints.announcedIndex()) {
             return false;
         }
-        unannounced = checkpoints.take(open);
+        // A scrub would take the replacement of a checkpoint by one of the same name for damage.
+        if (!open.applied().equals(unannounced)) {
+            unannounced = checkpoints.take(open);
+        }
         return true;
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.consensus;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.DamagedFileException;
@@ -156,14 +157,17 @@ public final class ConsensusGroup implements Proposer {
     /**
      * Reads the state, the newest checkpoint and the log. {@link #damage} tells the result.
      *
-     * <p>A pass has no result if the files are taken away meanwhile: those of a dropped member are deleted, and a received checkpoint, which is
-     * verified when it is opened, replaces the state, the checkpoints and the log.
+     * <p>A pass has no result if the files are taken away meanwhile: those of a dropped member are deleted, and a received checkpoint
+     * replaces the state, the checkpoints and the log.
+     *
+     * @return false if the pass should be repeated, because a received checkpoint has replaced the files
      */
-    public void scrub(ScrubPace pace) throws IOException {
+    @CanIgnoreReturnValue
+    public boolean scrub(ScrubPace pace) throws IOException {
         BooleanSupplier open = machine.state().staysOpen();
         BooleanSupplier counts = () -> open.getAsBoolean() && failure().isEmpty();
         if (!counts.getAsBoolean()) {
-            return;
+            return failure().isPresent();
         }
         GroupIntegrity integrity = machine.integrity();
         Optional<DamagedFileException> before = integrity.damage();
@@ -190,6 +194,7 @@ public final class ConsensusGroup implements Proposer {
                 throw e;
             }
         }
+        return open.getAsBoolean() || failure().isPresent();
     }
 
     /** Reads the copies in other directories. A damaged one does not count as complete afterwards. Returns false if one hangs on reads. */

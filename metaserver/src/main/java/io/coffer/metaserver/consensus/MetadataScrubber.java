@@ -38,6 +38,9 @@ public final class MetadataScrubber implements Measured {
     /** The delay before the next pass. Used by the job's thread. */
     private Duration delay = FIRST_PASS;
 
+    /** Whether a received checkpoint has left a group unverified in the job's present pass. That is no failure, but the next pass comes early. */
+    private volatile boolean overtaken;
+
     public MetadataScrubber(RaftNode raft) {
         this.raft = raft;
     }
@@ -57,10 +60,12 @@ public final class MetadataScrubber implements Measured {
     private void pass(Duration period) throws InterruptedIOException, InterruptedException, JobException {
         long began = System.nanoTime();
         boolean intact = false;
+        overtaken = false;
         try {
             intact = scrub(this::throttle);
         } finally {
-            Duration left = (intact ? period : shorter(period, RETRY)).minusNanos(System.nanoTime() - began);
+            Duration left =
+                    (intact && !overtaken ? period : shorter(period, RETRY)).minusNanos(System.nanoTime() - began);
             delay = left.compareTo(SHORTEST_PAUSE) < 0 ? SHORTEST_PAUSE : left;
         }
         if (!intact) {
@@ -97,7 +102,9 @@ public final class MetadataScrubber implements Measured {
 
     private boolean scrub(ConsensusGroup group, ScrubPace pace) throws InterruptedIOException {
         try {
-            group.scrub(counted(pace));
+            if (!group.scrub(counted(pace))) {
+                overtaken = true;
+            }
             return group.damage().isEmpty();
         } catch (InterruptedIOException e) {
             throw e;

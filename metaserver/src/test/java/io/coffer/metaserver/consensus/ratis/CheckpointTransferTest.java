@@ -197,13 +197,14 @@ final class CheckpointTransferTest {
         ConsensusGroup member = nodes[1].group(DATA).orElseThrow();
         AtomicBoolean invited = new AtomicBoolean();
         try {
-            member.scrub(_ -> {
+            boolean counts = member.scrub(_ -> {
                 if (!invited.getAndSet(true)) {
                     leading(nodes[0], DATA).setMembers(peers);
                     await().atMost(PATIENCE).until(moved::isDone);
                 }
                 return true;
             });
+            assertThat(counts).isFalse();
         } finally {
             scrubbed.complete(true);
         }
@@ -211,9 +212,10 @@ final class CheckpointTransferTest {
         assertThat(member.damage()).isEmpty();
 
         // The next pass reads the received files.
+        setMembers(peers);
         put(leading(nodes[0], DATA), "last", "it");
         assertThat(get(member, "last")).isEqualTo("it");
-        member.scrub(ScrubPace.UNLIMITED);
+        assertThat(member.scrub(ScrubPace.UNLIMITED)).isTrue();
         assertThat(member.damage()).isEmpty();
         rot(1);
         member.scrub(ScrubPace.UNLIMITED);
