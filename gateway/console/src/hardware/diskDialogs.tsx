@@ -1,12 +1,13 @@
 import { Alert, NativeSelect, Text } from "@mantine/core";
 import { CircleAlert, ShieldCheck } from "lucide-react";
 import { useState } from "react";
-import { admin } from "../api/admin";
+import { admin, type Schema, useAdmin } from "../api/admin";
 import { Snippet, shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
+import { Loaded } from "../ui/Loaded";
 import { showDone } from "../ui/notices";
 import { common } from "../ui/texts";
-import { type Disk, diskName, type Node, sum, useInventory } from "./inventory";
+import { type Disk, diskName, LIVE, type Node, useInventory } from "./inventory";
 import { t } from "./texts";
 
 interface Closing {
@@ -21,9 +22,23 @@ function Systemctl({ verb, single }: { verb: string; single: boolean }) {
   return <Snippet label={t.withSystemd} text={`systemctl ${verb} coffer-${single ? "server" : "dataserver"}`} />;
 }
 
-/** Says whether the store can do without these disks, which do not answer. */
+/**
+ * Says whether the store can do without these disks, which do not answer.
+ * It asks the store again, because the page's list of disks may be older than their outage.
+ */
 export function DataEffect({ disks }: { disks: Disk[] }) {
-  if (sum(disks, (disk) => disk.unreadableVolumes) > 0) {
+  const query = useAdmin("get", "/v1/disks", {}, LIVE);
+  const data = query.isFetchedAfterMount && !query.error ? query.data : undefined;
+  const ids = new Set(disks.map((disk) => disk.diskId));
+  return (
+    <Loaded query={{ ...query, data }} height={80}>
+      {({ items }) => <EffectOfLoss disks={items.filter((disk) => ids.has(disk.diskId))} />}
+    </Loaded>
+  );
+}
+
+function EffectOfLoss({ disks }: { disks: Schema["ListedDisk"][] }) {
+  if (disks.some((disk) => disk.unreadableVolumes > 0)) {
     return (
       <Alert color="red" icon={<CircleAlert />} title={t.dataAtStake}>
         {t.dataAtStakeText}
@@ -32,7 +47,7 @@ export function DataEffect({ disks }: { disks: Disk[] }) {
   }
   return (
     <Alert color="gray" icon={<ShieldCheck />} title={t.dataSafe}>
-      {sum(disks, (disk) => disk.volumes) > 0 ? t.dataRebuilt : t.dataElsewhere}
+      {disks.some((disk) => disk.volumes > 0) ? t.dataRebuilt : t.dataElsewhere}
     </Alert>
   );
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.INSTANT;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.suite.Suite;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -239,7 +241,7 @@ class ProxiedClusterIT {
         JsonNode disk = items(store, "disks")
                 .max(Comparator.comparingInt(one -> one.get("volumes").asInt()))
                 .orElseThrow();
-        loseAndOpenReplacement(console, cluster, disk, "This may be the last copy of some data");
+        loseAndOpenReplacement(console, cluster, store, disk, "This may be the last copy of some data");
         console.page().getByLabel("to confirm").fill(disk.get("path").asString());
         console.button("Declare the old disk lost").click();
         assertThat(console.button("Give up")).isDisabled();
@@ -316,7 +318,7 @@ class ProxiedClusterIT {
     private void replaceTheOnlyDisk(Console console, ClusterProcesses cluster, Store store)
             throws IOException, InterruptedException {
         JsonNode disk = items(store, "disks").findFirst().orElseThrow();
-        loseAndOpenReplacement(console, cluster, disk, "No data are lost");
+        loseAndOpenReplacement(console, cluster, store, disk, "No data are lost");
         console.button("Declare the old disk lost").click();
         assertThat(console.text("The old disk was declared lost")).isVisible();
         cluster.restart(disk.get("node").asString());
@@ -327,10 +329,17 @@ class ProxiedClusterIT {
         console.assertAccessible();
     }
 
-    private void loseAndOpenReplacement(Console console, ClusterProcesses cluster, JsonNode disk, String effect)
+    private void loseAndOpenReplacement(
+            Console console, ClusterProcesses cluster, Store store, JsonNode disk, String effect)
             throws IOException, InterruptedException {
         String node = disk.get("node").asString();
         Path path = Path.of(disk.get("path").asString());
+        // The list of disks arrives later than that of nodes, so the page knows of the outage before its effect.
+        Route.FulfillOptions outdated = new Route.FulfillOptions()
+                .setContentType("application/json")
+                .setBody(get(store, "disks?data=true").toString());
+        Predicate<String> listOfDisks = url -> url.endsWith("/v1/disks?data=true");
+        console.page().route(listOfDisks, route -> route.fulfill(outdated));
         cluster.kill(node);
         Files.move(path, temp.resolve(disk.get("diskId").asString()));
         Files.createDirectory(path);
@@ -340,6 +349,7 @@ class ProxiedClusterIT {
         console.page().locator(".hardware-process > summary").click();
         console.button("Mark as lost").click();
         assertThat(console.text(effect)).isVisible();
+        console.page().unroute(listOfDisks);
         console.button("Mark as lost").click();
         console.link("Details of " + node).click();
         console.page().locator("[role=dialog] a").first().click();
