@@ -8,12 +8,17 @@ import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
 import { ChangeClass } from "./ChangeClass";
 import { DriveOfDisk } from "./Devices";
-import { AdoptDisk, DataEffect, RemoveDisk, ReplaceDisk, RetireDisk } from "./diskDialogs";
+import { AdoptDisk, RemoveDisk, ReplaceDisk, RetireDisk } from "./diskDialogs";
 import { type Disk, diskName, type Node } from "./inventory";
+import { DataEffect, useLoss } from "./loss";
 import { Drain, DrainProgress } from "./outOfService";
 import type { PanelProps } from "./Panel";
 import { Action, ConditionBadge, panelOfHost, spaceFacts } from "./parts";
 import { t } from "./texts";
+
+function EffectOfLoss({ node, disk }: { node: Node; disk: Disk }) {
+  return <DataEffect loss={useLoss(node, disk)} />;
+}
 
 export function DiskDetails({ disk, node, host, inventory, open, leave }: PanelProps & { disk: Disk; node: Node }) {
   const { single } = inventory;
@@ -70,7 +75,7 @@ export function DiskDetails({ disk, node, host, inventory, open, leave }: PanelP
           {t.classEffect}
         </Action>
       )}
-      {!inUse && !disk.placeholder && <DataEffect disks={[disk]} />}
+      {!inUse && !disk.placeholder && <EffectOfLoss node={node} disk={disk} />}
       {replaceable && (
         <Action label={t.replace} needs="ReplaceDisk" variant={failed ? "filled" : "default"} onClick={replace}>
           {t.replaceEffect}

@@ -8,8 +8,8 @@ import { act } from "../ui/notices";
 import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
 
-import { DataEffect } from "./diskDialogs";
 import { LIVE, type Node, sum } from "./inventory";
+import { DataEffect, useLoss } from "./loss";
 import { Drain, DrainProgress, Maintenance } from "./outOfService";
 import type { PanelProps } from "./Panel";
 import { Action, ConditionBadge } from "./parts";
@@ -81,24 +81,29 @@ function NodeDrain({ node, open }: Props) {
 }
 
 function MarkLost({ node, open, leave }: Props) {
-  const dialog = (close: () => void) => (
-    <FormDialog
-      title={t.markLostTitle(node.label)}
-      submit={t.markLost}
-      destructive
-      onClose={close}
-      onDone={leave}
-      command={shell("coffer admin node lost", node.label)}
-      onSubmit={() => admin.POST("/v1/nodes/{node}/lost", pathOf(node))}
-    >
-      <DataEffect disks={node.disks} />
-      <Text size="sm">{t.markLostText}</Text>
-    </FormDialog>
-  );
+  const dialog = (close: () => void) => <MarkLostDialog node={node} onClose={close} onDone={leave} />;
   return (
     <Action label={t.markLost} needs="GiveUpNode" onClick={() => open(dialog)}>
       {t.markLostEffect}
     </Action>
+  );
+}
+
+function MarkLostDialog({ node, ...closing }: { node: Node; onClose: () => void; onDone: () => void }) {
+  const loss = useLoss(node);
+  return (
+    <FormDialog
+      {...closing}
+      title={t.markLostTitle(node.label)}
+      submit={t.markLost}
+      destructive
+      disabled={!loss.mayGiveUp}
+      command={shell("coffer admin node lost", node.label)}
+      onSubmit={() => admin.POST("/v1/nodes/{node}/lost", pathOf(node))}
+    >
+      <DataEffect loss={loss} />
+      <Text size="sm">{t.markLostText}</Text>
+    </FormDialog>
   );
 }
 

@@ -1,13 +1,13 @@
 import { Alert, NativeSelect, Text } from "@mantine/core";
-import { CircleAlert, ShieldCheck } from "lucide-react";
+import { CircleAlert } from "lucide-react";
 import { useState } from "react";
-import { admin, type Schema, useAdmin } from "../api/admin";
+import { admin } from "../api/admin";
 import { Snippet, shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
-import { Loaded } from "../ui/Loaded";
 import { showDone } from "../ui/notices";
 import { common } from "../ui/texts";
-import { type Disk, diskName, LIVE, type Node, useInventory } from "./inventory";
+import { type Disk, diskName, type Node } from "./inventory";
+import { DataEffect, useLoss } from "./loss";
 import { t } from "./texts";
 
 interface Closing {
@@ -22,39 +22,8 @@ function Systemctl({ verb, single }: { verb: string; single: boolean }) {
   return <Snippet label={t.withSystemd} text={`systemctl ${verb} coffer-${single ? "server" : "dataserver"}`} />;
 }
 
-/**
- * Says whether the store can do without these disks, which do not answer.
- * It asks the store again, because the page's list of disks may be older than their outage.
- */
-export function DataEffect({ disks }: { disks: Disk[] }) {
-  const query = useAdmin("get", "/v1/disks", {}, LIVE);
-  const data = query.isFetchedAfterMount && !query.error ? query.data : undefined;
-  const ids = new Set(disks.map((disk) => disk.diskId));
-  return (
-    <Loaded query={{ ...query, data }} height={80}>
-      {({ items }) => <EffectOfLoss disks={items.filter((disk) => ids.has(disk.diskId))} />}
-    </Loaded>
-  );
-}
-
-function EffectOfLoss({ disks }: { disks: Schema["ListedDisk"][] }) {
-  if (disks.some((disk) => disk.unreadableVolumes > 0)) {
-    return (
-      <Alert color="red" icon={<CircleAlert />} title={t.dataAtStake}>
-        {t.dataAtStakeText}
-      </Alert>
-    );
-  }
-  return (
-    <Alert color="gray" icon={<ShieldCheck />} title={t.dataSafe}>
-      {disks.some((disk) => disk.volumes > 0) ? t.dataRebuilt : t.dataElsewhere}
-    </Alert>
-  );
-}
-
 export function ReplaceDisk({ disk, node, single, ...closing }: Closing & { disk: Disk; node: Node; single: boolean }) {
-  // The steps take a while, during which further disks may fail.
-  const current = useInventory().data?.disks.find((each) => each.diskId === disk.diskId) ?? disk;
+  const loss = useLoss(node, disk);
   const onlyDisk = !single && node.disks.every((other) => other.diskId === disk.diskId || other.state === "FAILED");
   const replace = async () => {
     await admin.POST("/v1/disks/{disk}/replace", pathOf(disk));
@@ -67,11 +36,12 @@ export function ReplaceDisk({ disk, node, single, ...closing }: Closing & { disk
       size="lg"
       submit={t.declareLost}
       destructive
-      confirmWith={current.unreadableVolumes > 0 ? disk.path : undefined}
+      disabled={!loss.mayGiveUp}
+      confirmWith={loss.data === "atStake" ? disk.path : undefined}
       command={shell("coffer admin disk lost", disk.diskId)}
       onSubmit={replace}
     >
-      {!disk.placeholder && <DataEffect disks={[current]} />}
+      {!disk.placeholder && <DataEffect loss={loss} />}
       <Text size="sm">{t.replaceOnHost}</Text>
       <Snippet label={t.asRoot} text={shell("coffer disk add --format SERIAL --replace", disk.path)} />
       <Text size="sm">{t.serialHint}</Text>

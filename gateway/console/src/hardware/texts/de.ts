@@ -168,6 +168,8 @@ export const de: typeof en = {
   dataAtStake: "Dies kann die letzte Kopie mancher Daten sein",
   dataAtStakeText:
     "Manche Volumes sind von den anderen Platten nicht vollständig lesbar. Bringen Sie die fehlenden Platten zurück, wenn möglich. Sonst können Objekte endgültig verloren sein; „coffer admin verify“ listet sie auf.",
+  back: "Wieder in Betrieb",
+  backText: "Die Hardware wird wieder verwendet und muss nicht aufgegeben werden.",
   withSystemd: "Der Befehl mit systemd",
   replace: "Ersetzen",
   replaceEffect: "Zeigt den Befehl, der eine neue Platte an ihre Stelle setzt und die Daten wieder aufbaut.",

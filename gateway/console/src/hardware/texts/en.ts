@@ -161,6 +161,8 @@ export const en = {
   dataAtStake: "This may be the last copy of some data",
   dataAtStakeText:
     "Some volumes cannot be read completely from the other disks. Bring the missing disks back if you can. Otherwise their objects may be lost for good; “coffer admin verify” lists them.",
+  back: "It works again",
+  backText: "The store uses it again, so there is no need to give it up.",
   withSystemd: "The command with systemd",
   replace: "Replace",
   replaceEffect: "Shows the command that puts a new disk in its place and rebuilds the data.",

@@ -162,6 +162,8 @@ export const ko: typeof en = {
   dataAtStake: "일부 데이터의 마지막 복사본일 수 있습니다",
   dataAtStakeText:
     "일부 볼륨은 다른 디스크만으로 완전히 읽을 수 없습니다. 가능하면 누락된 디스크를 되돌려 놓으세요. 그러지 않으면 객체가 영구히 손실될 수 있으며 “coffer admin verify”로 목록을 볼 수 있습니다.",
+  back: "다시 작동합니다",
+  backText: "스토어가 다시 사용하고 있으므로 포기할 필요가 없습니다.",
   withSystemd: "systemd 명령",
   replace: "교체",
   replaceEffect: "새 디스크로 교체하고 데이터를 재구축하는 명령을 보여 줍니다.",

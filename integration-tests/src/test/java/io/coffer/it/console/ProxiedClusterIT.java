@@ -39,6 +39,9 @@ class ProxiedClusterIT {
     /** Too large to be kept in the metadata. */
     private static final int OBJECT_BYTES = 200_000;
 
+    private static final String SAFE = "No data are lost";
+    private static final String AT_STAKE = "This may be the last copy of some data";
+
     @AutoClose
     private static final Chromium CHROMIUM = new Chromium();
 
@@ -241,7 +244,8 @@ class ProxiedClusterIT {
         JsonNode disk = items(store, "disks")
                 .max(Comparator.comparingInt(one -> one.get("volumes").asInt()))
                 .orElseThrow();
-        loseAndOpenReplacement(console, cluster, store, disk, "This may be the last copy of some data");
+        returnWhileTheDialogIsOpen(console, cluster, disk.get("node").asString());
+        loseAndOpenReplacement(console, cluster, store, disk, AT_STAKE);
         console.page().getByLabel("to confirm").fill(disk.get("path").asString());
         console.button("Declare the old disk lost").click();
         assertThat(console.button("Give up")).isDisabled();
@@ -272,6 +276,36 @@ class ProxiedClusterIT {
         String key = lost.getFirst().get("key").asString();
         assertThat(store.request("GET", "/" + bucket + "/" + key).send().status())
                 .isEqualTo(410);
+    }
+
+    private static void returnWhileTheDialogIsOpen(Console console, ClusterProcesses cluster, String node)
+            throws IOException, InterruptedException {
+        cluster.kill(node);
+        openMarkAsLost(console, node);
+        assertThat(console.text(AT_STAKE)).isVisible();
+        cluster.restart(node);
+        assertThat(console.text("It works again")).isVisible();
+        assertThat(console.button("Mark as lost")).isDisabled();
+        console.assertAccessible();
+        console.button("Cancel").click();
+        console.button("Close").click();
+    }
+
+    private static void openMarkAsLost(Console console, String node) {
+        console.link("Hardware").click();
+        console.link("Details of " + node).click();
+        console.page().locator(".hardware-process > summary").click();
+        console.button("Mark as lost").click();
+    }
+
+    /** A dialog takes its verdict back, and cannot be submitted, while its request about the host fails. */
+    private static void interruptVerdict(Console console, String effect, String submit) {
+        Predicate<String> host = url -> url.contains("/v1/hosts/");
+        console.page().route(host, Route::abort);
+        assertThat(console.text(effect)).isHidden();
+        assertThat(console.button(submit)).isDisabled();
+        console.page().unroute(host);
+        assertThat(console.text(effect)).isVisible();
     }
 
     private static JsonNode get(Store store, String path) {
@@ -318,7 +352,7 @@ class ProxiedClusterIT {
     private void replaceTheOnlyDisk(Console console, ClusterProcesses cluster, Store store)
             throws IOException, InterruptedException {
         JsonNode disk = items(store, "disks").findFirst().orElseThrow();
-        loseAndOpenReplacement(console, cluster, store, disk, "No data are lost");
+        loseAndOpenReplacement(console, cluster, store, disk, SAFE);
         console.button("Declare the old disk lost").click();
         assertThat(console.text("The old disk was declared lost")).isVisible();
         cluster.restart(disk.get("node").asString());
@@ -344,16 +378,16 @@ class ProxiedClusterIT {
         Files.move(path, temp.resolve(disk.get("diskId").asString()));
         Files.createDirectory(path);
 
-        console.link("Hardware").click();
-        console.link("Details of " + node).click();
-        console.page().locator(".hardware-process > summary").click();
-        console.button("Mark as lost").click();
+        openMarkAsLost(console, node);
         assertThat(console.text(effect)).isVisible();
-        console.page().unroute(listOfDisks);
+        interruptVerdict(console, effect, "Mark as lost");
         console.button("Mark as lost").click();
         console.link("Details of " + node).click();
         console.page().locator("[role=dialog] a").first().click();
         assertThat(console.text(effect)).isVisible();
         console.button("Replace").click();
+        interruptVerdict(console, effect, "Declare the old disk lost");
+        assertThat(console.page().getByLabel("to confirm")).hasCount(effect.equals(AT_STAKE) ? 1 : 0);
+        console.page().unroute(listOfDisks);
     }
 }
