@@ -102,7 +102,7 @@ function MarkLostDialog({ node, ...closing }: { node: Node; onClose: () => void;
       onSubmit={() => admin.POST("/v1/nodes/{node}/lost", pathOf(node))}
     >
       <DataEffect loss={loss} />
-      <Text size="sm">{t.markLostText}</Text>
+      {!loss.needless && <Text size="sm">{t.markLostText}</Text>}
     </FormDialog>
   );
 }

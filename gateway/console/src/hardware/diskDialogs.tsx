@@ -41,11 +41,15 @@ export function ReplaceDisk({ disk, node, single, ...closing }: Closing & { disk
       command={shell("coffer admin disk lost", disk.diskId)}
       onSubmit={replace}
     >
-      {!disk.placeholder && <DataEffect loss={loss} />}
-      <Text size="sm">{t.replaceOnHost}</Text>
-      <Snippet label={t.asRoot} text={shell("coffer disk add --format SERIAL --replace", disk.path)} />
-      <Text size="sm">{t.serialHint}</Text>
-      <Text size="sm">{t.replaceByHand(disk.path)}</Text>
+      <DataEffect loss={loss} />
+      {!loss.needless && (
+        <>
+          <Text size="sm">{t.replaceOnHost}</Text>
+          <Snippet label={t.asRoot} text={shell("coffer disk add --format SERIAL --replace", disk.path)} />
+          <Text size="sm">{t.serialHint}</Text>
+          <Text size="sm">{t.replaceByHand(disk.path)}</Text>
+        </>
+      )}
     </FormDialog>
   );
 }

@@ -1,6 +1,7 @@
 import { Alert } from "@mantine/core";
 import { CircleAlert, CircleOff, Plug, ShieldCheck } from "lucide-react";
 import { type Schema, useAdmin } from "../api/admin";
+import { useOutdated } from "../overview/polling";
 import { Loaded } from "../ui/Loaded";
 import { type Disk, LIVE, type Node } from "./inventory";
 import { t } from "./texts";
@@ -15,10 +16,15 @@ const VERDICTS = {
 
 function verdictOf(host: Schema["ShownHost"], { nodeId }: Node, disk?: Disk): keyof typeof VERDICTS {
   const node = host.nodes.find((each) => each.nodeId === nodeId);
-  const disks = host.disks.filter((each) => each.nodeId === nodeId && (!disk || each.diskId === disk.diskId));
-  if (!node || (disk && disks.length === 0)) return "gone";
+  const own = host.disks.filter((each) => each.nodeId === nodeId);
+  const named = own.find((each) => each.diskId === disk?.diskId);
+  if (!node || (disk && !named)) return "gone";
   // The count of unreadable volumes describes the present, so it says nothing about the loss of a disk that works.
-  if (node.state === "UP" && (!disk || disks.some((each) => each.state !== "FAILED"))) return "back";
+  if (node.state === "UP" && named?.state !== "FAILED") return "back";
+  // The failed disks that were at the same path are given up with the named one.
+  const disks = own.filter(
+    (each) => !named || each === named || (each.state === "FAILED" && each.path !== "" && each.path === named.path),
+  );
   if (disks.some((each) => each.unreadableVolumes > 0)) return "atStake";
   return disks.some((each) => each.volumes > 0) ? "rebuilt" : "elsewhere";
 }
@@ -28,15 +34,12 @@ function verdictOf(host: Schema["ShownHost"], { nodeId }: Node, disk?: Disk): ke
  * The page's lists of nodes and disks differ in age, whereas the answer about a host describes both at one moment.
  */
 export function useLoss(node: Node, disk?: Disk) {
-  const path = { host: node.nodeId };
-  const { data, error, refetch } = useAdmin("get", "/v1/hosts/{host}", { params: { path } }, { ...LIVE, gcTime: 0 });
-  const verdict = data && !error ? verdictOf(data, node, disk) : undefined;
-  return {
-    data: verdict,
-    error,
-    refetch,
-    mayGiveUp: verdict !== undefined && verdict !== "back" && verdict !== "gone",
-  };
+  const query = useAdmin("get", "/v1/hosts/{host}", { params: { path: { host: node.nodeId } } }, LIVE);
+  const { data, error, refetch, isFetchedAfterMount } = query;
+  const outdated = useOutdated(query);
+  const verdict = data && isFetchedAfterMount && !error && !outdated ? verdictOf(data, node, disk) : undefined;
+  const needless = verdict === "back" || verdict === "gone";
+  return { data: verdict, error, refetch, needless, mayGiveUp: verdict !== undefined && !needless };
 }
 
 export function DataEffect({ loss }: { loss: ReturnType<typeof useLoss> }) {

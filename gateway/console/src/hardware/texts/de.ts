@@ -168,8 +168,8 @@ export const de: typeof en = {
   dataAtStake: "Dies kann die letzte Kopie mancher Daten sein",
   dataAtStakeText:
     "Manche Volumes sind von den anderen Platten nicht vollständig lesbar. Bringen Sie die fehlenden Platten zurück, wenn möglich. Sonst können Objekte endgültig verloren sein; „coffer admin verify“ listet sie auf.",
-  back: "Wieder in Betrieb",
-  backText: "Die Hardware wird wieder verwendet und muss nicht aufgegeben werden.",
+  back: "Antwortet wieder",
+  backText: "Hardware, die antwortet, kann nicht aufgegeben werden. Die Hardware-Seite zeigt den aktuellen Zustand.",
   withSystemd: "Der Befehl mit systemd",
   replace: "Ersetzen",
   replaceEffect: "Zeigt den Befehl, der eine neue Platte an ihre Stelle setzt und die Daten wieder aufbaut.",
@@ -181,7 +181,7 @@ export const de: typeof en = {
     `Ohne das Paket hängen Sie die neue, leere Platte unter ${path} ein, starten ihren Server neu und wählen die Schaltfläche unten.`,
   declareLost: "Alte Platte aufgeben",
   replacedNotice: "Die alte Platte wurde aufgegeben. Die neue erscheint binnen Sekunden, wenn ihr Server läuft.",
-  replacedStartNotice: (name) => `Die alte Platte wurde aufgegeben. Starten Sie jetzt ${name}.`,
+  replacedStartNotice: (name) => `Die alte Platte wurde aufgegeben. Starten Sie ${name}, falls der Knoten nicht läuft.`,
   adopt: "Übernehmen",
   adoptEffect: "Gibt eine intakte Platte mit ihren Daten einem anderen Dataserver.",
   adoptTitle: (name) => `${name} in einen anderen Knoten umziehen`,
@@ -247,7 +247,7 @@ export const de: typeof en = {
     "Beendet das Warten. Die Daten werden dann neu aufgebaut, sofern die anderen Platten einen Platz dafür haben.",
   markLostTitle: (name) => `${name} als verloren markieren`,
   markLostText:
-    "Seine Daten werden jetzt auf den anderen Knoten aufgebaut, was deren Platten und das Netz belastet. Nichts wird gelöscht, und der Knoten kehrt zurück, wenn er wieder antwortet.",
+    "Seine Daten werden jetzt so weit wie möglich auf den anderen Knoten aufgebaut, was deren Platten und das Netz belastet. Nichts wird gelöscht, und der Knoten kehrt zurück, wenn er wieder antwortet.",
   joinGroups: "In Gruppen aufnehmen",
   joinGroupsEffect: "Bis zu fünf Metaserver haben dann jede Gruppe. Mehr Metaserver teilen sich die Gruppen.",
   joinedGroups: (name) => `${name} erhält seinen Anteil an den Gruppen.`,

@@ -161,8 +161,8 @@ export const en = {
   dataAtStake: "This may be the last copy of some data",
   dataAtStakeText:
     "Some volumes cannot be read completely from the other disks. Bring the missing disks back if you can. Otherwise their objects may be lost for good; “coffer admin verify” lists them.",
-  back: "It works again",
-  backText: "The store uses it again, so there is no need to give it up.",
+  back: "It answers again",
+  backText: "It cannot be given up while it answers. The hardware page shows its present state.",
   withSystemd: "The command with systemd",
   replace: "Replace",
   replaceEffect: "Shows the command that puts a new disk in its place and rebuilds the data.",
@@ -174,7 +174,7 @@ export const en = {
     `Without the package, mount the new, empty disk at ${path}, restart its server, and use the button below.`,
   declareLost: "Declare the old disk lost",
   replacedNotice: "The old disk was declared lost. The new one appears within seconds while its server runs.",
-  replacedStartNotice: (name: string) => `The old disk was declared lost. Now start ${name}.`,
+  replacedStartNotice: (name: string) => `The old disk was declared lost. Start ${name} if it is not running.`,
   adopt: "Adopt",
   adoptEffect: "Gives an intact disk, with its data, to another dataserver.",
   adoptTitle: (name: string) => `Move ${name} to another node`,
@@ -237,7 +237,7 @@ export const en = {
   markLostEffect: "Stops waiting for it. Its data are then rebuilt if the other disks have a place for them.",
   markLostTitle: (name: string) => `Mark ${name} as lost`,
   markLostText:
-    "Its data are rebuilt on the other nodes now, which loads their disks and the network. Nothing is erased, and the node rejoins if it answers again.",
+    "Its data are rebuilt on the other nodes now as far as possible, which loads their disks and the network. Nothing is erased, and the node rejoins if it answers again.",
   joinGroups: "Add to the groups",
   joinGroupsEffect: "Up to five metaservers then have every group. More metaservers share the groups.",
   joinedGroups: (name: string) => `${name} is getting its share of the groups.`,

@@ -162,8 +162,8 @@ export const ko: typeof en = {
   dataAtStake: "일부 데이터의 마지막 복사본일 수 있습니다",
   dataAtStakeText:
     "일부 볼륨은 다른 디스크만으로 완전히 읽을 수 없습니다. 가능하면 누락된 디스크를 되돌려 놓으세요. 그러지 않으면 객체가 영구히 손실될 수 있으며 “coffer admin verify”로 목록을 볼 수 있습니다.",
-  back: "다시 작동합니다",
-  backText: "스토어가 다시 사용하고 있으므로 포기할 필요가 없습니다.",
+  back: "다시 응답합니다",
+  backText: "응답하는 동안에는 포기할 수 없습니다. 현재 상태는 하드웨어 페이지에서 볼 수 있습니다.",
   withSystemd: "systemd 명령",
   replace: "교체",
   replaceEffect: "새 디스크로 교체하고 데이터를 재구축하는 명령을 보여 줍니다.",
@@ -175,7 +175,7 @@ export const ko: typeof en = {
     `패키지를 쓰지 않는다면 새 빈 디스크를 ${path}에 마운트하고 서버를 다시 시작한 뒤 아래 버튼을 누르세요.`,
   declareLost: "이전 디스크 손실 선언",
   replacedNotice: "이전 디스크의 손실을 선언했습니다. 서버가 실행 중이면 몇 초 안에 새 디스크가 나타납니다.",
-  replacedStartNotice: (name) => `이전 디스크의 손실을 선언했습니다. 이제 ${name}을(를) 시작하세요.`,
+  replacedStartNotice: (name) => `이전 디스크의 손실을 선언했습니다. 실행 중이 아니면 ${name}을(를) 시작하세요.`,
   adopt: "인수",
   adoptEffect: "온전한 디스크를 데이터와 함께 다른 데이터 서버에 넘깁니다.",
   adoptTitle: (name) => `${name}을(를) 다른 노드로 이동`,
@@ -235,7 +235,7 @@ export const ko: typeof en = {
   markLostEffect: "더 이상 기다리지 않습니다. 다른 디스크에 자리가 있으면 데이터를 재구축합니다.",
   markLostTitle: (name) => `${name}을(를) 손실로 표시`,
   markLostText:
-    "지금 다른 노드에 데이터를 재구축하므로 디스크와 네트워크에 부하가 생깁니다. 지워지는 것은 없으며 노드가 다시 응답하면 복귀합니다.",
+    "지금 다른 노드에 가능한 만큼 데이터를 재구축하므로 디스크와 네트워크에 부하가 생깁니다. 지워지는 것은 없으며 노드가 다시 응답하면 복귀합니다.",
   joinGroups: "그룹에 추가",
   joinGroupsEffect: "메타 서버가 다섯 대 이하이면 모두가 모든 그룹을 가집니다. 그보다 많으면 그룹을 나누어 가집니다.",
   joinedGroups: (name) => `${name}에 그룹을 배정하는 중입니다.`,

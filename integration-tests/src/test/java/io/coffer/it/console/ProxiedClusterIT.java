@@ -20,8 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 
 /** An operator uses the console of a cluster behind nginx, under a path. */
 @OwnCluster
@@ -41,6 +44,7 @@ class ProxiedClusterIT {
 
     private static final String SAFE = "No data are lost";
     private static final String AT_STAKE = "This may be the last copy of some data";
+    private static final Predicate<String> ONE_HOST = url -> url.contains("/v1/hosts/");
 
     @AutoClose
     private static final Chromium CHROMIUM = new Chromium();
@@ -284,7 +288,7 @@ class ProxiedClusterIT {
         openMarkAsLost(console, node);
         assertThat(console.text(AT_STAKE)).isVisible();
         cluster.restart(node);
-        assertThat(console.text("It works again")).isVisible();
+        assertThat(console.text("It answers again")).isVisible();
         assertThat(console.button("Mark as lost")).isDisabled();
         console.assertAccessible();
         console.button("Cancel").click();
@@ -298,14 +302,32 @@ class ProxiedClusterIT {
         console.button("Mark as lost").click();
     }
 
-    /** A dialog takes its verdict back, and cannot be submitted, while its request about the host fails. */
-    private static void interruptVerdict(Console console, String effect, String submit) {
-        Predicate<String> host = url -> url.contains("/v1/hosts/");
-        console.page().route(host, Route::abort);
+    /** A dialog takes its verdict back, and cannot be submitted, while its request about the host fails or hangs. */
+    private static void interruptVerdict(Console console, String effect, String submit, Consumer<Route> fault) {
+        console.page().route(ONE_HOST, fault);
         assertThat(console.text(effect)).isHidden();
         assertThat(console.button(submit)).isDisabled();
-        console.page().unroute(host);
-        assertThat(console.text(effect)).isVisible();
+        console.page().unroute(ONE_HOST);
+    }
+
+    /** The store also gives up the failed disks that were at the same path, so their data count too. */
+    private static void pretendALastCopyAtTheSamePath(Console console, Store store, String node) {
+        JsonNode host = get(store, "hosts/" + node);
+        ArrayNode disks = host.get("disks").asArray();
+        disks.add(disks.get(0)
+                .deepCopy()
+                .asObject()
+                .put("diskId", "earlier")
+                .put("state", "FAILED")
+                .put("unreadableVolumes", 1));
+        console.page().route(ONE_HOST, answer(host));
+        assertThat(console.page().getByLabel("to confirm")).isVisible();
+        console.page().unroute(ONE_HOST);
+    }
+
+    private static Consumer<Route> answer(JsonNode document) {
+        return route -> route.fulfill(
+                new Route.FulfillOptions().setContentType("application/json").setBody(document.toString()));
     }
 
     private static JsonNode get(Store store, String path) {
@@ -353,6 +375,7 @@ class ProxiedClusterIT {
             throws IOException, InterruptedException {
         JsonNode disk = items(store, "disks").findFirst().orElseThrow();
         loseAndOpenReplacement(console, cluster, store, disk, SAFE);
+        pretendALastCopyAtTheSamePath(console, store, disk.get("node").asString());
         console.button("Declare the old disk lost").click();
         assertThat(console.text("The old disk was declared lost")).isVisible();
         cluster.restart(disk.get("node").asString());
@@ -369,24 +392,25 @@ class ProxiedClusterIT {
         String node = disk.get("node").asString();
         Path path = Path.of(disk.get("path").asString());
         // The list of disks arrives later than that of nodes, so the page knows of the outage before its effect.
-        Route.FulfillOptions outdated = new Route.FulfillOptions()
-                .setContentType("application/json")
-                .setBody(get(store, "disks?data=true").toString());
         Predicate<String> listOfDisks = url -> url.endsWith("/v1/disks?data=true");
-        console.page().route(listOfDisks, route -> route.fulfill(outdated));
+        console.page().route(listOfDisks, answer(get(store, "disks?data=true")));
         cluster.kill(node);
         Files.move(path, temp.resolve(disk.get("diskId").asString()));
         Files.createDirectory(path);
 
         openMarkAsLost(console, node);
         assertThat(console.text(effect)).isVisible();
-        interruptVerdict(console, effect, "Mark as lost");
+        interruptVerdict(console, effect, "Mark as lost", Route::abort);
         console.button("Mark as lost").click();
         console.link("Details of " + node).click();
         console.page().locator("[role=dialog] a").first().click();
         assertThat(console.text(effect)).isVisible();
         console.button("Replace").click();
-        interruptVerdict(console, effect, "Declare the old disk lost");
+        assertThat(console.page().locator("form").getByText(effect)).isVisible();
+        List<Route> held = new ArrayList<>();
+        interruptVerdict(console, effect, "Declare the old disk lost", held::add);
+        held.forEach(Route::abort);
+        assertThat(console.page().locator("form").getByText(effect)).isVisible();
         assertThat(console.page().getByLabel("to confirm")).hasCount(effect.equals(AT_STAKE) ? 1 : 0);
         console.page().unroute(listOfDisks);
     }

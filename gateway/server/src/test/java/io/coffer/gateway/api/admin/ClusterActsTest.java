@@ -126,14 +126,7 @@ final class ClusterActsTest extends ActsFixture {
         Node node = new Node(new NodeId(new UUID(1, 1)), "s/r/h", "");
         Disk last = new Disk(new DiskId(new UUID(2, 1)), node.id(), "/last", Disk.State.HEALTHY, 100, 40);
         Disk spare = new Disk(new DiskId(new UUID(2, 2)), node.id(), "/spare", Disk.State.HEALTHY, 100, 40);
-        Volume volume = new Volume(
-                new VolumeId(1),
-                1,
-                "replica-1",
-                VolumeKind.parse("replica-1").scheme(),
-                Volume.State.OPEN,
-                List.of(new Member(node.id(), last.id())));
-        group.given().map(ClusterMap.of(1, List.of(node), List.of(last, spare), List.of(volume)));
+        group.given().map(ClusterMap.of(1, List.of(node), List.of(last, spare), List.of(onlyCopyOn(last))));
         group.given()
                 .document(
                         ValueNames.HELD_ORPHANS,
@@ -156,6 +149,29 @@ final class ClusterActsTest extends ActsFixture {
                     .asString();
         } while (!after.isEmpty());
         needsApproval(Act.GIVE_UP_DATA, "POST volumes/1/give-up");
+    }
+
+    @Test
+    void anEmptyDiskIsNotFreeToReplaceIfTheLastCopyWasAtItsPath() {
+        Node node = new Node(new NodeId(new UUID(1, 1)), "s/r/h", "");
+        Disk last = new Disk(new DiskId(new UUID(2, 1)), node.id(), "/disk", Disk.State.FAILED, 100, 40);
+        Disk empty = new Disk(new DiskId(new UUID(2, 2)), node.id(), "/disk", Disk.State.HEALTHY, 100, 100);
+        group.given().map(ClusterMap.of(1, List.of(node), List.of(last, empty), List.of(onlyCopyOn(last))));
+        group.tell(new NodeCommand.SetNodeState(node.id(), Node.State.DOWN));
+
+        needsApproval(Act.GIVE_UP_DATA, "POST disks/" + empty.id() + "/replace");
+
+        assertThat(group.map().disks().values()).map(Disk::path).containsExactly("", "");
+    }
+
+    private static Volume onlyCopyOn(Disk disk) {
+        return new Volume(
+                new VolumeId(1),
+                1,
+                "replica-1",
+                VolumeKind.parse("replica-1").scheme(),
+                Volume.State.OPEN,
+                List.of(new Member(disk.node(), disk.id())));
     }
 
     @Test

@@ -123,8 +123,7 @@ public final class DiskOperations {
             throws RequestException {
         Map<NodeId, Optional<List<DiskStatus>>> told = new HashMap<>();
         Map<DiskId, Integer> volumes = countByDisk(map.volumes().values().stream());
-        Map<DiskId, Integer> unreadable =
-                countByDisk(map.volumes().values().stream().filter(volume -> !RepairStatus.isReadable(map, volume)));
+        Map<DiskId, Integer> unreadable = unreadableByDisk(map);
         List<Disk> disks = DiskStates.now(map, node -> ask(map, node)).stream()
                 .filter(wanted)
                 .sorted(Comparator.comparing((Disk disk) -> map.label(disk.node()))
@@ -166,6 +165,10 @@ public final class DiskOperations {
                 .toList();
     }
 
+    private static Map<DiskId, Integer> unreadableByDisk(ClusterMap map) {
+        return countByDisk(map.volumes().values().stream().filter(volume -> !RepairStatus.isReadable(map, volume)));
+    }
+
     private static Map<DiskId, Integer> countByDisk(Stream<Volume> volumes) {
         return volumes.flatMap(Volume::usedDisks).collect(Collectors.toMap(disk -> disk, disk -> 1, Integer::sum));
     }
@@ -177,7 +180,7 @@ public final class DiskOperations {
 
     /**
      * An operator's word that a disk is lost for good: what is at its path now may become a new one. The disk loses its path on the map, by
-     * which its node knows that.
+     * which its node knows that. The failed disks that were at the same path are given up with it.
      */
     void replace(AdminRequest request) throws AdminException, RefusedException, RequestException {
         ClusterMap map = map();
@@ -189,20 +192,23 @@ public final class DiskOperations {
                     "disk " + lost.id() + " is " + lost.state()
                             + ": only one that has FAILED, or whose node is down, can be called lost");
         }
-        if (!lost.path().isEmpty()
-                && map.volumes().values().stream()
-                        .anyMatch(volume -> volume.usedDisks().anyMatch(lost.id()::equals)
-                                && !RepairStatus.isReadable(map, volume))) {
-            request.protect(Act.GIVE_UP_DATA, "disk " + lost.id());
+        List<Disk> givenUp = map.disks().values().stream()
+                .filter(disk -> disk.node().equals(lost.node()) && disk.path().equals(lost.path()))
+                .filter(disk -> disk.equals(lost) || disk.state() == Disk.State.FAILED)
+                .toList();
+        Map<DiskId, Integer> unreadable = unreadableByDisk(map);
+        List<String> needed = givenUp.stream()
+                .filter(disk -> !disk.path().isEmpty() && unreadable.containsKey(disk.id()))
+                .map(disk -> "disk " + disk.id())
+                .sorted()
+                .toList();
+        if (!needed.isEmpty()) {
+            request.protect(Act.GIVE_UP_DATA, String.join(" and ", needed));
         }
-        for (Disk disk : map.disks().values()) {
-            boolean isThere = disk.node().equals(lost.node()) && disk.path().equals(lost.path());
-            if (disk.equals(lost) || isThere && disk.state() == Disk.State.FAILED) {
-                Disk given =
-                        new Disk(disk.id(), disk.node(), "", Disk.State.FAILED, disk.totalBytes(), disk.freeBytes());
-                // At sequence 0 it has nothing that anybody relies on, should it come back.
-                metadata.submit(new NodeCommand.RegisterDisk(given, 0));
-            }
+        for (Disk disk : givenUp) {
+            Disk given = new Disk(disk.id(), disk.node(), "", Disk.State.FAILED, disk.totalBytes(), disk.freeBytes());
+            // At sequence 0 it has nothing that anybody relies on, should it come back.
+            metadata.submit(new NodeCommand.RegisterDisk(given, 0));
         }
     }
 
