@@ -6,7 +6,7 @@
 
   <groupId>io.coffer</groupId>
   <artifactId>coffer</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
 
   <name>Coffer</name>

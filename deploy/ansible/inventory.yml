@@ -5,7 +5,7 @@ coffer:
     host-2:
     host-3:
   vars:
-    coffer_package: coffer_0.5.0_amd64.deb
+    coffer_package: coffer_0.6.0_amd64.deb
     coffer_answers:
       protection: replica-3
     coffer_settings:
