@@ -40,7 +40,8 @@ class InUseFromTest {
             "ChangesHash.hash");
 
     /** The number of fields and constants that came with each released version. */
-    private static final Map<Integer, Long> FROZEN = Map.of(1, 610L, 2, 11L, 3, 25L, 4, 92L, 5, 12L, 6, 374L, 7, 159L);
+    private static final Map<Integer, Long> FROZEN =
+            Map.of(1, 610L, 2, 11L, 3, 25L, 4, 92L, 5, 12L, 6, 374L, 7, 159L, 8, 17L);
 
     /** The fields of version 1. */
     private static final String VERSION_1 = """
