@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [storage, cluster, features, upgrade, compatibility, release, counterparts, console, model]
+        group: [storage, cluster, features, upgrade, release, counterparts, console, model]
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:

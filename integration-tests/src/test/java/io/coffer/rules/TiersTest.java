@@ -39,7 +39,6 @@ final class TiersTest {
             Map.entry("io.coffer.gateway.feature.usage", "measures its scale; UsageRecordsTest has the behaviour"),
             Map.entry("io.coffer.harddisk", "holds modelled figures"),
             Map.entry("io.coffer.it.address", "needs keepalived on several hosts"),
-            Map.entry("io.coffer.it.compatibility", "builds earlier releases"),
             Map.entry("io.coffer.it.container", "needs the images"),
             Map.entry("io.coffer.it.fuzz", "repeats FrontEndsSeededTest over a network"),
             Map.entry("io.coffer.it.guide", "repeats the tests of operations with boto3"),

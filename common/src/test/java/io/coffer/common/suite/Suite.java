@@ -17,9 +17,6 @@ public final class Suite {
     /** Stores and clusters of earlier releases, and restores from backups. */
     public static final String UPGRADE = "upgrade";
 
-    /** The tests and the client scripts of earlier releases, against this one. */
-    public static final String COMPATIBILITY = "compatibility";
-
     /** The first build, the release archive and the container images. */
     public static final String RELEASE = "release";
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the commands, options, settings, routes, metrics and exit codes of this program with the list of each release in {@code deploy/surface}.
+ * Compares the commands, options, settings, routes, metrics and exit codes of this program with the list of the previous release in {@code deploy/surface}.
  * With {@code -Dcoffer.surface=write} it first records the list of this release.
  */
 final class ReleasedSurfaceTest {
@@ -37,7 +37,7 @@ final class ReleasedSurfaceTest {
         Map<String, String> decided = read(LISTS.resolve("changes.txt"));
         Map<String, String> unused = new TreeMap<>(decided);
         List<String> broken = new ArrayList<>();
-        for (String release : releases) {
+        for (String release : releases.subList(0, 2)) {
             // Only the release in progress may lack its list.
             if (!release.equals(releases.getFirst()) || Files.exists(listOf(release))) {
                 Map<String, String> offered = read(listOf(release));

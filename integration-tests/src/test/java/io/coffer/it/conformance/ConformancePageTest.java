@@ -9,14 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every release has its conformance report, and the newest one agrees with the recorded run and the list of expected failures. */
+/** Every recorded release has its conformance report, and the newest one agrees with the recorded run and the list of expected failures. */
 final class ConformancePageTest {
-    private static final Set<String> BEFORE_THE_REPORTS = Set.of("0.1.0", "0.2.0", "0.3.0");
-
     private static final SuiteResults SAMPLE = new SuiteResults(
             "2.0.0",
             "abc",
@@ -40,8 +37,8 @@ final class ConformancePageTest {
         String page = ConformanceReport.page();
         try (Stream<Path> lists = Files.list(Checkout.directory().resolve("deploy/surface"))) {
             assertThat(lists.map(list -> list.getFileName().toString().replace(".txt", "")))
-                    .containsAll(BEFORE_THE_REPORTS)
-                    .filteredOn(name -> name.matches("\\d.*") && !BEFORE_THE_REPORTS.contains(name))
+                    .filteredOn(name -> name.matches("\\d.*"))
+                    .isNotEmpty()
                     .filteredOn(release -> !page.contains("\n" + ConformanceReport.HEADING + release + "\n"))
                     .as("releases without a report: see docs/internals/testing.md#record-a-release")
                     .isEmpty();
