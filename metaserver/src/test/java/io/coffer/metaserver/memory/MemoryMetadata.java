@@ -18,8 +18,10 @@ import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.query.NodeVersions;
@@ -59,6 +61,7 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
 
     private volatile Interceptor interceptor = Interceptor.NONE;
     private volatile boolean ofOneProcess;
+    private boolean isUpgraded;
     private boolean closed;
 
     public MemoryMetadata(WallClock clock) {
@@ -157,6 +160,18 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
     }
 
     // Changing the state
+
+    /** Raises all groups to the newest cluster version, and each later group at its first use. Otherwise groups begin at the first version. */
+    public synchronized MemoryMetadata upgraded() {
+        isUpgraded = true;
+        groups.keySet().forEach(this::raise);
+        return this;
+    }
+
+    private void raise(GroupId id) {
+        int newest = KnownVersions.OWN.newest();
+        tell(id, id.isSystem() ? new ClusterCommand.RaiseClusterVersion(newest) : new RaiseGroupVersion(newest));
+    }
 
     public Given given() {
         return new Given(this);
@@ -275,7 +290,13 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
         if (closed) {
             throw new IllegalStateException("the metadata are closed");
         }
-        return groups.computeIfAbsent(id, any -> new MemoryGroup(id, nodes));
+        if (!groups.containsKey(id)) {
+            groups.put(id, new MemoryGroup(id, nodes));
+            if (isUpgraded) {
+                raise(id);
+            }
+        }
+        return groups.get(id);
     }
 
     @Override
