@@ -34,11 +34,6 @@ public record LifecycleRule(
                 id, false, prefixOfRule, filter, expiration, noncurrent, abortDays, allVersions, transitions);
     }
 
-    /** Whether it has one of MinIO's additions, which releases before version 6 of the cluster do not know. */
-    public boolean extendsAmazons() {
-        return allVersions || (noncurrent != null && noncurrent.days() == 0);
-    }
-
     /** When the newest version of a key goes. */
     public sealed interface Expiration {
         /** @param days after it was made; positive */

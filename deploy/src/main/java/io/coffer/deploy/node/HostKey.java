@@ -41,9 +41,6 @@ record HostKey(Node self, FileSystem keys, AccountKeys accounts, SecureRandom ra
     }
 
     void ensure() throws IOException, RefusedException, RequestException {
-        if (!accounts.offersHostKeys()) {
-            return;
-        }
         Optional<RootCredentials> kept = RootCredentials.ofHost(keys);
         if (kept.isPresent() && accounts.isHostKey(self.id(), pair(kept.get()))) {
             return;

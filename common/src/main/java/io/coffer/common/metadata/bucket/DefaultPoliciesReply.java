@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
  * @param accounts only those that have a default of their own
  */
 public record DefaultPoliciesReply(String cluster, Map<AccountId, String> accounts) implements Reply {
-    public static final DefaultPoliciesReply NONE = new DefaultPoliciesReply("", Map.of());
 
     public DefaultPoliciesReply {
         accounts = Map.copyOf(accounts);

@@ -1,7 +1,6 @@
 package io.coffer.common.metadata.object;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.cluster.InUseFrom;
 import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
 
@@ -83,10 +82,5 @@ public record StoredChecksum(ChecksumAlgorithm algorithm, Type type, String valu
             throw new IllegalArgumentException("a checksum without algorithm or type");
         }
         return new StoredChecksum(algorithm, type, m.getValue());
-    }
-
-    /** The cluster version from which checksums of an algorithm may be stored. */
-    public static int storableSince(ChecksumAlgorithm algorithm) {
-        return InUseFrom.of(algorithmToMessage(algorithm).getValueDescriptor());
     }
 }

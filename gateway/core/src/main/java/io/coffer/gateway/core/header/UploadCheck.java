@@ -7,8 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The header that turns CreateMultipartUpload into the question whether a write would be accepted now. A server that does not know the header only
- * starts an upload, which does no harm.
+ * The header that turns CreateMultipartUpload into the question whether a write would be accepted now.
  *
  * @param inParts whether the bytes are further parts of an upload, which need room beside the object that they replace
  */

@@ -157,11 +157,6 @@ public final class BucketPolicy {
         return forEverybody;
     }
 
-    /** Whether a condition or variable asks what a directory or an identity provider says of somebody. */
-    public boolean usesClaims() {
-        return statements.keys().anyMatch(key -> key.name() == ConditionKey.Name.OTHER);
-    }
-
     /** About how much memory it takes, which can be two hundred times the length of its text. */
     public long bytes() {
         return bytes;

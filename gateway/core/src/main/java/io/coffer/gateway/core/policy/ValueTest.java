@@ -95,7 +95,6 @@ sealed interface ValueTest {
     private static ValueTest date(Operator operator, String value, Order order) throws RequestException {
         OptionalLong millis = Instants.parse(value);
         if (millis.isEmpty()) {
-            // Gateways of earlier releases could not read a stored policy with such an offset.
             String corrected = value.replaceFirst("([+-][0-9]{2})([0-9]{2})$", "$1:$2");
             throw invalid(
                     operator, Instants.parse(corrected).isPresent() ? value + ". Write it as " + corrected : value);

@@ -185,7 +185,7 @@ public record CorsConfiguration(List<Rule> rules) {
         return toXml("");
     }
 
-    /** As it is stored: gateways of the first release, which run beside this one during an upgrade, refuse rules with an empty origin. */
+    /** As it is stored, with an invisible character for each empty origin. */
     public ByteBuffer toStoredXml() {
         return toXml(INVISIBLE);
     }

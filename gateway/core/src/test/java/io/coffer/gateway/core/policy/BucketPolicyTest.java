@@ -130,21 +130,6 @@ final class BucketPolicyTest {
                 .hasMessage(message);
     }
 
-    @Test
-    void aPolicyKnowsWhetherItAsksForClaims() throws RequestException {
-        assertThat(parse(policy("Resource", "'arn:aws:s3:::mine/jwt:sub/${aws:username}'"))
-                        .usesClaims())
-                .isFalse();
-        assertThat(parse(policy("Resource", "'arn:aws:s3:::mine/${jwt:sub}/*'")).usesClaims())
-                .isTrue();
-        assertThat(parse(policy("Condition", "{'StringEquals':{'ldap:groups':'cn=a'}}"))
-                        .usesClaims())
-                .isTrue();
-        assertThat(parse(policy("Condition", "{'StringLike':{'aws:Referer':'${ldap:user}'}}"))
-                        .usesClaims())
-                .isTrue();
-    }
-
     /** Action, which one is asked for, whether it is meant. */
     @ParameterizedTest
     @CsvSource({

@@ -334,8 +334,6 @@ final class LifecycleConfigurationTest {
             })
     void theAdditionsOfMinioAreStoredAndAnsweredAsTheyCame(String action) throws RequestException {
         LifecycleRule rule = one(HEAD + action);
-        assertThat(rule.extendsAmazons()).isTrue();
-        assertThat(one(HEAD + DAY).extendsAmazons()).isFalse();
         ByteBuffer xml = new LifecycleConfiguration(List.of(LifecycleRule.fromMessage(rule.toMessage()))).toXml();
         assertThat(StandardCharsets.UTF_8.decode(xml).toString()).contains(action);
     }

@@ -220,7 +220,6 @@ class RequestDocumentsTest {
         assertThat(CorsConfiguration.parse(cors.toXml())).isEqualTo(cors);
     }
 
-    /** The first release takes such a character for a name like any other, and refuses an empty origin. */
     @Test
     void originsWithoutANameAreStoredAsEarlierReleasesReadThem() throws RequestException {
         CorsConfiguration cors =

@@ -61,14 +61,10 @@ public final class UploadRoom {
                         })));
         String room = answer.sdkHttpResponse()
                 .firstMatchingHeader(UploadCheck.ROOM_HEADER)
-                .orElse(null);
-        if (room == null) {
-            // The store of an earlier release has checked the permission and the name, and has started an upload.
-            translate(() -> folders.s3()
-                    .abortMultipartUpload(
-                            abort -> abort.bucket(folders.bucket()).key(key).uploadId(answer.uploadId())));
-        }
-        limit = room == null ? Long.MAX_VALUE : sent + Math.min(Long.parseLong(room), Long.MAX_VALUE - sent);
+                .orElseThrow(() -> new FileException(
+                        FileException.Reason.FAILED,
+                        "The answer of the store lacks the header " + UploadCheck.ROOM_HEADER + "."));
+        limit = sent + Math.min(Long.parseLong(room), Long.MAX_VALUE - sent);
         limitOfParts = inParts;
     }
 }

@@ -312,7 +312,7 @@ final class Draft {
     }
 
     /** Replaces the object atomically, and returns its ETag. */
-    String store(UploadRoom.Condition condition, Instant time, boolean timeWasSet) throws FileException {
+    String store(UploadRoom.Condition condition, Instant time) throws FileException {
         if (uploadId == null && size < PartGrid.FIRST_BYTES) {
             for (int part = 0; grid.start(part) < size; part++) {
                 load(part, size);
@@ -329,11 +329,8 @@ final class Draft {
                     .eTag();
         }
         List<CompletedPart> parts = sendRest();
-        boolean takesTime = takesFileTimes();
         S3Client completing = login.running((request, operation) -> {
-            if (takesTime) {
-                request.notes().hasFileTime(time.getEpochSecond());
-            }
+            request.notes().hasFileTime(time.getEpochSecond());
             return operation.run();
         });
         String etag = translate(() -> completing.completeMultipartUpload(upload -> upload.bucket(path.bucket())
@@ -344,18 +341,7 @@ final class Draft {
                         .ifNoneMatch(condition.ifNoneMatch())))
                 .eTag();
         uploadId = null;
-        if (timeWasSet && !takesTime) {
-            FileTimes.set(login, path, etag, time);
-        }
         return etag;
-    }
-
-    private boolean takesFileTimes() throws FileException {
-        try {
-            return login.parts().objects().changes().takesFileTimes();
-        } catch (RequestException e) {
-            throw Target.failed(e);
-        }
     }
 
     /** A run of unchanged parts takes one call, which shares their bytes, so the work grows with the changes and not with the file. */

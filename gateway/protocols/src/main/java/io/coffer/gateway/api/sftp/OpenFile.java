@@ -44,7 +44,6 @@ final class OpenFile {
     private Condition condition = NEW;
 
     private Instant time = Instant.EPOCH;
-    private boolean timeWasSet;
     private @Nullable FileException failure;
     private boolean detached;
     private Instant checked = Instant.EPOCH;
@@ -90,7 +89,6 @@ final class OpenFile {
         target = null;
         condition = stored == null ? NEW : new Condition(stored.etag(), null);
         time = stored == null ? Instant.EPOCH : stored.modified();
-        timeWasSet = false;
         room.forget();
     }
 
@@ -220,7 +218,6 @@ final class OpenFile {
 
     private void touch() {
         time = login.parts().clock().instant().truncatedTo(ChronoUnit.SECONDS);
-        timeWasSet = false;
     }
 
     void write(long requested, byte[] bytes, boolean append) throws FileException {
@@ -342,15 +339,13 @@ final class OpenFile {
             restOn(base == null ? null : base.at(wanted));
         }
         time = wanted;
-        timeWasSet = draft != null;
     }
 
     /** Puts the changes into the bucket. The file can be changed further. */
     void store() throws FileException {
         step(() -> {
             if (draft != null) {
-                FileEntry stored =
-                        new FileEntry(path.name(), false, draft.size(), time, draft.store(condition, time, timeWasSet));
+                FileEntry stored = new FileEntry(path.name(), false, draft.size(), time, draft.store(condition, time));
                 if (target != null) {
                     target.end();
                 }

@@ -123,7 +123,7 @@ final class Target {
             return;
         }
         Bucket bucket = found.bucket();
-        List<Replacements.Begun> added;
+        Replacements.Begun added;
         try {
             added = login.parts()
                     .objects()
@@ -136,11 +136,11 @@ final class Target {
             try {
                 check.run();
             } catch (FileException e) {
-                end(added);
+                end(List.of(added));
                 throw e;
             }
         }
-        begun.addAll(added);
+        begun.add(added);
     }
 
     /** Removes the records after the file was replaced, renamed or deleted. They name its old version, so one that stays has no effect. */

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.swift;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metric.Measured;
@@ -103,7 +102,6 @@ public final class SwiftService implements ExchangeHandler, Measured {
             call.reply(200, Headers.of("Content-Type", Listing.Format.JSON.contentType()), Capabilities.info());
             return;
         }
-        parts.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Swift requests");
         if (read && SIGN_IN.contains(path)) {
             tokens.signIn(call, account -> urlOf(account, call.headers()));
         } else if (path.startsWith(Address.VERSION)) {

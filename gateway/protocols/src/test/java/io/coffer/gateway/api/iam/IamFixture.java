@@ -4,12 +4,8 @@ import static io.coffer.gateway.api.iam.query.QueryClient.first;
 import static io.coffer.gateway.api.iam.query.QueryClient.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.account.Account;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.seal.Sealer;
@@ -68,7 +64,7 @@ abstract class IamFixture {
     long now = 1_767_261_600_000L;
 
     @AutoClose
-    final MemoryMetadata group = new MemoryMetadata(() -> now);
+    final MemoryMetadata group = new MemoryMetadata(() -> now).upgraded();
 
     final List<AuditEvent> events = new ArrayList<>();
     final Identities identities;
@@ -104,10 +100,6 @@ abstract class IamFixture {
                         identities.shares()),
                 List.of(api));
         client = new QueryClient(service.before(exchange -> {}), clock, "iam");
-        for (int version = 2; version <= KnownVersions.IDENTITIES; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-            group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
-        }
         root = account(ACCOUNT, "team");
         otherRoot = account(new AccountId("000000000003"), "other");
     }

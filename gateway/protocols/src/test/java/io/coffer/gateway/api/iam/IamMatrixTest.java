@@ -4,10 +4,6 @@ import static io.coffer.gateway.api.iam.query.QueryClient.first;
 import static io.coffer.gateway.api.iam.query.QueryClient.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.gateway.access.factor.Seed;
 import io.coffer.gateway.api.iam.query.QueryClient.Key;
 import io.coffer.gateway.core.audit.AuditEvent;
@@ -123,13 +119,6 @@ class IamMatrixTest extends IamFixture {
 
     private String madeKey = "";
     private Seed seed = new Seed("");
-
-    IamMatrixTest() {
-        for (int version = KnownVersions.IDENTITIES + 1; version <= KnownVersions.RELEASE_0_4; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-            group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
-        }
-    }
 
     enum Permitted {
         ROOT,

@@ -1,11 +1,7 @@
 package io.coffer.gateway.api.keystone;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.account.Account;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metadata.identity.User;
@@ -51,7 +47,7 @@ final class KeystoneFixture implements AutoCloseable {
     long nowMillis = 1_767_261_600_123L;
     final List<AuditEvent> events = new ArrayList<>();
     final List<Exchange> passedOn = new ArrayList<>();
-    final MemoryMetadata group = new MemoryMetadata(() -> nowMillis);
+    final MemoryMetadata group = new MemoryMetadata(() -> nowMillis).upgraded();
     final Identities identities;
     final User ann;
     final User bob;
@@ -75,10 +71,6 @@ final class KeystoneFixture implements AutoCloseable {
         this.handler = new KeystoneService(
                         new RequestIds(clock, ThreadLocalRandom::current), identities, (_, _) -> "", events::add, clock)
                 .before(passedOn::add);
-        for (int version = 2; version <= KnownVersions.IDENTITIES; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-            group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
-        }
         group.given().account(TEAM_A);
         group.given().account(TEAM_B);
         this.ann = user(TEAM_A, "ann");

@@ -6,7 +6,6 @@ import static io.coffer.gateway.api.minio.MinioFixture.json;
 import static io.coffer.gateway.api.minio.MinioFixture.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.IdentityCommand;
@@ -314,16 +313,6 @@ final class MinioAdminTest {
         }
         assertThat(root.call("GET groups").refused(400, "XMinioAdminListTooLong"))
                 .contains("more than 10000 groups");
-    }
-
-    @Test
-    void beforeTheUpgradeIsFinishedOnlyInfoIsAnswered() {
-        try (MinioFixture old = new MinioFixture(KnownVersions.IDENTITIES - 1)) {
-            old.root.call("GET info").ok();
-            old.root
-                    .sealed("PUT add-user?accessKey=ann", "{'secretKey':'ann-secret'}")
-                    .refused(409, "UpgradeUnfinished");
-        }
     }
 
     @Test

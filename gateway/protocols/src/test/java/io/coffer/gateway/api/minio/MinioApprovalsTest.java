@@ -2,7 +2,6 @@ package io.coffer.gateway.api.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.safeguard.Actor;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class MinioApprovalsTest {
 
     @AutoClose
-    private final MinioFixture store = new MinioFixture(KnownVersions.RELEASE_0_4);
+    private final MinioFixture store = new MinioFixture();
 
     @Test
     void anApprovalCoversTheContentOfASealedBody() throws Exception {

@@ -4,13 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.account.Account;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.auth.AuthSettings;
@@ -65,7 +61,7 @@ final class MinioFixture implements AutoCloseable {
 
     final long now = 1_767_261_600_000L;
     final List<AuditEvent> events = new ArrayList<>();
-    final MemoryMetadata metadata = new MemoryMetadata(() -> now);
+    final MemoryMetadata metadata = new MemoryMetadata(() -> now).upgraded();
     final Identities identities;
     final ServerInfo info;
     final Quotas quotas;
@@ -76,10 +72,6 @@ final class MinioFixture implements AutoCloseable {
     final Client other = client("OTHER");
 
     MinioFixture() {
-        this(KnownVersions.IDENTITIES);
-    }
-
-    MinioFixture(int clusterVersion) {
         InstantSource clock = () -> Instant.ofEpochMilli(now);
         MetadataService service =
                 new MetadataService(metadata, clock, ThreadLocalRandom::current, Duration.ofMillis(200));
@@ -109,10 +101,6 @@ final class MinioFixture implements AutoCloseable {
                 clock,
                 RANDOM);
         this.admin = new MinioAdmin(parts);
-        for (int version = 2; version <= clusterVersion; version++) {
-            metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
-            metadata.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
-        }
         try {
             AccountKeys keys = new AccountKeys(service, sealer, RANDOM);
             keys.ensureRootKey(metadata.given().account(ROOT).id(), "ROOT", "ROOT-secret");

@@ -5,7 +5,6 @@ import static io.coffer.gateway.api.minio.MinioFixture.ROOT;
 import static io.coffer.gateway.api.minio.MinioFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.User;
@@ -30,7 +29,7 @@ final class MinioQuotaTest {
     private static final long NONE = QuotaLimits.UNLIMITED;
 
     @AutoClose
-    private final MinioFixture store = new MinioFixture(KnownVersions.RELEASE_0_3);
+    private final MinioFixture store = new MinioFixture();
 
     @Test
     void theSizeIsSetShownAndCleared() throws Exception {

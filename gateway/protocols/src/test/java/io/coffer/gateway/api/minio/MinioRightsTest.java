@@ -4,7 +4,6 @@ import static io.coffer.gateway.api.minio.MinioFixture.READ;
 import static io.coffer.gateway.api.minio.MinioFixture.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Group;
@@ -31,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Suite.CI)
 final class MinioRightsTest {
     @AutoClose
-    private final MinioFixture store = new MinioFixture(KnownVersions.RELEASE_0_3);
+    private final MinioFixture store = new MinioFixture();
 
     /** @param body sealed if it begins with an exclamation mark */
     record Case(String action, String call, String body) {

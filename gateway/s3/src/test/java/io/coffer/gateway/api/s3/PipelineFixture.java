@@ -60,7 +60,7 @@ final class PipelineFixture implements AutoCloseable {
 
     final AuthFixture.Keys keys = AuthFixture.keys().add(OTHER_KEY, OTHER_SECRET, OTHER, true);
 
-    final MemoryMetadata group = new MemoryMetadata(() -> NOW);
+    final MemoryMetadata group = new MemoryMetadata(() -> NOW).upgraded();
     final List<RequestObserver.Answered> observed = Collections.synchronizedList(new ArrayList<>());
     final List<AuditEvent> audited = Collections.synchronizedList(new ArrayList<>());
     boolean auditsDeletions;

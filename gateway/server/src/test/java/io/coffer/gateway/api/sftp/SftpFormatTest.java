@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.InUseFrom;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.EntityInfo;
 import io.coffer.common.metadata.identity.SshKey;
@@ -53,11 +51,6 @@ class SftpFormatTest {
                     .value();
             Replacements replacements = store.gateway.sftp().objects().replacements();
 
-            for (int next = store.metadata.version(GroupId.SYSTEM) + 1; next <= 7; next++) {
-                assertThat(replacements.begin(bucket, version, Replacements.Kind.TRUNCATED, "ann", bucket.owner()))
-                        .isEmpty();
-                store.metadata.tell(new ClusterCommand.RaiseClusterVersion(next));
-            }
             for (Replacements.Kind kind : Replacements.Kind.values()) {
                 replacements.begin(bucket, version, kind, "ann", bucket.owner());
             }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.auth;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Activity;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
@@ -375,7 +374,7 @@ public final class ClusterCredentials implements CredentialSource {
                     sweptMillis = now;
                     forgetIf(entry -> now - entry.usedMillis > IDLE_MILLIS);
                 }
-                if (!known.isEmpty() && metadata.hasReached(KnownVersions.IDENTITIES)) {
+                if (!known.isEmpty()) {
                     followChanges();
                 }
             }

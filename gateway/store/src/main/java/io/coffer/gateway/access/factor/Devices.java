@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.factor;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.seal.Hmacs;
@@ -96,7 +95,6 @@ public final class Devices {
     }
 
     public Device create(String serial, Seed seed) throws RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_4, "Devices for a second factor");
         ByteBuffer sealed = sealer.seal(serial, seed.base32().getBytes(StandardCharsets.US_ASCII));
         return new Device(
                 serial,

@@ -298,9 +298,7 @@ public final class Federation {
     Optional<String> look(WorkAssignment.Source share) {
         Configured now = configured;
         try {
-            if (entities.areOffered()) {
-                now.watch().look(users.account(now.ldap().account()).id(), share.get());
-            }
+            now.watch().look(users.account(now.ldap().account()).id(), share.get());
             return Optional.empty();
         } catch (IOException | RequestException e) {
             String why = e instanceof RequestException refused && !refused.why().isEmpty()

@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.grants;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -8,7 +7,6 @@ import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.account.AccountReply;
-import io.coffer.common.metadata.account.AccountsReply;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.EntityInfo;
 import io.coffer.common.metadata.identity.EntityKind;
@@ -24,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the accounts, users and roles that grants and policies name. E-mail addresses and accounts are looked up again
@@ -38,11 +35,6 @@ public final class KnownAccounts {
         this.metadata = metadata;
     }
 
-    /** Whether the cluster has reached the version that has users and roles. */
-    public boolean haveUsers() throws RequestException {
-        return metadata.hasReached(KnownVersions.IDENTITIES);
-    }
-
     /** The accounts for one list or policy. */
     public Now now() {
         return new Now();
@@ -51,29 +43,38 @@ public final class KnownAccounts {
     /** Asks the system group at most once for each thing that is looked for. Used by one thread. */
     public final class Now implements Accounts {
         private final Map<SystemGroupQuery<AccountReply>, Optional<Account>> found = new HashMap<>();
-        private final Map<List<String>, List<Account>> ofTenants = new HashMap<>();
-        private @Nullable List<Account> all;
+        private final Map<List<String>, List<Account>> byEmail = new HashMap<>();
 
         private Now() {}
 
         @Override
         public List<Account> withCanonicalId(String id) throws RequestException {
-            return all == null && metadata.hasReached(KnownVersions.RELEASE_0_3)
-                    ? one(new IdentityQuery.FindAccount("", id)).stream().toList()
-                    : all().stream()
-                            .filter(account -> account.canonicalId().equals(id))
-                            .toList();
+            return one(new IdentityQuery.FindAccount("", id)).stream().toList();
         }
 
-        /** Before cluster version 6 addresses have no index, so this reads the accounts of the tenant, or all accounts. */
         @Override
         public List<Account> withEmail(String address, String tenant) throws RequestException {
-            boolean indexed = all == null && !address.isEmpty() && metadata.hasReached(KnownVersions.RELEASE_0_3);
-            return (tenant.isEmpty() && !indexed ? all() : ofTenant(tenant, indexed ? address : ""))
-                    .stream()
-                            .filter(account -> account.tenant().equals(tenant)
-                                    && account.email().equalsIgnoreCase(address))
-                            .toList();
+            List<Account> accounts = byEmail.get(List.of(tenant, address));
+            if (accounts == null) {
+                accounts = Pages.all(after -> pageWithEmail(address, tenant, after));
+                byEmail.put(List.of(tenant, address), accounts);
+            }
+            return accounts.stream()
+                    .filter(account ->
+                            account.tenant().equals(tenant) && account.email().equalsIgnoreCase(address))
+                    .toList();
+        }
+
+        private Page<Account> pageWithEmail(String address, String tenant, String after) throws RequestException {
+            try {
+                return Page.byName(
+                        metadata.query(new IdentityQuery.PageAccounts(tenant, after, IdentityQuery.MAX_PAGE, address))
+                                .accounts(),
+                        IdentityQuery.MAX_PAGE,
+                        Account::name);
+            } catch (RefusedException e) {
+                throw Refusals.toS3(e);
+            }
         }
 
         private Optional<Account> one(SystemGroupQuery<AccountReply> query) throws RequestException {
@@ -90,33 +91,6 @@ public final class KnownAccounts {
                 found.put(query, account);
             }
             return account;
-        }
-
-        private List<Account> ofTenant(String tenant, String address) throws RequestException {
-            List<Account> accounts = ofTenants.get(List.of(tenant, address));
-            if (accounts == null) {
-                accounts = Pages.all(after -> Page.byName(
-                        list(new IdentityQuery.PageAccounts(tenant, after, IdentityQuery.MAX_PAGE, address)),
-                        IdentityQuery.MAX_PAGE,
-                        Account::name));
-                ofTenants.put(List.of(tenant, address), accounts);
-            }
-            return accounts;
-        }
-
-        private List<Account> all() throws RequestException {
-            if (all == null) {
-                all = list(new AccountQuery.ListAccounts());
-            }
-            return all;
-        }
-
-        private List<Account> list(SystemGroupQuery<AccountsReply> query) throws RequestException {
-            try {
-                return metadata.query(query).accounts();
-            } catch (RefusedException e) {
-                throw Refusals.toS3(e);
-            }
         }
 
         /** Whether there is somebody whom a policy names. */
@@ -149,7 +123,7 @@ public final class KnownAccounts {
         }
 
         private Optional<EntityInfo> find(AccountId account, EntityKind kind, String name) throws RequestException {
-            if (name.isEmpty() || !haveUsers()) {
+            if (name.isEmpty()) {
                 return Optional.empty();
             }
             try {

@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.identity;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
@@ -138,11 +137,6 @@ public final class AccountKeys {
             }
         }
         createKey(root, pair, description);
-    }
-
-    /** Whether all nodes know the keys of hosts, so that the removal of a metaserver deletes its key. */
-    public boolean offersHostKeys() throws RequestException {
-        return metadata.hasReached(KnownVersions.RELEASE_0_4);
     }
 
     /** Users choose the ids of their keys, so one of them may have taken this one. */

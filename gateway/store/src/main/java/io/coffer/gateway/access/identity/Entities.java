@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.identity;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -67,9 +68,9 @@ public final class Entities {
         return Objects.requireNonNull(KINDS.get(type));
     }
 
-    /** Whether the cluster has reached the version that has entities. Before that, all other methods refuse with UpgradeUnfinished. */
+    /** Whether the cluster has reached the version that has entities. */
     public boolean areOffered() throws RequestException {
-        return store.isOffered();
+        return store.metadata().hasReached(KnownVersions.IDENTITIES);
     }
 
     /** By its name in any letter case. */

@@ -57,7 +57,7 @@ public record Identities(
                 new Passwords(entities, roots, devices, access, shares.passwords(), clock, random),
                 new SecondFactors(devices, new VirtualDevices(metadata, devices), access, safeguards, clock),
                 new Tenants(store, switches, clock),
-                new Sessions(store, credentials, new SessionTokens(sealer), clock, texts),
+                new Sessions(credentials, new SessionTokens(sealer), clock, texts),
                 new KeyUses(store),
                 credentials,
                 switches,

@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.identity;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -28,16 +27,7 @@ record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
         T run() throws RefusedException, RequestException;
     }
 
-    boolean isOffered() throws RequestException {
-        return metadata.hasReached(KnownVersions.IDENTITIES);
-    }
-
-    void requireOffered() throws RequestException {
-        metadata.requireVersion(KnownVersions.IDENTITIES, "Users, groups, roles and policies");
-    }
-
     <R extends Reply> R ask(IdentityQuery<R> query) throws RequestException {
-        requireOffered();
         try {
             return metadata.query(query);
         } catch (RefusedException e) {
@@ -77,7 +67,6 @@ record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
     }
 
     void tell(IdentityCommand command) throws RefusedException, RequestException {
-        requireOffered();
         metadata.submit(command);
     }
 

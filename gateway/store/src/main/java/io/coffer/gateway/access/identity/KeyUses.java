@@ -66,7 +66,7 @@ public final class KeyUses {
         noted.values().removeIf(millis -> Math.abs(latestMillis - millis) >= QUIET_MILLIS);
         List<KeyUse> uses = List.copyOf(waiting.values());
         try {
-            for (int at = 0; at < uses.size() && store.isOffered(); at += BATCH) {
+            for (int at = 0; at < uses.size(); at += BATCH) {
                 List<KeyUse> batch = uses.subList(at, Math.min(uses.size(), at + BATCH));
                 store.tell(new IdentityCommand.NoteKeyUses(batch));
                 batch.forEach(use -> waiting.remove(use.accessKey(), use));

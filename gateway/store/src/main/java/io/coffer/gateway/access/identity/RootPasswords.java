@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.identity;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
@@ -36,7 +35,6 @@ final class RootPasswords {
     Optional<Password> change(
             AccountId account, NamedValue.Change<Optional<Password>, RequestException, RequestException> change)
             throws RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Passwords of accounts");
         try {
             return of(account).update(change).value();
         } catch (RefusedException e) {

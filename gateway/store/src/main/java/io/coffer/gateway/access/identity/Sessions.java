@@ -22,7 +22,6 @@ public final class Sessions {
 
     public static final int MAX_POLICY_IDS = 10;
 
-    private final IdentityStore store;
     private final ClusterCredentials credentials;
     private final SessionTokens tokens;
     private final InstantSource clock;
@@ -36,13 +35,7 @@ public final class Sessions {
         }
     }
 
-    Sessions(
-            IdentityStore store,
-            ClusterCredentials credentials,
-            SessionTokens tokens,
-            InstantSource clock,
-            RandomTexts texts) {
-        this.store = store;
+    Sessions(ClusterCredentials credentials, SessionTokens tokens, InstantSource clock, RandomTexts texts) {
         this.credentials = credentials;
         this.tokens = tokens;
         this.clock = clock;
@@ -81,7 +74,6 @@ public final class Sessions {
             Duration life,
             SessionTokens.Use use)
             throws RequestException {
-        store.requireOffered();
         EntityLimits.valid(
                 terms.policy().length() <= MAX_POLICY && terms.policyIds().size() <= MAX_POLICY_IDS,
                 "A session has a policy of at most " + MAX_POLICY + " characters, and at most " + MAX_POLICY_IDS

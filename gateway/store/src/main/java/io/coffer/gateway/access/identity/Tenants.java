@@ -14,11 +14,9 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.store.metadata.Page;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Tenants, and the accounts in them. The protocol decides who may call. Thread-safe. */
 public final class Tenants {
@@ -84,13 +82,9 @@ public final class Tenants {
                         .query(new AccountQuery.GetAccount(new AccountId(idOrName)))
                         .account());
             }
-            return store.isOffered()
-                    ? Optional.of(store.metadata()
-                            .query(new IdentityQuery.FindAccount(idOrName))
-                            .account())
-                    : allAccounts()
-                            .filter(account -> account.name().equals(idOrName))
-                            .findFirst();
+            return Optional.of(store.metadata()
+                    .query(new IdentityQuery.FindAccount(idOrName))
+                    .account());
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_ACCOUNT) {
                 return Optional.empty();
@@ -101,14 +95,8 @@ public final class Tenants {
 
     /** @param tenant empty for the accounts of the whole cluster */
     public Page<Account> accounts(String tenant, String after, int limit) throws RequestException {
-        List<Account> found = store.isOffered()
-                ? store.ask(new IdentityQuery.PageAccounts(EntityInfo.fold(tenant), after, limit))
-                        .accounts()
-                : allAccounts()
-                        .filter(account -> tenant.isEmpty() && account.name().compareTo(after) > 0)
-                        .sorted(Comparator.comparing(Account::name))
-                        .limit(Math.clamp(limit, 1, IdentityQuery.MAX_PAGE))
-                        .toList();
+        List<Account> found = store.ask(new IdentityQuery.PageAccounts(EntityInfo.fold(tenant), after, limit))
+                .accounts();
         return Page.byName(found, limit, Account::name);
     }
 
@@ -119,14 +107,6 @@ public final class Tenants {
             throw new RequestException(
                     RequestError.LIMIT_EXCEEDED,
                     "A tenant has at most " + most + " accounts. An operator of the cluster can make more.");
-        }
-    }
-
-    private Stream<Account> allAccounts() throws RequestException {
-        try {
-            return store.metadata().query(new AccountQuery.ListAccounts()).accounts().stream();
-        } catch (RefusedException e) {
-            throw IdentityStore.error(e);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.safeguard;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccessKey;
@@ -201,7 +200,6 @@ public final class ActCheck {
                 .array();
         String fingerprint = HexFormat.of()
                 .formatHex(Hmacs.sign(Hmacs.SHA_256, parts.sealer().derive("approval"), exact), 0, 16);
-        boolean isCurrent = parts.metadata().hasReached(KnownVersions.RELEASE_0_5);
         Account account = signed.account();
         String room = account.tenant().isEmpty() ? account.id().value() : account.tenant() + ':';
         Approval.Asked asked = new Approval.Asked(
@@ -214,8 +212,8 @@ public final class ActCheck {
                 signed.standing().lineage().accessKey(),
                 known.request().peer().address().getHostString(),
                 parts.clock().millis(),
-                isCurrent && owner != null ? owner.value() : null,
-                isCurrent ? room : null);
+                owner == null ? null : owner.value(),
+                room);
         Approvals.Listed found = safeguards
                 .approvals()
                 .claim(asked, rule, callId(), created -> audit(known, "RequestApproval", created));

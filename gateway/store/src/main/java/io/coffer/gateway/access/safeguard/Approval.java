@@ -49,8 +49,8 @@ public record Approval(
      * @param accessKey the permanent key behind the call or its session; empty after a login
      * @param from the client's address
      * @param millis the time of day
-     * @param owner the id of the account whose bucket it concerns; null for other subjects, and before cluster version 8
-     * @param room the requester's tenant, or its account if it has none; null before cluster version 8
+     * @param owner the id of the account whose bucket it concerns; null for other subjects, and in a request stored before cluster version 8
+     * @param room the requester's tenant, or its account if it has none; null in a request stored before cluster version 8
      */
     public record Asked(
             Act act,

@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.safeguard;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.seal.Sealer;
@@ -64,7 +63,6 @@ public final class Safeguards {
      * @param by names the author in the ended requests
      */
     public void replace(SafeguardRule before, SafeguardRule after, String by) throws RequestException {
-        parts.metadata.requireVersion(KnownVersions.RELEASE_0_4, "Safeguards");
         approvals.vetoAll(by);
         if (after.approvals() && !before.approvals()) {
             // A thief who did this unnoticed could later purge a recovery window at once.
@@ -117,9 +115,7 @@ public final class Safeguards {
 
     /** Announces that wrong codes have paused an operator's device, which keeps its owner from a veto. */
     public void notePause(String holder, String serial) throws RequestException {
-        if (rule().alarms()
-                && parts.metadata.hasReached(KnownVersions.RELEASE_0_5)
-                && new Operators(parts.metadata).include(holder)) {
+        if (rule().alarms() && new Operators(parts.metadata).include(holder)) {
             weakenings.add(new Weakenings.Weakening(
                     Work.current().request(),
                     Act.PAUSE_DEVICE,

@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.settings;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.ObjectOwnership;
@@ -23,25 +22,21 @@ public final class NewBuckets {
 
     private final SwitchSource switches;
     private final AccountDocuments ownerships;
-    private final MetadataService metadata;
     private final Duration longestWindow;
 
     public NewBuckets(MetadataService metadata, SwitchSource switches, Duration longestWindow) {
-        this.metadata = metadata;
         this.longestWindow = longestWindow;
         this.switches = switches;
 
         this.ownerships = new AccountDocuments(metadata, ValueNames.ACCOUNT_OBJECT_OWNERSHIP);
     }
 
-    /** The recovery window of a bucket that the account makes. There is none before cluster version 7. */
+    /** The recovery window of a bucket that the account makes. */
     public RecoveryWindow window(AccountId creator) throws RequestException {
         long millis = Math.min(
                 TimeUnit.DAYS.toMillis(switches.ofAccountNow(creator).get(Switch.WINDOW_DAYS)),
                 longestWindow.toMillis());
-        return millis > 0 && metadata.hasReached(KnownVersions.RELEASE_0_4)
-                ? RecoveryWindow.ofLength(millis)
-                : RecoveryWindow.NONE;
+        return millis > 0 ? RecoveryWindow.ofLength(millis) : RecoveryWindow.NONE;
     }
 
     /** The ownership of objects in a bucket that the account makes. */

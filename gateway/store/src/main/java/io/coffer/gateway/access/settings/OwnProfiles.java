@@ -110,8 +110,6 @@ public final class OwnProfiles {
      * @param wanted its switches, and the profile whose present values it begins with
      */
     public Profile define(String text, Layer wanted) throws RequestException {
-        changes.requireOffered();
-        changes.requireStorable(wanted);
         String name = ownName(text);
         Layer values = Layer.over(
                         wanted.profile().isEmpty()

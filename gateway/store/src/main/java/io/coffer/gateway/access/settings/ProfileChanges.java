@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.settings;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
@@ -148,7 +147,6 @@ public final class ProfileChanges {
     }
 
     private State change(Holder holder, UnaryOperator<Layer> change, boolean byOperator) throws RequestException {
-        requireOffered();
         Resolution now = profiles.now();
         switch (holder) {
             case Holder.OfCluster() ->
@@ -219,7 +217,6 @@ public final class ProfileChanges {
             Layer after = change.apply(before);
             Layer changed = after.changedFrom(before);
             above.checkBelow(holder.level(), changed);
-            requireStorable(changed);
             if (!changed.profile().isEmpty()) {
                 own().requireOffered(ProfileName.parse(changed.profile()));
             }
@@ -309,17 +306,6 @@ public final class ProfileChanges {
     private static IllegalArgumentException configured(String name, String value) {
         return new IllegalArgumentException(
                 name + " is " + value + " in this server's configuration, which has the last word for the cluster");
-    }
-
-    /** A gateway of an earlier release fails every request that needs a layer with an unknown setting. */
-    void requireStorable(Layer layer) throws RequestException {
-        if (layer.find(Switch.WINDOW_DAYS) != null) {
-            metadata.requireVersion(KnownVersions.RELEASE_0_4, "Recovery windows");
-        }
-    }
-
-    void requireOffered() throws RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_2, "Changes of profiles");
     }
 
     static RequestException invalid(IllegalArgumentException cause) {

@@ -53,7 +53,7 @@ final class StoredLayers {
         return ValueNames.PROFILE + name + "/" + version;
     }
 
-    /** An account's object ownership is older than profiles, and stays where earlier releases look for it. */
+    /** An account's object ownership is stored apart from its other profile settings. */
     static String nameOfOwnership(AccountId account) {
         return ValueNames.ACCOUNT_OBJECT_OWNERSHIP + account.value();
     }

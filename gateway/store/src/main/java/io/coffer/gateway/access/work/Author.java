@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.work;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.IdentityQuery;
@@ -48,11 +47,8 @@ public record Author(
         claims = Collections.unmodifiableMap(new TreeMap<>(claims));
     }
 
-    /** The sender of a request. Null before cluster version 7, because a gateway of an earlier release would neither keep nor obey an author. */
-    public static @Nullable Author of(Request request, MetadataService metadata) throws RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            return null;
-        }
+    /** The sender of a request. */
+    public static Author of(Request request, MetadataService metadata) throws RequestException {
         Principal who = request.identity().principal();
         String account = Objects.toString(who.account(), "");
         Map<String, List<String>> claims = new TreeMap<>(who.context());

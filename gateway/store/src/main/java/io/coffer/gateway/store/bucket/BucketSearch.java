@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.bucket;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -24,7 +23,6 @@ import java.util.Optional;
 public record BucketSearch(MetadataService metadata) {
     /** InvalidBucketState if the order needs an index that is not complete. */
     public SearchPage page(Bucket bucket, Search search, SearchPosition from, int limit) throws RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Search indexes");
         try {
             return metadata.following(bucket, now -> merged(now, search, from, limit));
         } catch (RefusedException e) {
@@ -65,9 +63,6 @@ public record BucketSearch(MetadataService metadata) {
 
     /** The state of the index in all partitions together. */
     public SearchIndexState state(Bucket bucket) throws RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            return SearchIndexState.NONE;
-        }
         try {
             return metadata.following(bucket, now -> {
                 List<SearchIndexState> parts = new ArrayList<>();

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.bucket;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Query;
@@ -19,7 +18,6 @@ import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.GetUsage;
-import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionSettings;
@@ -70,7 +68,6 @@ public final class BucketService {
     public Bucket create(
             BucketName name, boolean anyCase, AccountId owner, String region, String policy, BucketSettings settings)
             throws RequestException {
-        EventHolds.requireStorable(metadata, settings.partition().lock());
         try {
             Bucket bucket = metadata.submit(new BucketCommand.CreateBucket(
                             name.name(), name.folded(), owner, region, policy, settings, name.tenant(), anyCase))
@@ -89,11 +86,7 @@ public final class BucketService {
             metadata.submit(new BucketCommand.ActivateBucket(bucket.id()));
             return bucket;
         } catch (RefusedException e) {
-            throw e.refusal() == Refusal.VERSION_TOO_LOW
-                    ? new RequestException(
-                            RequestError.UPGRADE_UNFINISHED,
-                            "The current rules for names need a later version of the cluster. An operator gets there with 'coffer admin upgrade finish'.")
-                    : Refusals.toS3(e);
+            throw Refusals.toS3(e);
         }
     }
 
@@ -177,9 +170,7 @@ public final class BucketService {
 
     /** The last conversion of each bucket, with the unfinished ones first. */
     public List<Conversion> conversions(boolean unfinished) throws RefusedException, RequestException {
-        return metadata.hasReached(KnownVersions.RELEASE_0_3)
-                ? metadata.query(new ListConversions(unfinished)).conversions()
-                : List.of();
+        return metadata.query(new ListConversions(unfinished)).conversions();
     }
 
     /** The purges of buckets, with those in progress first. */
@@ -277,12 +268,8 @@ public final class BucketService {
 
     /** @param keepsRetention whether it fails with OperationAborted if a stronger default retention is stored by then */
     public void set(Bucket bucket, BucketSetting setting, boolean keepsRetention) throws RequestException {
-        if (setting instanceof BucketSetting.Locks(ObjectLock lock)) {
-            EventHolds.requireStorable(metadata, lock);
-        }
         try {
-            Bucket changed = metadata.submit(new BucketCommand.SetBucketSetting(
-                            bucket.id(), setting, keepsRetention && metadata.hasReached(KnownVersions.RELEASE_0_4)))
+            Bucket changed = metadata.submit(new BucketCommand.SetBucketSetting(bucket.id(), setting, keepsRetention))
                     .bucket();
             buckets.put(changed);
             settle(changed);
@@ -307,11 +294,6 @@ public final class BucketService {
         }
     }
 
-    /** Calls {@link MetadataService#requireVersion}, for a document that earlier releases would misread. */
-    public void requireVersion(int version, String features) throws RequestException {
-        metadata.requireVersion(version, features);
-    }
-
     /** Stores a document in the place of the one before. */
     public void put(Bucket bucket, DocumentKind kind, ByteBuffer content) throws RequestException {
         setDocument(bucket, kind, content);
@@ -330,7 +312,7 @@ public final class BucketService {
     }
 
     /**
-     * Changes a document as it is stored by then, so that no change of another caller is lost. This needs version 5 of the cluster.
+     * Changes a document as it is stored by then, so that no change of another caller is lost.
      *
      * @return the bucket with the change
      */

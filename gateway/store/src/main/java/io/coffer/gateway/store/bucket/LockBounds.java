@@ -64,13 +64,11 @@ public final class LockBounds {
     public void require(Bucket bucket, ObjectAttributes attributes) throws RequestException {
         VersionLock lock = attributes.lock();
         if (lock.mode() != null || lock.hold()) {
-            EventHolds.requireStorable(metadata, attributes);
             require(bucket, until(lock.untilMillis()), lock.hold(), lock.holdDuration());
         }
     }
 
     public void require(Bucket bucket, VersionChange change) throws RequestException {
-        EventHolds.requireStorable(metadata, change);
         if (change instanceof VersionChange.LegalHold(boolean hold)) {
             require(bucket, Duration.ZERO, hold, null);
         } else if (change instanceof VersionChange.Retention retention) {

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.bucket;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.RefusedException;
@@ -53,7 +52,6 @@ public final class RecoveryWindows {
 
     /** Returns the bucket once all its partitions know of the change. */
     public Bucket change(WindowCommand command) throws RefusedException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_4, "Recovery windows");
         Bucket changed = metadata.submit(command).bucket();
         buckets.settle(changed);
         return changed;
@@ -117,15 +115,12 @@ public final class RecoveryWindows {
 
     /** The bucket as it is now, with the state of its window. The reply has one entry. */
     public WindowsReply state(BucketId bucket) throws RefusedException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_4, "Recovery windows");
         return metadata.query(new WindowQuery.GetWindow(bucket));
     }
 
     /** A page of the buckets whose windows have a state, from an id on. */
     public WindowsReply states(long start) throws RefusedException, RequestException {
-        return metadata.hasReached(KnownVersions.RELEASE_0_4)
-                ? metadata.query(new WindowQuery.ListWindows(start))
-                : new WindowsReply(List.of(), 0, 0, 0);
+        return metadata.query(new WindowQuery.ListWindows(start));
     }
 
     /** The waiting shortenings by bucket id. The window of a deleted bucket ends too, but no sooner than its kept data would have expired. */

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.change;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
@@ -45,9 +44,9 @@ public final class ChangeLogs {
         return dispatcher;
     }
 
-    /** The bucket groups; none before the cluster's version has change logs. */
+    /** The bucket groups. */
     public List<GroupId> groups() throws RequestException {
-        return metadata.hasReached(KnownVersions.RELEASE_0_3) ? maps.get().bucketGroups() : List.of();
+        return maps.get().bucketGroups();
     }
 
     /** Visits the logs of a group that are due by some time, and returns the group's totals. */
@@ -67,12 +66,10 @@ public final class ChangeLogs {
     /** Visits the logs of all groups that are due by some time. One that is split meanwhile may be visited twice. */
     public void visitAll(long dueMillis, Consumer<ChangeLogsReply.Log> visitor)
             throws RefusedException, RequestException {
-        if (metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            new AllGroups(metadata, maps.get()).allMatch(group -> {
-                visit(group, dueMillis, visitor);
-                return true;
-            });
-        }
+        new AllGroups(metadata, maps.get()).allMatch(group -> {
+            visit(group, dueMillis, visitor);
+            return true;
+        });
     }
 
     /** The log of a bucket in one group. */
@@ -81,18 +78,16 @@ public final class ChangeLogs {
     /** The logs in which a consumer has set changes aside. Those of deleted buckets are included. */
     public List<Place> withSetAside(String consumer) throws RefusedException, RequestException {
         List<Place> places = new ArrayList<>();
-        if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            new AllGroups(metadata, maps.get()).allMatch(group -> {
-                visit(
-                        group,
-                        Long.MAX_VALUE,
-                        log -> log.consumers().stream()
-                                .filter(one -> one.setAside() > 0
-                                        && one.cursor().consumer().equals(consumer))
-                                .forEach(_ -> places.add(new Place(group, log.bucket()))));
-                return true;
-            });
-        }
+        new AllGroups(metadata, maps.get()).allMatch(group -> {
+            visit(
+                    group,
+                    Long.MAX_VALUE,
+                    log -> log.consumers().stream()
+                            .filter(one -> one.setAside() > 0
+                                    && one.cursor().consumer().equals(consumer))
+                            .forEach(_ -> places.add(new Place(group, log.bucket()))));
+            return true;
+        });
         return places;
     }
 
@@ -176,7 +171,6 @@ public final class ChangeLogs {
 
     /** Sets the limit of each group. */
     public void limit(long maxBytes) throws RefusedException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Limits of change logs");
         new AllGroups(metadata, maps.get()).submit(new ChangeCommand.LimitChangeLogs(maxBytes));
     }
 }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.change;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.change.Subscription;
@@ -51,7 +50,6 @@ public record Subscriptions(BucketService buckets, BucketDocuments documents) {
 
     /** Every change of an object after this call is logged for the new consumers. Returns the bucket with them. */
     public Bucket change(Bucket bucket, Change change) throws RequestException {
-        buckets.requireVersion(KnownVersions.RELEASE_0_3, "Events, replication and search");
         Bucket changed = buckets.change(bucket, DocumentKind.SUBSCRIPTIONS, before -> {
             List<Subscription> after = change.of(before == null ? List.of() : Subscription.decode(before));
             if (after.size() > Subscription.MAX_PER_BUCKET) {

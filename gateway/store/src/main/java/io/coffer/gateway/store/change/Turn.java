@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.change;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
@@ -34,12 +33,10 @@ public record Turn(
         return advance(position, failure, Duration.ZERO);
     }
 
-    /** @param pause the least time until the turn after a failure, on any gateway. It is ignored before version 7 of the cluster */
+    /** @param pause the least time until the turn after a failure, on any gateway */
     public ChangeCursor advance(long position, String failure, Duration pause)
             throws RefusedException, RequestException {
-        int millis = pause.isPositive() && metadata.hasReached(KnownVersions.RELEASE_0_4)
-                ? Math.toIntExact(pause.toMillis())
-                : 0;
+        int millis = pause.isPositive() ? Math.toIntExact(pause.toMillis()) : 0;
         return metadata.submit(
                 group, new ChangeCommand.AdvanceCursor(bucket, consumer, holder, position, failure, millis));
     }

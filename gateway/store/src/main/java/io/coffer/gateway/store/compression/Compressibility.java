@@ -1,12 +1,9 @@
 package io.coffer.gateway.store.compression;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.object.ObjectAttributes;
-import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
-import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
@@ -48,11 +45,8 @@ public final class Compressibility {
      *
      * @param switches those of the bucket that is written to
      */
-    public static boolean isWorthTrying(Switches switches, ObjectAttributes attributes, MetadataService metadata)
-            throws RequestException {
-        return switches.get(Switch.COMPRESSION) == Choices.Compression.ZSTD
-                && !isCompressedAlready(attributes)
-                && metadata.hasReached(KnownVersions.RELEASE_0_2);
+    public static boolean isWorthTrying(Switches switches, ObjectAttributes attributes) {
+        return switches.get(Switch.COMPRESSION) == Choices.Compression.ZSTD && !isCompressedAlready(attributes);
     }
 
     private static boolean isCompressedAlready(ObjectAttributes attributes) {

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.metadata;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Activity;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.BucketName;
@@ -76,10 +75,7 @@ final class BucketWatch {
         try {
             if (needed) {
                 needed = false;
-                // Before this version, the log has no buckets.
-                if (metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-                    round();
-                }
+                round();
             }
         } finally {
             following.unlock();

@@ -90,7 +90,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
 
     private volatile @Nullable String clusterId;
 
-    /** The last cluster version seen. It never decreases, and the periodic check of the health keeps it current. */
+    /** The last cluster version seen. It never decreases. */
     private volatile int version = KnownVersions.FIRST;
 
     /**
@@ -231,9 +231,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
             Bucket bucket, Partition partition, Function<PartitionRef, ? extends BucketGroupCommand<R>> command)
             throws RefusedException, RequestException {
         return allowances.submit(
-                bucket.id(),
-                partition.group(),
-                command.apply(RequestOrigin.addTo(bucket, ref(bucket, partition), version)));
+                bucket.id(), partition.group(), command.apply(RequestOrigin.addTo(bucket, ref(bucket, partition))));
     }
 
     /** Asks one group, without routing. */

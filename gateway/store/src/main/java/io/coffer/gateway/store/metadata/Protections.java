@@ -2,7 +2,6 @@ package io.coffer.gateway.store.metadata;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.FailureDomains;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.PolicyNames;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -52,14 +51,9 @@ public final class Protections {
         return bucket.policy().isEmpty() ? configured : bucket.policy();
     }
 
-    /** Whether the cluster has the version from which policies can be made and chosen. */
-    public boolean areOffered() throws RequestException {
-        return metadata.hasReached(KnownVersions.ERASURE_CODES);
-    }
-
     /** The default policies that operators have set for the cluster and for accounts. */
     public DefaultPoliciesReply defaults() throws RefusedException, RequestException {
-        return areOffered() ? metadata.query(new BucketQuery.GetDefaultPolicies()) : DefaultPoliciesReply.NONE;
+        return metadata.query(new BucketQuery.GetDefaultPolicies());
     }
 
     /** The cluster map as it is now, with a policy that another gateway has just made. */

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.metadata;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Origin;
 import io.coffer.common.metadata.bucket.PartitionRef;
@@ -35,18 +34,12 @@ public final class RequestOrigin {
         }
     }
 
-    /** @param version a version that the cluster is known to have reached */
-    static PartitionRef addTo(Bucket bucket, PartitionRef partition, int version) {
+    static PartitionRef addTo(Bucket bucket, PartitionRef partition) {
         Sender sender = isRecordedBy(bucket) ? CURRENT.get() : null;
         if (sender == null) {
             return partition;
         }
         PartitionRef signed = bucket.window().isOn() ? partition.signedBy(sender.accessKey()) : partition;
-        return bucket.settings().hasChangeLog()
-                ? signed.causedBy(
-                        version >= KnownVersions.RELEASE_0_4
-                                ? sender.origin()
-                                : sender.origin().brief())
-                : signed;
+        return bucket.settings().hasChangeLog() ? signed.causedBy(sender.origin()) : signed;
     }
 }

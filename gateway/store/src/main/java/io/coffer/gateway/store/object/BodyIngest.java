@@ -120,7 +120,7 @@ final class BodyIngest {
 
     Target admit(NewPart part, Addition bytes) throws RequestException {
         Upload upload = part.upload();
-        boolean compress = Compressibility.isWorthTrying(part.switches(), upload.attributes(), metadata);
+        boolean compress = Compressibility.isWorthTrying(part.switches(), upload.attributes());
         return admit(
                 new Target(
                         part.bucket(),
@@ -157,7 +157,7 @@ final class BodyIngest {
         return new Target(
                 object.bucket(),
                 object.key(),
-                Compressibility.isWorthTrying(object.switches(), object.attributes(), metadata),
+                Compressibility.isWorthTrying(object.switches(), object.attributes()),
                 policy,
                 names.applyTo(object.bucket(), object.key(), object.attributes().encryption()));
     }

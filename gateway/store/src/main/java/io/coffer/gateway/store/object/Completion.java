@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param upload null if it no longer exists, as when a completion is repeated
  * @param expectedChecksum the object's checksum; null if the client names none
  * @param expectedSize the object's size; -1 if the client names none
- * @param fileTime the time of a file in seconds since 1970; null for none. It needs {@link ObjectService#takesFileTimes}
+ * @param fileTime the time of a file in seconds since 1970; null for none
  */
 public record Completion(
         Bucket bucket,

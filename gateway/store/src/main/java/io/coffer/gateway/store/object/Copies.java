@@ -1,7 +1,6 @@
 package io.coffer.gateway.store.object;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -142,8 +141,7 @@ final class Copies {
         long size = version.size();
         if (!shared) {
             if (size > ObjectLimits.MAX_PUT_BYTES
-                    && copier.fits(copy.source(), copy.target().bucket(), encryption)
-                    && metadata.hasReached(KnownVersions.RELEASE_0_3)) {
+                    && copier.fits(copy.source(), copy.target().bucket(), encryption)) {
                 return ship(copy);
             }
             ObjectLimits.checkCopySize(size);

@@ -43,7 +43,6 @@ public final class MultipartUploads {
     private final ObjectLookup lookup;
     private final BodyIngest ingest;
     private final Copies copies;
-    private final ChecksumRules checksums;
     private final Supplier<RandomGenerator> random;
 
     MultipartUploads(
@@ -51,13 +50,11 @@ public final class MultipartUploads {
             ObjectLookup lookup,
             BodyIngest ingest,
             Copies copies,
-            ChecksumRules checksums,
             Supplier<RandomGenerator> random) {
         this.metadata = metadata;
         this.lookup = lookup;
         this.ingest = ingest;
         this.copies = copies;
-        this.checksums = checksums;
         this.random = random;
     }
 
@@ -68,7 +65,6 @@ public final class MultipartUploads {
             @Nullable ChecksumAlgorithm algorithm,
             StoredChecksum.@Nullable Type type)
             throws RequestException {
-        checksums.requireStorable(algorithm);
         ingest.locks.require(object.bucket(), object.attributes());
         ingest.names.applyTo(object.bucket(), object.key(), object.attributes().encryption());
         String key = object.key();
@@ -109,7 +105,7 @@ public final class MultipartUploads {
     public Committed<PartReply> putPart(NewPart part, IncomingBody body) throws RequestException, IOException {
         Upload upload = part.upload();
         Optional<ChecksumAlgorithm> named = body.expected().algorithm();
-        ChecksumAlgorithm algorithm = checksums.algorithmOfPart(upload, named.orElse(null));
+        ChecksumAlgorithm algorithm = partAlgorithm(upload, named.orElse(null));
         try {
             return ingest.receive(
                     ingest.admit(part, BodyIngest.Addition.of(body)),
@@ -126,6 +122,27 @@ public final class MultipartUploads {
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, upload.key(), upload.id().toString());
         }
+    }
+
+    /**
+     * The upload's algorithm, or the default if it has none. The object's checksum is computed from the checksums of its parts.
+     *
+     * @param given the client's algorithm for the part; it may be null only if the upload's checksum covers the full object
+     */
+    private static ChecksumAlgorithm partAlgorithm(Upload upload, @Nullable ChecksumAlgorithm given)
+            throws RequestException {
+        ChecksumAlgorithm wanted = upload.checksumAlgorithm();
+        if (wanted == null) {
+            return ChecksumAlgorithm.DEFAULT;
+        }
+        boolean fits = given == wanted || given == null && upload.checksumType() == StoredChecksum.Type.FULL_OBJECT;
+        if (!fits) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "Checksum Type mismatch occurred, expected checksum Type: " + ChecksumNames.lower(wanted)
+                            + ", actual checksum Type: " + ChecksumNames.lower(given));
+        }
+        return wanted;
     }
 
     /** Like {@link #copyPart}, but the result is empty if the copy has to read the source's bytes, and so may take long. */

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.object;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
@@ -118,13 +117,12 @@ public final class ObjectLookup {
         return metadata.query(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, version, selection));
     }
 
-    /** Refuses the id of another store where no version can have one. A metaserver of an earlier release could not even read it. */
+    /** Refuses the id of another store where no version can have one. */
     static void requireKnown(MetadataService metadata, Bucket bucket, @Nullable VersionSelector version)
             throws RequestException {
         if (version instanceof VersionSelector.Foreign(String id)
-                && (!metadata.hasReached(KnownVersions.RELEASE_0_3)
-                        || (bucket.versioning() == Versioning.UNVERSIONED
-                                && metadata.again(bucket).versioning() == Versioning.UNVERSIONED))) {
+                && bucket.versioning() == Versioning.UNVERSIONED
+                && metadata.again(bucket).versioning() == Versioning.UNVERSIONED) {
             throw VersionIds.invalid(id);
         }
     }

@@ -47,7 +47,6 @@ public final class ObjectService {
     private final ObjectReader reader;
     private final ObjectLookup lookup;
     private final BucketLister lister;
-    private final ChecksumRules checksums;
     private final BodyIngest ingest;
     private final Appender appender;
     private final Copies copies;
@@ -79,7 +78,6 @@ public final class ObjectService {
         this.reader = reader;
         this.lookup = new ObjectLookup(metadata, adopted);
         this.lister = new BucketLister(metadata, adopted);
-        this.checksums = new ChecksumRules(metadata);
         this.writer = writer;
         this.returns = new ReturnRoom(metadata, classes);
         this.deletions = new Deletions(metadata, adopted);
@@ -90,7 +88,7 @@ public final class ObjectService {
         this.versions = new StoredVersions(metadata, reader);
         Shipments shipments = new Shipments(metadata, reader, writer, versions, random);
         this.copies = new Copies(metadata, new ObjectCopier(metadata, lookup, reader, writer), ingest, shipments);
-        this.uploads = new MultipartUploads(metadata, lookup, ingest, copies, checksums, random);
+        this.uploads = new MultipartUploads(metadata, lookup, ingest, copies, random);
         this.replicas = new Replicas(metadata, ingest, uploads);
         this.replacements = new Replacements(metadata, lister, random);
         this.transfers = new Transfers(metadata, lookup, shipments, names);
@@ -214,20 +212,13 @@ public final class ObjectService {
         }
     }
 
-    /** Refuses a checksum algorithm that the cluster cannot store yet. Every write checks this; a front end may check earlier. */
-    public void requireStorable(@Nullable ChecksumAlgorithm algorithm) throws RequestException {
-        checksums.requireStorable(algorithm);
-    }
-
     /**
      * Stores an object: the bytes become durable first, and then one command makes them the current version. Without a checksum from the client,
      * the object gets Amazon's default one, which costs a tenth as much as its ETag.
      */
     public Committed<PutReply> put(NewObject object, IncomingBody body) throws RequestException, IOException {
         long length = body.bytes().length();
-        ChecksumAlgorithm named = body.expected().algorithm().orElse(null);
-        checksums.requireStorable(named);
-        ChecksumAlgorithm algorithm = named == null ? ChecksumAlgorithm.DEFAULT : named;
+        ChecksumAlgorithm algorithm = body.expected().algorithm().orElse(ChecksumAlgorithm.DEFAULT);
         preparation.beginWrite(object.bucket(), object.key());
         ingest.checkEarly(object, length);
         try {
@@ -259,7 +250,6 @@ public final class ObjectService {
     /** Appends to an object, or creates it. The reply describes the whole object, and the other values the appended bytes. */
     public Committed<CompleteReply> append(NewObject object, IncomingBody body, AppendRules rules)
             throws RequestException, IOException {
-        checksums.requireStorable(body.expected().algorithm().orElse(null));
         preparation.beginWrite(
                 object.bucket(), List.of(), List.of(new WritePreparation.Source(object.key(), VersionSelector.LATEST)));
         return appender.append(object, body, rules);
@@ -289,7 +279,6 @@ public final class ObjectService {
 
     private Optional<Copied<ObjectCopy, PutReply>> copy(ObjectCopy copy, Replan<ObjectCopy> replan, boolean quick)
             throws RequestException, IOException {
-        checksums.requireStorable(copy.algorithm());
         preparation.beginWrite(copy.target().bucket(), copy.target().key());
         return copies.copy(copy, replan, quick);
     }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.object;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.Refusal;
@@ -87,12 +86,9 @@ public final class Replacements {
         return found;
     }
 
-    /** Stores a record, which needs no room in a quota. Returns it, or nothing until the cluster has version 7. */
-    public List<Begun> begin(Bucket bucket, ObjectVersion version, Kind kind, String writer, AccountId account)
+    /** Stores a record, which needs no room in a quota. */
+    public Begun begin(Bucket bucket, ObjectVersion version, Kind kind, String writer, AccountId account)
             throws RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            return List.of();
-        }
         Begun begun =
                 new Begun(UploadId.create(metadata.idClock().millis(), random.get()), markOf(kind, version, writer));
         ObjectAttributes attributes = new ObjectAttributes(
@@ -103,7 +99,7 @@ public final class Replacements {
                     version.key(),
                     partition -> new UploadCommand.CreateUpload(
                             partition, version.key(), begun.id(), account, account, attributes, null, null));
-            return List.of(begun);
+            return begun;
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }

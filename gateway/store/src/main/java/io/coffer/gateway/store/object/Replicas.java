@@ -1,7 +1,6 @@
 package io.coffer.gateway.store.object;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
@@ -16,7 +15,6 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.StoredChecksum;
-import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.replica.FindSeen;
 import io.coffer.common.metadata.replica.ReplicaCommand;
@@ -60,14 +58,6 @@ public final class Replicas {
         this.lookup = new ObjectLookup(metadata);
         this.ingest = ingest;
         this.uploads = uploads;
-    }
-
-    /** Until the cluster's upgrade is finished, a version whose event hold was released arrives with its date alone. */
-    public ObjectAttributes storable(ObjectAttributes given) throws RequestException {
-        VersionLock lock = given.lock();
-        return lock.eventHold() == null || lock.isUnderEventHold() || metadata.hasReached(KnownVersions.RELEASE_0_4)
-                ? given
-                : given.withLock(lock.withRetention(lock.mode(), lock.untilMillis()));
     }
 
     /** Merges the description of a version, or stores a delete marker. Returns false if the version's bytes are needed. */
@@ -124,7 +114,6 @@ public final class Replicas {
 
     private Reply submit(Bucket bucket, ObjectVersion version, @Nullable Payload payload, boolean keepsHolds)
             throws RefusedException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Replicas");
         ingest.locks.require(bucket, version.attributes());
         return metadata.submit(
                 bucket,

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.object;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -130,10 +129,7 @@ public final class Transfers {
     /** Commits the first step. SOURCE_CHANGED if the source is not current any more, which is also the outcome if another rename wins. */
     private RenamedReply commit(Rename rename, ObjectVersion source, Payload payload, boolean uncharged)
             throws RefusedException, RequestException {
-        boolean reserves = metadata.hasReached(KnownVersions.RELEASE_0_4);
-        if (reserves) {
-            atSource(rename, source.version(), TransferCommand.ReserveSource::new);
-        }
+        atSource(rename, source.version(), TransferCommand.ReserveSource::new);
         RenamedReply reply;
         try {
             if (uncharged) {
@@ -141,9 +137,7 @@ public final class Transfers {
             }
             reply = submit(rename, source, payload, uncharged);
         } catch (RefusedException e) {
-            if (reserves || uncharged) {
-                atSource(rename, source.version(), TransferCommand.ReleaseSource::new);
-            }
+            atSource(rename, source.version(), TransferCommand.ReleaseSource::new);
             throw e;
         }
         if (uncharged) {

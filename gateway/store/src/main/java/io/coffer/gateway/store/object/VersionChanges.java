@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.object;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -85,13 +84,11 @@ public final class VersionChanges {
                     true);
         }
         boolean pinned = asked instanceof VersionSelector.Latest && !target.equals(asked);
-        boolean ifCurrent = pinned && metadata.hasReached(KnownVersions.RELEASE_0_3);
         try {
             return metadata.submit(
                     bucket,
                     key,
-                    partition ->
-                            new ObjectCommand.ChangeVersion(partition, key, target, change, ifCurrent, keepsHolds));
+                    partition -> new ObjectCommand.ChangeVersion(partition, key, target, change, pinned, keepsHolds));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_KEY || e.refusal() == Refusal.NO_SUCH_VERSION) {
                 lookup.checked(bucket, key, asked, ByteSelection.NONE, check);
@@ -103,19 +100,12 @@ public final class VersionChanges {
         }
     }
 
-    /** Whether the cluster records that a legal hold was released, so that a version without that record never had a hold. */
-    public boolean recordsReleasedHolds() throws RequestException {
-        return metadata.hasReached(VersionLock.releasedSince());
-    }
-
     /** Copies a current version onto itself with other attributes, but its own tags and ACL, sharing its bytes. Returns false if it has changed meanwhile. */
     public boolean replaceAttributes(Bucket bucket, ObjectVersion version, ObjectAttributes attributes)
             throws RequestException {
         String key = version.key();
         // A newer version can have the same ETag and other attributes.
-        long current = metadata.hasReached(KnownVersions.RELEASE_0_3)
-                ? version.version().sequence()
-                : 0;
+        long current = version.version().sequence();
         try {
             metadata.submit(
                     bucket,
@@ -140,11 +130,6 @@ public final class VersionChanges {
         }
     }
 
-    /** Whether the cluster can give an upload the time of its file at the completion, or just after it. */
-    public boolean takesFileTimes() throws RequestException {
-        return metadata.hasReached(KnownVersions.RELEASE_0_4);
-    }
-
     /**
      * Sets the time of the file that a current version holds: in that version if {@link VersionChange.FileTime} allows it, and otherwise by
      * {@link #replaceAttributes}. Returns false if the version has changed meanwhile.
@@ -154,20 +139,18 @@ public final class VersionChanges {
         UserMetadata.checkSize(attributes.userMetadata());
         ObjectVersion version = lookup.withBytes(bucket, current);
         String key = version.key();
-        if (takesFileTimes()) {
-            VersionSelector exact = new VersionSelector.Exact(version.version());
-            VersionChange change = new VersionChange.FileTime(seconds);
-            try {
-                metadata.submit(
-                        bucket, key, partition -> new ObjectCommand.ChangeVersion(partition, key, exact, change, true));
-                return true;
-            } catch (RefusedException e) {
-                if (e.refusal() == Refusal.NO_SUCH_VERSION) {
-                    return false;
-                }
-                if (e.refusal() != Refusal.PRECONDITION_FAILED) {
-                    throw Refusals.toS3(e);
-                }
+        VersionSelector exact = new VersionSelector.Exact(version.version());
+        VersionChange change = new VersionChange.FileTime(seconds);
+        try {
+            metadata.submit(
+                    bucket, key, partition -> new ObjectCommand.ChangeVersion(partition, key, exact, change, true));
+            return true;
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_VERSION) {
+                return false;
+            }
+            if (e.refusal() != Refusal.PRECONDITION_FAILED) {
+                throw Refusals.toS3(e);
             }
         }
         return replaceAttributes(bucket, version, attributes.withLock(VersionLock.NONE));

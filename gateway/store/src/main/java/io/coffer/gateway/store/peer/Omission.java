@@ -10,7 +10,7 @@ public record Omission(String node, Reason reason) {
     public enum Reason {
         /** The cluster map says so, and it was not asked. */
         DOWN,
-        /** It has just stopped, is cut off, or it or the metaservers run the previous release. */
+        /** It has just stopped, or is cut off. */
         NOT_CONNECTED,
         /** It has failed, or has not answered in time. */
         NO_ANSWER,

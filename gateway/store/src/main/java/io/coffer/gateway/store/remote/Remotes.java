@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.remote;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
@@ -32,7 +31,6 @@ public final class Remotes implements AutoCloseable {
     /** Other gateways use a changed definition after this time. */
     private static final Duration CACHED_FOR = Duration.ofSeconds(2);
 
-    private final MetadataService metadata;
     private final Sealer sealer;
     private final OutboundGuard guard;
     private final NamedValue<List<Remote>, RequestException> stored;
@@ -43,7 +41,6 @@ public final class Remotes implements AutoCloseable {
     private record Cached(List<Remote> all, long readNanos) {}
 
     public Remotes(MetadataService metadata, Sealer sealer, OutboundGuard guard) {
-        this.metadata = metadata;
         this.sealer = sealer;
         this.guard = guard;
         stored = new NamedValue<>(metadata, ValueNames.REMOTES, List.of(), Remotes::decode, Remotes::encode);
@@ -112,7 +109,6 @@ public final class Remotes implements AutoCloseable {
 
     /** Adds or replaces a remote that {@link #sealed} has returned. */
     public void put(Remote remote) throws RefusedException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Remotes");
         stored.update(remotes -> {
             List<Remote> next = Stream.concat(without(remotes, remote.name()).stream(), Stream.of(remote))
                     .sorted(Comparator.comparing(Remote::name))

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.residency;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Refusal;
@@ -25,7 +24,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Refuses the new rules that lead out of a bucket's sites, and finds the existing ones. A rule can become one at any time, as by a conversion of
- * either bucket, so only a survey finds them all. It begins with cluster version 7, which can store allowances. Thread-safe; blocks.
+ * either bucket, so only a survey finds them all. Thread-safe; blocks.
  */
 public final class Residency {
     private static final int MAX_ALLOWANCES = 500;
@@ -52,7 +51,7 @@ public final class Residency {
     /** InvalidRequest if the rules send objects out of the bucket's sites that its present rules do not send, and no operator has allowed that. */
     public void require(Bucket source, RemoteBucket to, List<ReplicationRule> rules) throws RequestException {
         Exit exit = exit(source, to).orElse(null);
-        if (exit == null || !metadata.hasReached(KnownVersions.RELEASE_0_4) || exit.isAllowedBy(allowances())) {
+        if (exit == null || exit.isAllowedBy(allowances())) {
             return;
         }
         List<ReplicationRule> present = subscriptions.of(source).replication().destinations().stream()
@@ -112,7 +111,6 @@ public final class Residency {
 
     /** Also drops the allowances of deleted buckets. */
     public void allow(Allowance added) throws RefusedException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_4, "Allowances to leave sites");
         allowances.update(all -> {
             List<Allowance> next = new ArrayList<>();
             for (Allowance one : all) {
@@ -164,8 +162,7 @@ public final class Residency {
         List<Exit> exits = new ArrayList<>();
         LongAdder buckets = new LongAdder();
         if (maps.get().policies().values().stream()
-                        .anyMatch(policy -> !policy.sites().isAny())
-                && metadata.hasReached(KnownVersions.RELEASE_0_4)) {
+                .anyMatch(policy -> !policy.sites().isAny())) {
             Pages.forEach(subscriptions.buckets().pages(null), bucket -> {
                 buckets.increment();
                 if (bucket.state() == Bucket.State.ACTIVE && !sitesOf(bucket).isAny()) {

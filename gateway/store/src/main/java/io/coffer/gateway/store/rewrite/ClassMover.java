@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.rewrite;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
@@ -100,9 +99,6 @@ public final class ClassMover implements Step {
     }
 
     private void list(GroupId group, @Nullable Revisit after) throws RefusedException, RequestException {
-        if (isForLocks && !metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            return;
-        }
         ListRevisits next = new ListRevisits(after, TierCommand.MAX_KEYS);
         TierQuery<RevisitsReply> query = isForLocks ? new TierQuery.ListNewLocks(next) : new TierQuery.ListMoves(next);
         List<Revisit> page = rounds.found(group, metadata.query(group, query).revisits());

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.rewrite;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
@@ -102,9 +101,6 @@ public final class Converter implements Step {
 
     private void begin() throws RefusedException, RequestException {
         hasAdvanced = false;
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            return;
-        }
         List<Conversion> conversions = rewrites.buckets.conversions(true);
         rewrites.unfinished.set(conversions.size());
         locked.keySet()

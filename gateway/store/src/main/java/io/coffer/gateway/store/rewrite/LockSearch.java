@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.rewrite;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
@@ -71,9 +70,6 @@ public final class LockSearch implements Step {
 
     @Override
     public Progress run() throws JobException, RefusedException, RequestException {
-        if (!rewrites.metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            return Progress.DONE;
-        }
         // The results are read first, so that one without a class belongs to a removed class.
         Map<String, TierLocks> known = results.read().value();
         List<StorageClass> all = rewrites.tiers.classes().all();

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.rewrite;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.tier.StorageClass;
@@ -31,7 +30,7 @@ final class OrphanSweep implements TierUpkeep.Task {
     private final long heldBeforeMillis;
     private final boolean isFenced;
 
-    /** Null if the tier is being removed, and before cluster version 7. */
+    /** Null if the tier is being removed. */
     private final @Nullable LossSearch losses;
 
     private String position = "";
@@ -40,15 +39,12 @@ final class OrphanSweep implements TierUpkeep.Task {
     private long heldBytes;
 
     /** @param isFenced whether all groups refuse new extents in the tier, so that young orphans can go too */
-    OrphanSweep(Rewrites rewrites, StorageClass swept, TierState.Claim claim, boolean isFenced)
-            throws RequestException {
+    OrphanSweep(Rewrites rewrites, StorageClass swept, TierState.Claim claim, boolean isFenced) {
         this.rewrites = rewrites;
         this.swept = swept;
         this.heldBeforeMillis = claim.heldBeforeMillis();
         this.isFenced = isFenced;
-        this.losses = isFenced || !rewrites.metadata.hasReached(KnownVersions.RELEASE_0_4)
-                ? null
-                : new LossSearch(rewrites, swept);
+        this.losses = isFenced ? null : new LossSearch(rewrites, swept);
     }
 
     @Override

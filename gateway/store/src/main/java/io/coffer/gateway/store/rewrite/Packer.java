@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.rewrite;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.erasure.PackIndex;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.job.JobException;
@@ -100,9 +99,6 @@ public final class Packer implements Step {
 
     @Override
     public Progress run() throws JobException, RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            return Progress.DONE;
-        }
         if (sweep.isEmpty()) {
             listBuckets();
         }

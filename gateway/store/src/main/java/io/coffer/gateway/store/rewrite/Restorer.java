@@ -2,7 +2,6 @@ package io.coffer.gateway.store.rewrite;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.ExtentId;
@@ -230,8 +229,7 @@ public final class Restorer implements Step {
 
     private @Nullable ExtentId unreadableCopy(GroupId group, ExtentSlice remote)
             throws ChunkException, RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)
-                || !(metadata.query(group, new TierQuery.GetCopy(remote)).runs().getFirst()
+        if (!(metadata.query(group, new TierQuery.GetCopy(remote)).runs().getFirst()
                         instanceof DataRun.ExtentRun(ExtentSlice copy))
                 || copy.volume().isTier()) {
             return null;

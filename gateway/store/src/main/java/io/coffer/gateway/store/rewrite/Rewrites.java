@@ -1,7 +1,6 @@
 package io.coffer.gateway.store.rewrite;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
@@ -188,9 +187,6 @@ public final class Rewrites implements Measured {
 
             @Override
             public List<GroupId> get() throws RequestException {
-                if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-                    return List.of();
-                }
                 long now = clock.millis();
                 boolean hadClasses = hasClasses;
                 hasClasses = !tiers.classes().all().isEmpty();

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.rewrite;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Job;
@@ -113,8 +112,7 @@ public final class TierUpkeep implements Step, Measured {
     /** Takes a step for each class. The failure of one is thrown only when the others have nothing left to do. */
     @Override
     public Progress run() throws JobException, RefusedException, RequestException {
-        List<StorageClass> all =
-                metadata.hasReached(KnownVersions.RELEASE_0_3) ? tiers.classes().all() : List.of();
+        List<StorageClass> all = tiers.classes().all();
         LongPredicate isMine = share.get();
         List<StorageClass> mine =
                 all.stream().filter(one -> isMine.test(one.id().value())).toList();
@@ -191,8 +189,7 @@ public final class TierUpkeep implements Step, Measured {
                 if (inspection == null
                         && isReached()
                         && isOver(state.sweep().endedMillis(), BETWEEN_SWEEPS)
-                        && isOver(inspectedMillis, BETWEEN_SWEEPS)
-                        && metadata.hasReached(KnownVersions.RELEASE_0_4)) {
+                        && isOver(inspectedMillis, BETWEEN_SWEEPS)) {
                     inspection = new LossSearch(rewrites, defined);
                 }
                 if (inspection != null && !inspection.step()) {

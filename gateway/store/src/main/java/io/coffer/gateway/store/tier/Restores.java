@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.tier;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.lifecycle.LifecycleDay;
@@ -97,7 +96,7 @@ public record Restores(MetadataService metadata) {
                 version.version(),
                 days,
                 LifecycleDay.REAL.after(metadata.idClock().millis(), days),
-                metadata.hasReached(KnownVersions.RELEASE_0_4) ? retrieval : Retrieval.STANDARD);
+                retrieval);
         try {
             List<VersionRestore> before = metadata.submit(
                             bucket, version.key(), partition -> new TierCommand.BeginRestore(partition, wish))
@@ -114,11 +113,9 @@ public record Restores(MetadataService metadata) {
     /** Has the unreadable copies of a restored version fetched again. The next read asks again, so a failure is only logged. */
     public void repair(Bucket bucket, String key, VersionId version) {
         try {
-            if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-                // The days and the expiry of a repair have no effect.
-                VersionRestore restore = new VersionRestore(bucket.id(), key, version, 1, 1);
-                metadata.submit(bucket, key, partition -> new TierCommand.BeginRestore(partition, restore, true));
-            }
+            // The days and the expiry of a repair have no effect.
+            VersionRestore restore = new VersionRestore(bucket.id(), key, version, 1, 1);
+            metadata.submit(bucket, key, partition -> new TierCommand.BeginRestore(partition, restore, true));
         } catch (RefusedException | RequestException e) {
             LOG.debug(
                     "cannot fetch the restored copy of {}/{} again now: {}",

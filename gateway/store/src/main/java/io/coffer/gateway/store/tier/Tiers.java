@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.tier;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
@@ -140,10 +139,7 @@ public final class Tiers implements Measured {
             return asConfigured(defined, tier);
         }
         TierBucket.Versioning found = bucketOf(defined).testVersioning();
-        boolean isTooEarly = found.isEnabled() && !metadata.hasReached(KnownVersions.RELEASE_0_4);
-        String obstacle = isTooEarly
-                ? "a tier in a bucket with versioning needs cluster version " + KnownVersions.RELEASE_0_4
-                : found.obstacle();
+        String obstacle = found.obstacle();
         if (obstacle.isEmpty()) {
             return asConfigured(defined, tier.withVersioned(found.isEnabled()));
         }
@@ -153,9 +149,6 @@ public final class Tiers implements Measured {
                     defined.name(),
                     obstacle);
             return defined;
-        }
-        if (isTooEarly) {
-            throw new RefusedException(Refusal.VERSION_TOO_LOW, obstacle);
         }
         throw new RemoteException(obstacle);
     }
@@ -190,11 +183,9 @@ public final class Tiers implements Measured {
     }
 
     private boolean hasNewLocks() throws RefusedException, RequestException {
-        if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            for (GroupId group : maps.get().bucketGroups()) {
-                if (!metadata.query(group, WaitingLock.OLDEST).revisits().isEmpty()) {
-                    return true;
-                }
+        for (GroupId group : maps.get().bucketGroups()) {
+            if (!metadata.query(group, WaitingLock.OLDEST).revisits().isEmpty()) {
+                return true;
             }
         }
         return false;
@@ -217,9 +208,7 @@ public final class Tiers implements Measured {
 
     /** Makes this cluster the owner of a tier. The objects that are already there and that the metadata do not name are held. */
     public void claim(StorageClass defined, boolean rescue) throws RefusedException, RemoteException, RequestException {
-        if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            redefine(defined, withFoundVersioning(defined, true));
-        }
+        redefine(defined, withFoundVersioning(defined, true));
         writeClaim(defined, rescue);
     }
 
@@ -353,9 +342,7 @@ public final class Tiers implements Measured {
     /** Raises the alarm for a read that has met an archived object in an ordinary tier. The next sweep counts them all. */
     private void noteArchived(StorageClass defined) {
         try {
-            if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-                change(defined, state -> state.losses() == null ? state.withLosses(new TierState.Losses(0, 1)) : state);
-            }
+            change(defined, state -> state.losses() == null ? state.withLosses(new TierState.Losses(0, 1)) : state);
         } catch (RefusedException | RequestException e) {
             LOG.debug("an archived object of the tier {} is left to the sweep: {}", defined.name(), e.getMessage());
         }
@@ -363,7 +350,7 @@ public final class Tiers implements Measured {
 
     /** Lets operators see that moves into or out of some classes fail. The upkeep of each class ends that. */
     public void noteFailedMove(Set<VolumeId> ids, String problem) throws RefusedException, RequestException {
-        if (ids.isEmpty() || !metadata.hasReached(KnownVersions.RELEASE_0_4)) {
+        if (ids.isEmpty()) {
             return;
         }
         TierState.FailedMove now = new TierState.FailedMove(metadata.idClock().millis(), problem);
@@ -397,10 +384,8 @@ public final class Tiers implements Measured {
      */
     public TierUsage usage(long id) throws RefusedException, RequestException {
         TierUsage sum = TierUsage.NONE;
-        if (metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            for (GroupId group : maps.get().bucketGroups()) {
-                sum = sum.plus(metadata.query(group, new TierQuery.GetTierUsage(id)));
-            }
+        for (GroupId group : maps.get().bucketGroups()) {
+            sum = sum.plus(metadata.query(group, new TierQuery.GetTierUsage(id)));
         }
         return sum;
     }

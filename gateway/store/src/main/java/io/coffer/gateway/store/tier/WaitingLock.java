@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.tier;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -31,9 +30,6 @@ public record WaitingLock(String name, Duration waited) {
     /** The oldest lock in those of the groups that answer; null unless it has waited too long. No job takes part in the answer. */
     public static @Nullable WaitingLock overdue(MetadataService metadata, List<GroupId> groups)
             throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            return null;
-        }
         List<Revisit> oldest = metadata.survey().ask(groups, _ -> OLDEST).values().stream()
                 .flatMap(reply -> reply.revisits().stream())
                 .sorted(Comparator.comparingLong(Revisit::sequence))

@@ -3,9 +3,7 @@ package io.coffer.gateway.access.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.account.AccountCommand;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.Permissions;
@@ -41,7 +39,7 @@ final class ClusterCredentialsTest {
     private final SecretSealer sealer = sealer();
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(() -> 0);
+    private final MemoryMetadata group = new MemoryMetadata(() -> 0).upgraded();
 
     private long now = 1_000_000;
     private final ClusterCredentials credentials = credentials(sealer);
@@ -99,7 +97,6 @@ final class ClusterCredentialsTest {
 
     @Test
     void onlyLongPoliciesAreParsedInATurnOfTheirAccount() throws Exception {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
         Identities identities = TestIdentities.of(
                 metadata(), credentials, sealer, TestSwitches.of(), clock(), new SecureRandom(), TestShares.standard());
         String policy = "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"*\",\"Resource\":\"arn:aws:s3:::%s\"}}"
@@ -151,7 +148,6 @@ final class ClusterCredentialsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aChangeOfAWatchedKeyAppliesWithinTwoSecondsEvenIfTheWatchStops(boolean watchGoesOn) throws Exception {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
         for (boolean enabled : new boolean[] {false, true}) {
             useFor(4000, true);
             group.tell(new AccountCommand.SetAccessKeyEnabled("A", enabled));

@@ -3,10 +3,8 @@ package io.coffer.gateway.access.factor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -40,7 +38,7 @@ final class DevicesTest {
     private long now = 1_700_000_000_000L;
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(() -> now);
+    private final MemoryMetadata group = new MemoryMetadata(() -> now).upgraded();
 
     private final InstantSource clock = () -> Instant.ofEpochMilli(now);
     private final MetadataService metadata = new MetadataService(group, clock, Random::new, Duration.ofSeconds(10));
@@ -53,9 +51,6 @@ final class DevicesTest {
 
     @BeforeEach
     void enrol() throws RequestException {
-        for (int version = KnownVersions.IDENTITIES; version <= KnownVersions.RELEASE_0_4; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
         one.replace(ANN, null, one.create("serial", SEED).enabledAt(5).withRecovery(List.of(Devices.hash(RECOVERY))));
     }
 

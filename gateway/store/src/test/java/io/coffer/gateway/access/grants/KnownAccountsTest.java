@@ -2,12 +2,10 @@ package io.coffer.gateway.access.grants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.account.AccountQuery;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.EntityInfo;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.IdentityQuery;
@@ -31,7 +29,7 @@ class KnownAccountsTest {
     private static final Account BEN = account("000000000002", "ben", "one@example.org");
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(() -> 0);
+    private final MemoryMetadata group = new MemoryMetadata(() -> 0).upgraded();
 
     private final KnownAccounts accounts = new KnownAccounts(new MetadataService(
             group, () -> Instant.ofEpochMilli(0), () -> new SplittableRandom(1), Duration.ofSeconds(1)));
@@ -65,15 +63,6 @@ class KnownAccountsTest {
         assertThat(accounts.now().knows(ann)).isFalse();
     }
 
-    @Test
-    void beforeAnUpgradeIsFinishedNobodyAsksForUsers() throws Exception {
-        assertThat(accounts.now().knows(new PrincipalName.User(ANN.id(), "ann")))
-                .isTrue();
-        assertThat(accounts.now().knows(new PrincipalName.Role(ANN.id(), "job")))
-                .isFalse();
-        assertThat(group.calls(IdentityQuery.FindEntity.class)).isEmpty();
-    }
-
     @ParameterizedTest
     @CsvSource({
         "arn:aws:iam::000000000001:user/ann, true",
@@ -87,18 +76,12 @@ class KnownAccountsTest {
     })
     void aPolicyNamesAUserByItsExactArn(String arn, boolean known) throws Exception {
         EntityInfo info = new EntityInfo("AIDA" + "0".repeat(32), ANN.id(), "Bob", "/staff/", "", Map.of(), 0, 0, 0);
-        for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.IDENTITIES; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
         group.tell(new IdentityCommand.PutEntity(new User(info)));
         assertThat(accounts.now().knows(PrincipalName.parse("AWS", arn))).isEqualTo(known);
     }
 
     @Test
     void namedAccountsAreFoundWithoutTheListOfAll() throws Exception {
-        for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.RELEASE_0_3; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
         group.given().account(BEN);
         group.tell(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
         group.tell(new IdentityCommand.SetAccountTenant(BEN.id(), "campus"));
@@ -125,6 +108,6 @@ class KnownAccountsTest {
             now.withEmail("one@example.org", "");
             now.withCanonicalId("nobody");
         }
-        assertThat(group.calls()).as("the cluster version and the list").hasSize(2);
+        assertThat(group.calls()).as("one for the address and one for the id").hasSize(2);
     }
 }

@@ -3,10 +3,8 @@ package io.coffer.gateway.access.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.Permissions;
@@ -55,7 +53,7 @@ abstract class IdentityFixture {
     long now = 1_700_000_000_000L;
 
     @AutoClose
-    final MemoryMetadata group = new MemoryMetadata(() -> this.now);
+    final MemoryMetadata group = new MemoryMetadata(() -> this.now).upgraded();
 
     final InstantSource clock = () -> Instant.ofEpochMilli(now);
     final SecretSealer sealer =
@@ -69,8 +67,7 @@ abstract class IdentityFixture {
             .withTenant("campus");
 
     @BeforeEach
-    void upgrade() throws RequestException {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
+    void createTenant() throws RequestException {
         here.tenants().create("Campus", "");
         here.tenants().move(lab.id(), "campus");
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
@@ -21,8 +20,6 @@ import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.Subscription;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestError;
@@ -55,7 +52,7 @@ final class ChangeDispatcherTest {
 
     private volatile Duration ahead = Duration.ZERO;
     private final InstantSource clock = () -> Instant.now().plus(ahead);
-    private final MemoryMetadata groups = new MemoryMetadata(clock::millis);
+    private final MemoryMetadata groups = new MemoryMetadata(clock::millis).upgraded();
     private final MetadataService metadata = new MetadataService(groups, clock, Random::new, Duration.ofMinutes(1));
     private final BucketCache cache = new BucketCache(metadata, clock);
     private final BucketService buckets = new BucketService(metadata, cache);
@@ -133,9 +130,7 @@ final class ChangeDispatcherTest {
 
     @BeforeEach
     void start() throws RequestException {
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         Bucket bucket = groups.given().bucket("secret-plans", new AccountId("111122223333"));
-        groups.tell(bucket.partitions().getFirst().group(), new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         bucket = subscriptions.change(bucket, _ -> List.of(events.subscription(), replication.subscription()));
         groups.given().object(bucket, "key", 1);
         started.add(scheduler.connect(groups, SELF));
@@ -168,8 +163,6 @@ final class ChangeDispatcherTest {
 
     @Test
     void aBucketThatIsBroughtBackStillHasItsConsumers() throws Exception {
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         RecoveryWindows windows = new RecoveryWindows(metadata, buckets);
         Bucket bucket = subscriptions.change(
                 groups.given().bucket("kept", new AccountId("111122223333")), _ -> List.of(events.subscription()));

@@ -39,7 +39,7 @@ class KeyStoreTest {
     private final Random random = new Random(1);
 
     @AutoClose
-    private final MemoryMetadata documents = new MemoryMetadata(() -> this.now);
+    private final MemoryMetadata documents = new MemoryMetadata(() -> this.now).upgraded();
 
     private final RootKey first = new LocalRootKey(ClusterKey.make(secure), secure);
     private final RootKey second = new LocalRootKey(ClusterKey.make(secure), secure);

@@ -3,10 +3,8 @@ package io.coffer.gateway.store.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.gateway.core.error.RequestError;
@@ -33,7 +31,7 @@ final class BucketCacheTest {
     private static final int ASKERS = 20;
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(() -> 0);
+    private final MemoryMetadata group = new MemoryMetadata(() -> 0).upgraded();
 
     private final HeldCalls questions = new HeldCalls();
     private final BucketCache buckets = new BucketCache(
@@ -78,7 +76,6 @@ final class BucketCacheTest {
         BucketCache direct = new BucketCache(
                 new MetadataService(group, clock, () -> new SplittableRandom(1), Duration.ofSeconds(30)), clock);
         Bucket bucket = createBucket();
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
         group.tell(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
         assertThat(direct.getPublished("bucket", null).id()).isEqualTo(bucket.id());
         assertThatThrownBy(() -> direct.getPublished("bucket", "campus"))

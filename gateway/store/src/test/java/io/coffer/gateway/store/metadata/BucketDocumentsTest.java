@@ -2,7 +2,6 @@ package io.coffer.gateway.store.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Reply;
@@ -10,7 +9,6 @@ import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.DocumentKind;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.gateway.core.error.RequestException;
@@ -35,7 +33,7 @@ final class BucketDocumentsTest {
     private static final AccountId OWNER = new AccountId("000000000001");
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(() -> 0);
+    private final MemoryMetadata group = new MemoryMetadata(() -> 0).upgraded();
 
     private long nowMillis = 1_000_000;
     private final MetadataService metadata = new MetadataService(
@@ -118,7 +116,6 @@ final class BucketDocumentsTest {
 
     @Test
     void theDocumentsOfOneTenantDoNotPushOutThoseOfAnother() throws RequestException {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
         group.tell(new IdentityCommand.PutTenant(new Tenant("mall", "", true, 0), true));
         assertThatOthersKeepTheirDocuments(i -> {
             AccountId id = new AccountId("%012d".formatted(100 + i));

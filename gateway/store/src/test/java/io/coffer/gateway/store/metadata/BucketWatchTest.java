@@ -2,10 +2,8 @@ package io.coffer.gateway.store.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.BucketCommand;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -28,7 +26,7 @@ final class BucketWatchTest {
     private final InstantSource clock = () -> Instant.ofEpochMilli(now.get());
 
     @AutoClose
-    private final MemoryMetadata metadata = new MemoryMetadata(now::get);
+    private final MemoryMetadata metadata = new MemoryMetadata(now::get).upgraded();
 
     private final MetadataService service = new MetadataService(
             metadata.through(Interceptor.before(_ -> calls.incrementAndGet())),
@@ -41,8 +39,7 @@ final class BucketWatchTest {
     private final List<String> names =
             IntStream.range(0, 50).mapToObj(i -> "bucket-" + i).toList();
 
-    private void begin(int version) throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
+    private void begin() throws Exception {
         names.forEach(name -> metadata.given().bucket(name, OWNER));
         serveFor(2000);
         calls.set(0);
@@ -71,14 +68,14 @@ final class BucketWatchTest {
 
     @Test
     void oneQueryConfirmsAllBuckets() throws Exception {
-        begin(KnownVersions.RELEASE_0_3);
+        begin();
         serveFor(4000);
         assertThat(calls.get()).isBetween(5, 10);
     }
 
     @Test
     void aChangedBucketIsLookedUpAgainAndNoOther() throws Exception {
-        begin(KnownVersions.RELEASE_0_3);
+        begin();
         serveFor(2000);
         change("bucket-1");
         calls.set(0);
@@ -89,7 +86,7 @@ final class BucketWatchTest {
 
     @Test
     void theAnswerThatConfirmsTheKeysConfirmsTheBucketsAsOfItsTime() throws Exception {
-        begin(KnownVersions.RELEASE_0_3);
+        begin();
         serveFor(2000);
         long revision = service.identityLog().ask(-1).changes().revision();
         service.identityLog().ask(revision);
@@ -108,7 +105,7 @@ final class BucketWatchTest {
 
     @Test
     void aNewLayoutArrives() throws Exception {
-        begin(KnownVersions.RELEASE_0_3);
+        begin();
         metadata.splits().cut("bucket-1", "m");
         serveFor(1200);
         assertThat(buckets.getCached("bucket-1").partitions()).hasSize(2);
@@ -116,7 +113,7 @@ final class BucketWatchTest {
 
     @Test
     void withoutAnswersOfTheWatchNoBucketIsOlderThanASecond() throws Exception {
-        begin(KnownVersions.RELEASE_0_3);
+        begin();
         buckets.watch.follow();
         change("bucket-1");
         now.addAndGet(1000);
@@ -125,7 +122,7 @@ final class BucketWatchTest {
 
     @Test
     void aChangeBeforeAGapInTheLogIsNotMissed() throws Exception {
-        begin(KnownVersions.RELEASE_0_3);
+        begin();
         change("bucket-1");
         for (int i = 0; i < 2600; i++) {
             change("bucket-2");
@@ -135,16 +132,8 @@ final class BucketWatchTest {
     }
 
     @Test
-    void anEarlierClusterVersionDoesNotLogBuckets() throws Exception {
-        begin(KnownVersions.RELEASE_0_3 - 1);
-        change("bucket-1");
-        serveFor(1200);
-        assertCurrent("bucket-1");
-    }
-
-    @Test
     void anIdleGatewayStopsAsking() throws Exception {
-        begin(KnownVersions.RELEASE_0_3);
+        begin();
         for (int i = 0; i < 10; i++) {
             buckets.watch.follow();
         }

@@ -21,7 +21,7 @@ class ClusterMapCacheTest {
     private final ManualTime time = new ManualTime(1_800_000_000_000L);
 
     @AutoClose
-    private final MemoryMetadata client = new MemoryMetadata(time);
+    private final MemoryMetadata client = new MemoryMetadata(time).upgraded();
 
     private final Random random = new Random(1);
     private final MetadataService metadata =

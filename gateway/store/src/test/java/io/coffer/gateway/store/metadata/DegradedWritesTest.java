@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 class DegradedWritesTest {
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM);
+    private final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM).upgraded();
 
     private final HeldCalls sent = new HeldCalls();
     private final ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor();

@@ -25,7 +25,7 @@ final class NamedValueTest {
     private static final long NOW = 1_760_000_000_000L;
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(() -> NOW);
+    private final MemoryMetadata group = new MemoryMetadata(() -> NOW).upgraded();
 
     private final MetadataService metadata = new MetadataService(
             group, () -> Instant.ofEpochMilli(NOW), ThreadLocalRandom::current, Duration.ofSeconds(10));

@@ -28,7 +28,7 @@ class BucketListerTest {
     private static final GroupId NEW = new GroupId(2);
 
     @AutoClose
-    private final MemoryMetadata groups = new MemoryMetadata(() -> 0);
+    private final MemoryMetadata groups = new MemoryMetadata(() -> 0).upgraded();
 
     private final BucketLister lister = new BucketLister(new MetadataService(
             groups, () -> Instant.ofEpochMilli(0), () -> new SplittableRandom(1), Duration.ofSeconds(1)));

@@ -74,7 +74,7 @@ abstract class ObjectDataFixture {
     volatile Duration ahead = Duration.ZERO;
 
     @AutoClose
-    final MemoryMetadata group = new MemoryMetadata(() -> System.currentTimeMillis() + ahead.toMillis());
+    final MemoryMetadata group = new MemoryMetadata(() -> System.currentTimeMillis() + ahead.toMillis()).upgraded();
 
     final List<String> repairs = new ArrayList<>();
     final BufferPool buffers = BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 4);

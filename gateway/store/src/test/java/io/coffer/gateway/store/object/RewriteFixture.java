@@ -3,7 +3,6 @@ package io.coffer.gateway.store.object;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.ChunkAddress;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.ClusterId;
@@ -17,7 +16,6 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.DataRun;
@@ -75,12 +73,8 @@ abstract class RewriteFixture extends CompressionFixture {
     final Converter converter = rewrites.conversion(() -> hash -> true);
 
     @BeforeEach
-    void upgrade() {
+    void initializeCluster() {
         group.tell(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(3, 1))));
-        for (int next = KnownVersions.FIRST + 1; next <= KnownVersions.OWN.newest(); next++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(next));
-            group.tell(GROUP, new RaiseGroupVersion(next));
-        }
     }
 
     /** Creates a bucket with versioning and the configured three copies. */

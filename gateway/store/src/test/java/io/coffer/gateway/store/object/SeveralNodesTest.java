@@ -74,7 +74,7 @@ class SeveralNodesTest {
     private final MemoryChunkStore store = new MemoryChunkStore();
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM);
+    private final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM).upgraded();
 
     private final BufferPool buffers = BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 4);
     private final MetadataService metadata =

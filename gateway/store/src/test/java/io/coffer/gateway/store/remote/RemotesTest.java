@@ -2,8 +2,6 @@ package io.coffer.gateway.store.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -13,25 +11,19 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class RemotesTest {
     private static final String ENDPOINT = "http://127.0.0.1:9000";
 
     @AutoClose
-    private final MemoryMetadata metadata = new MemoryMetadata(System::currentTimeMillis);
+    private final MemoryMetadata metadata = new MemoryMetadata(System::currentTimeMillis).upgraded();
 
     @AutoClose
     private final Remotes remotes = new Remotes(
             new MetadataService(metadata, InstantSource.system(), SecureRandom::new, Duration.ofSeconds(10)),
             new Sealer(new byte[32], new SecureRandom()),
             Outbound.DEFAULT.tenants());
-
-    @BeforeEach
-    void upgrade() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-    }
 
     @Test
     void aNewBandwidthOrNewAccountsEndNoCall() throws Exception {

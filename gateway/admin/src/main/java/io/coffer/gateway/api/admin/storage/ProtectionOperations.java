@@ -167,9 +167,7 @@ final class ProtectionOperations {
 
     void unsetDefault(AdminRequest request) throws AdminException, RefusedException, RequestException {
         AccountId account = account(request, request.parameter("account"));
-        if (protections.areOffered()) {
-            metadata.submit(new ProtectionCommand.SetDefaultPolicy(account, ""));
-        }
+        metadata.submit(new ProtectionCommand.SetDefaultPolicy(account, ""));
     }
 
     private @Nullable AccountId account(AdminRequest request, String named)

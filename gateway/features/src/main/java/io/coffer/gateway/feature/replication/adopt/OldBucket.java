@@ -145,9 +145,7 @@ record OldBucket(OwnSite site, Bucket bucket, Adoption adoption, ForeignBucket f
     void adopt(OldListing.Listed listed, @Nullable HeadObjectResponse head, boolean overrules)
             throws IOException, RequestException {
         SourceEntry entry = listed.entry();
-        ObjectAttributes attributes = head == null
-                ? ObjectAttributes.EMPTY
-                : site.objects().replicas().storable(attributes(entry, head));
+        ObjectAttributes attributes = head == null ? ObjectAttributes.EMPTY : attributes(entry, head);
         Matcher parts = PARTS.matcher(listed.etag());
         Provenance provenance =
                 Provenance.of(Provenance.Source.ADOPTION, entry.name()).withAbsent(!listed.marker());

@@ -111,9 +111,7 @@ public record ReplicaReceiver(OwnSite site, boolean ofPair) {
                 site.classes()
                         .assign(
                                 bucket,
-                                ContentHeaders.ofReplica(
-                                                site.objects().replicas().storable(given.attributes()))
-                                        .withAcl(grants ? acl : null)),
+                                ContentHeaders.ofReplica(given.attributes()).withAcl(grants ? acl : null)),
                 Provenance.of(Provenance.Source.COFFER, given.provenance().foreignId())
                         .restored(restoration(bucket, given, sender))
                         .with(new Provenance.Stamps(stamps.tags(), stamps.hold(), grants ? stamps.acl() : 0)));

@@ -53,7 +53,7 @@ class QueryServiceTest {
     private final Random random = new Random(1);
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(() -> now);
+    private final MemoryMetadata group = new MemoryMetadata(() -> now).upgraded();
 
     private final MetadataService metadata = new MetadataService(group, clock, () -> random, Duration.ofSeconds(1));
     private final SecretSealer sealer =

@@ -2,12 +2,8 @@ package io.coffer.gateway.api.iam.sts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.account.Account;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Permissions;
 import io.coffer.common.metadata.identity.Role;
@@ -67,7 +63,7 @@ public final class StsFixture implements AutoCloseable {
     public final Entities entities;
 
     private volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private final MemoryMetadata group = new MemoryMetadata(() -> now.toEpochMilli());
+    private final MemoryMetadata group = new MemoryMetadata(() -> now.toEpochMilli()).upgraded();
     private Federation federation;
     private QueryClient client;
 
@@ -85,10 +81,6 @@ public final class StsFixture implements AutoCloseable {
                 random,
                 TestShares.standard());
         this.entities = identities.entities();
-        for (int version = 2; version <= KnownVersions.IDENTITIES; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-            group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
-        }
         group.given().account(STAFF);
         group.given().account(OTHER);
         configure(new DirectorySettings(), List.of());

@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.PolicyNames;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Sites;
@@ -158,12 +157,6 @@ record BucketLocation(String region, String policy) {
             name = PolicyNames.normalize(typed);
         } catch (IllegalArgumentException e) {
             throw unknown.apply(e.getMessage() + ".");
-        }
-        if (!protections.areOffered()) {
-            throw new RequestException(
-                    RequestError.INVALID_REQUEST,
-                    "Protection policies need version " + KnownVersions.ERASURE_CODES
-                            + " of the cluster: an operator has to finish the upgrade.");
         }
         ClusterMap map = protections.currentMap();
         ProtectionPolicy policy =

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Request;
@@ -26,7 +25,6 @@ record DefaultClassCodec(NewObjectClasses classes, BucketService changes)
 
     @Override
     public void put(Bucket bucket, DefaultStorageClassConfiguration asked, Request request) throws RequestException {
-        changes.requireVersion(KnownVersions.RELEASE_0_4, "Default storage classes");
         if (asked.name().equals(StorageClasses.STANDARD)) {
             changes.remove(bucket, DocumentKind.DEFAULT_STORAGE_CLASS);
             return;

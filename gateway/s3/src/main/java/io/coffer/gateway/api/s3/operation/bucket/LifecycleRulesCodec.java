@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.lifecycle.LifecycleTransition;
@@ -48,9 +47,6 @@ record LifecycleRulesCodec(
         if (request.switches().get(Switch.LIFECYCLE) == Choices.LifecycleRules.NONCURRENT_ONLY
                 && asked.rules().stream().anyMatch(LifecycleRulesCodec::removesCurrentVersions)) {
             throw request.switches().notOffered(Switch.LIFECYCLE);
-        }
-        if (asked.rules().stream().anyMatch(LifecycleRule::extendsAmazons)) {
-            changes.requireVersion(KnownVersions.RELEASE_0_3, "Lifecycle rules with Coffer's extensions");
         }
         for (String name : asked.rules().stream()
                 .flatMap(rule -> rule.transitions().stream())

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.grants.KnownAccounts;
 import io.coffer.gateway.access.request.Documents;
@@ -22,7 +21,6 @@ import io.coffer.gateway.store.bucket.BucketService;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.Set;
 
 /** Replaces a bucket's policy. Only the owner may do so. */
@@ -65,18 +63,6 @@ public final class PutBucketPolicy implements Operation {
             return S3Response.empty(NO_CONTENT, Headers.EMPTY);
         }
         BucketPolicy policy = BucketPolicy.parse(document, bucket);
-        if (policy.usesClaims() && !accounts.haveUsers()) {
-            // A gateway of the version before could not read the policy, and would let nobody into the bucket.
-            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
-        }
-        if (StandardCharsets.UTF_8
-                .decode(policy.toBytes())
-                .toString()
-                .toLowerCase(Locale.ROOT)
-                .contains("s3:object-lock-event-hold")) {
-            // The same holds for the condition keys of event holds.
-            changes.requireVersion(KnownVersions.RELEASE_0_4, "Conditions on event holds");
-        }
         KnownAccounts.Now known = accounts.now();
         for (PrincipalName name : policy.principals()) {
             if (!known.knows(name)) {

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.Versioning;
@@ -76,7 +75,6 @@ public final class PutBucketVersioning implements Operation {
         }
         boolean wanted = Objects.requireNonNullElse(asked.mfaDelete(), MfaDelete.isOn(bucket));
         if (wanted || MfaDelete.isOn(bucket)) {
-            changes.requireVersion(KnownVersions.RELEASE_0_4, "Buckets with MFA delete");
             mfa.require(request, bucket);
             acts.run(SPEC.name(), request, check -> {
                 if (!wanted) {

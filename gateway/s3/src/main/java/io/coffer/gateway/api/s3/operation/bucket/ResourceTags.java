@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Documents;
@@ -19,7 +18,6 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.Tagging;
 import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.metadata.BucketDocuments;
-import io.coffer.gateway.store.metadata.MetadataService;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,13 +33,11 @@ public final class ResourceTags {
     private static final int OK = 200;
     private static final int NO_CONTENT = 204;
 
-    private final MetadataService metadata;
     private final Buckets buckets;
     private final BucketService changes;
     private final TaggingCodec stored;
 
-    public ResourceTags(MetadataService metadata, Buckets buckets, BucketDocuments documents, BucketService changes) {
-        this.metadata = metadata;
+    public ResourceTags(Buckets buckets, BucketDocuments documents, BucketService changes) {
         this.buckets = buckets;
         this.changes = changes;
         this.stored = new TaggingCodec(documents, changes);
@@ -89,10 +85,6 @@ public final class ResourceTags {
     }
 
     private S3Response change(Bucket bucket, Consumer<Map<String, String>> change) throws RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_2)) {
-            // Earlier versions cannot change a document without losing a concurrent change.
-            throw new RequestException(RequestError.NOT_IMPLEMENTED, RequestError.UPGRADE_UNFINISHED.message());
-        }
         changes.change(bucket, DocumentKind.TAGGING, before -> {
             Map<String, String> tags = new LinkedHashMap<>(
                     before == null

@@ -29,10 +29,7 @@ record WebsiteCodec(BucketDocuments documents, BucketService changes) implements
 
     @Override
     public void remove(Bucket bucket, Request request) throws RequestException {
-        // A cluster whose upgrade is not finished has no websites, and would refuse the command.
-        if (bucket.settings().revisionOf(DocumentKind.WEBSITE) != 0) {
-            changes.remove(bucket, DocumentKind.WEBSITE);
-        }
+        changes.remove(bucket, DocumentKind.WEBSITE);
     }
 
     @Override

@@ -144,7 +144,6 @@ public final class CompleteMultipartUpload implements Operation {
                         RequestError.INVALID_REQUEST,
                         "Expecting a single x-amz-checksum- header. Multiple checksum Types are not allowed.");
             }
-            objects.requireStorable(algorithm);
             int dash = value.indexOf('-');
             StoredChecksum.Type type = upload == null || upload.checksumType() == null
                     ? dash < 0 ? StoredChecksum.Type.FULL_OBJECT : StoredChecksum.Type.COMPOSITE

@@ -65,7 +65,6 @@ public final class CreateMultipartUpload implements Operation {
         UnofferedHeaders.refuse(headers);
         ObjectAttributes attributes = request.write().attributes();
         ChecksumAlgorithm algorithm = ChecksumRequest.algorithm(headers);
-        objects.requireStorable(algorithm);
         StoredChecksum.Type type = ChecksumRequest.type(headers, algorithm);
         Bucket bucket = buckets.of(request);
         UploadCheck check = UploadCheck.of(headers);

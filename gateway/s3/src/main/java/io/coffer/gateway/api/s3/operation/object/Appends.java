@@ -60,7 +60,6 @@ final class Appends {
         ObjectAttributes plain = form.onto(request.write().attributes());
         WriteCondition asked = request.write().condition();
         ExpectedDigests expected = ExpectedDigests.from(headers);
-        objects.requireStorable(expected.algorithm().orElse(null));
         Bucket bucket = buckets.of(request);
         LockedBodies.require(request, expected, "Put Object", plain, bucket);
         NewObject object = described.of(request, bucket, plain, asked);

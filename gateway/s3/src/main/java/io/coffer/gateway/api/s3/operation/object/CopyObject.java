@@ -102,7 +102,6 @@ public final class CopyObject implements Operation {
         boolean replaceTags = isReplace(headers, TAGGING_DIRECTIVE, "Unknown tagging directive.");
         ObjectAttributes attributes = request.write().attributes();
         ChecksumAlgorithm algorithm = ChecksumRequest.algorithm(headers);
-        objects.requireStorable(algorithm);
         WriteCondition condition = request.write().condition();
         Bucket bucket = buckets.of(request);
         AccessLists.Written written = lists.ofWrite(request, bucket);

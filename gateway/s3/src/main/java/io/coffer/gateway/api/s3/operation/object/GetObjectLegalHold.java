@@ -23,11 +23,9 @@ public final class GetObjectLegalHold implements Operation {
             Set.of("s3:GetObjectLegalHold"),
             BodyPolicy.NONE);
 
-    private final ObjectService objects;
     private final ObjectVersions versions;
 
     public GetObjectLegalHold(ObjectService objects, Buckets buckets) {
-        this.objects = objects;
         this.versions = new ObjectVersions(objects, buckets);
     }
 
@@ -42,7 +40,7 @@ public final class GetObjectLegalHold implements Operation {
         ObjectVersions.Found found = versions.get(request, version);
         found.requireLocks();
         VersionLock lock = found.attributes().lock();
-        if (!lock.hold() && !lock.released() && objects.changes().recordsReleasedHolds()) {
+        if (!lock.hold() && !lock.released()) {
             throw new RequestException(RequestError.NO_SUCH_OBJECT_LOCK_CONFIGURATION);
         }
         return S3Response.xml(200, found.headers(), RetentionXml.hold(lock.hold()));

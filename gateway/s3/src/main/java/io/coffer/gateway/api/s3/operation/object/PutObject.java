@@ -70,7 +70,6 @@ public final class PutObject implements Operation {
         ObjectAttributes plain = request.write().attributes();
         WriteCondition condition = request.write().condition();
         ExpectedDigests expected = ExpectedDigests.from(headers);
-        objects.requireStorable(expected.algorithm().orElse(null));
         Bucket bucket = buckets.of(request);
         LockedBodies.require(request, expected, "Put Object", plain, bucket);
         NewObject object = described.of(request, bucket, plain, condition);

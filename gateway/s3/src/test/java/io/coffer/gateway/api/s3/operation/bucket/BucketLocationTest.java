@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostMatch;
@@ -33,7 +31,7 @@ import org.junit.jupiter.api.Test;
 final class BucketLocationTest {
     private final InstantSource clock = InstantSource.fixed(Instant.parse("2026-01-01T00:00:00Z"));
     private final Random random = new Random(1);
-    private final MemoryMetadata group = new MemoryMetadata(clock::millis);
+    private final MemoryMetadata group = new MemoryMetadata(clock::millis).upgraded();
     private final MetadataService metadata = new MetadataService(group, clock, () -> random, Duration.ofSeconds(1));
     private final Protections protections = new Protections(
             metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), "replica-3", Duration.ZERO);
@@ -99,9 +97,6 @@ final class BucketLocationTest {
     }
 
     private void define(String name, String scheme, Sites sites) {
-        for (int version = 2; version <= KnownVersions.RELEASE_0_2; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
         ProtectionScheme copies = ProtectionScheme.parse(scheme);
         group.tell(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(name, copies, copies, 0, null, sites)));
     }
