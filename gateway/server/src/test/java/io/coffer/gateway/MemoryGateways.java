@@ -76,7 +76,7 @@ public final class MemoryGateways implements AutoCloseable {
             new AtomicLong(Instant.parse("2027-03-09T23:50:00Z").toEpochMilli());
     private final InstantSource clock = () -> Instant.ofEpochMilli(millis.get());
 
-    public final MemoryMetadata metadata = new MemoryMetadata(millis::get);
+    public final MemoryMetadata metadata = new MemoryMetadata(millis::get).upgraded();
 
     public final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
 
@@ -90,9 +90,6 @@ public final class MemoryGateways implements AutoCloseable {
     public Gateway gateway;
 
     public MemoryGateways() {
-        for (int version = metadata.version(GroupId.SYSTEM) + 1; version <= KnownVersions.RELEASE_0_2; version++) {
-            metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
         gateway = newGateway();
     }
 

@@ -221,7 +221,7 @@ class RequestDocumentsTest {
     }
 
     @Test
-    void originsWithoutANameAreStoredAsEarlierReleasesReadThem() throws RequestException {
+    void anEmptyOriginIsStoredAsAnInvisibleCharacter() throws RequestException {
         CorsConfiguration cors =
                 CorsConfiguration.parse(bytes("<CORSConfiguration>" + RULES.formatted("") + "</CORSConfiguration>"));
         ByteBuffer stored = cors.toStoredXml();

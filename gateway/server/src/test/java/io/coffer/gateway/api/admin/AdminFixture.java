@@ -85,7 +85,7 @@ abstract class AdminFixture {
     static final String ROOT_SECRET = "root-secret";
 
     @AutoClose
-    final MemoryMetadata group = new MemoryMetadata(() -> this.now);
+    final MemoryMetadata group = new MemoryMetadata(() -> this.now).upgraded();
 
     long now = 1_700_000_000_000L;
     final InstantSource clock = () -> Instant.ofEpochMilli(now);

@@ -66,7 +66,7 @@ abstract class DeliveryFixture {
     volatile long now = 1_800_000_000_000L;
 
     @AutoClose
-    final MemoryMetadata group = new MemoryMetadata(() -> now);
+    final MemoryMetadata group = new MemoryMetadata(() -> now).upgraded();
 
     final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
     final List<RequestObserver.Answered> observed = new CopyOnWriteArrayList<>();
