@@ -13,6 +13,7 @@ import io.coffer.deploy.cli.pod.PodCommand;
 import io.coffer.deploy.cli.setup.BackupDirectory;
 import io.coffer.deploy.cli.setup.DiskCommand;
 import io.coffer.deploy.cli.setup.JoinCommand;
+import io.coffer.deploy.cli.setup.MigrateCommand;
 import io.coffer.deploy.cli.setup.RecoverCommand;
 import io.coffer.deploy.cli.setup.RestartCommand;
 import io.coffer.deploy.cli.setup.SetupCommand;
@@ -57,6 +58,7 @@ public final class Coffer implements Callable<Integer> {
             ClusterCommand.class,
             PodCommand.class,
             RestoreCommand.class,
+            MigrateCommand.class,
             BenchCommand.class,
             CompletionCommand.class);
 

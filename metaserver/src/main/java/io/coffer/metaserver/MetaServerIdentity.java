@@ -7,6 +7,7 @@ import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.metaserver.consensus.StoredGroups;
 import io.coffer.metaserver.store.GroupFormat;
+import io.coffer.metaserver.store.GroupKind;
 import io.coffer.metaserver.store.StoredFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -99,6 +100,23 @@ public record MetaServerIdentity(ClusterId cluster, NodeId node) {
     private static UUID uuid(ByteBuffer in) {
         long high = in.getLong();
         return new UUID(high, in.getLong());
+    }
+
+    /** The cluster version that a directory's system group has applied; empty if it has no readable state. Changes nothing. */
+    public static Optional<Integer> storedVersion(FileSystem directory) {
+        try {
+            Optional<MetaServerIdentity> identity = read(directory);
+            return identity.isEmpty()
+                    ? Optional.empty()
+                    : StoredGroups.states(directory, identity.get().cluster).stream()
+                            .flatMap(state -> StoredFormat.read(state).stream())
+                            .filter(format -> format.kind() == GroupKind.SYSTEM)
+                            .map(GroupFormat::version)
+                            .findAny();
+        } catch (IOException e) {
+            // Opening the directory reports the reason.
+            return Optional.empty();
+        }
     }
 
     /** Refuses metadata of a cluster version that this program does not know, before anything is changed. */

@@ -67,7 +67,10 @@ final class VersionGate {
             throws RefusedException, MetadataUnavailableException {
         ClusterMap map = system.answer(new ClusterQuery.GetClusterMap()).map();
         // The admin interface goes on without a dataserver only if the operator says so.
-        List<String> obstacles = VersionObstacles.ignoringAwayDataservers(map, nodes.current(), version);
+        // A store that waits for its migration has no admin interface, with which an operator could remove a dead node.
+        List<String> obstacles = system.version() < KnownVersions.SERVED
+                ? VersionObstacles.ignoringAway(map, nodes.current(), version)
+                : VersionObstacles.ignoringAwayDataservers(map, nodes.current(), version);
         if (!obstacles.isEmpty()) {
             throw new RefusedException(
                     Refusal.VERSION_TOO_LOW,

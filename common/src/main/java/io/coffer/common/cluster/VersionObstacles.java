@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Finds the nodes that prevent raising the cluster version. Removed nodes do not count. */
 public final class VersionObstacles {
@@ -20,7 +21,7 @@ public final class VersionObstacles {
      * @param known the versions that nodes have recently reported to the leader of the system group; empty if that leader predates versioning
      */
     public static List<String> of(ClusterMap map, Map<NodeId, KnownVersions> known, int version) {
-        return of(map, known, version, false);
+        return of(map, known, version, _ -> false);
     }
 
     /**
@@ -28,17 +29,24 @@ public final class VersionObstacles {
      * release that does not support the version exits.
      */
     public static List<String> ignoringAwayDataservers(ClusterMap map, Map<NodeId, KnownVersions> known, int version) {
-        return of(map, known, version, true);
+        return of(map, known, version, node -> node.role() == Node.Role.DATASERVER);
     }
 
-    private static List<String> of(ClusterMap map, Map<NodeId, KnownVersions> known, int version, boolean ignoreAway) {
+    /** Like {@link #of}, but ignores all nodes that are away and have not reported. */
+    public static List<String> ignoringAway(ClusterMap map, Map<NodeId, KnownVersions> known, int version) {
+        return of(map, known, version, _ -> true);
+    }
+
+    private static List<String> of(
+            ClusterMap map, Map<NodeId, KnownVersions> known, int version, Predicate<Node> mayBeAway) {
         if (known.isEmpty()) {
             return List.of(
                     "the metaserver that leads the system group knows version " + KnownVersions.FIRST + " alone");
         }
         List<String> obstacles = new ArrayList<>();
         map.nodes().values().stream()
-                .filter(node -> !(ignoreAway && isAwayDataserver(node) && !known.containsKey(node.id())))
+                .filter(node ->
+                        !(mayBeAway.test(node) && node.state() != Node.State.UP && !known.containsKey(node.id())))
                 .sorted(Comparator.comparing(Node::role).thenComparing(Node::label))
                 .forEach(node -> {
                     String name = node.role().name().toLowerCase(Locale.ROOT) + " " + node.label();
@@ -52,9 +60,5 @@ public final class VersionObstacles {
                     }
                 });
         return List.copyOf(obstacles);
-    }
-
-    private static boolean isAwayDataserver(Node node) {
-        return node.role() == Node.Role.DATASERVER && node.state() != Node.State.UP;
     }
 }

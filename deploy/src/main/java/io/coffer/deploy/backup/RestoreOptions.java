@@ -21,6 +21,9 @@ public final class RestoreOptions {
     @Option(names = "--backup", paramLabel = "ID", description = "The backup to restore. Default: the newest")
     private @Nullable String backup;
 
+    @Option(names = "--migrate", description = "Agree to the migration that a backup of an older release needs.")
+    private boolean migrate;
+
     @Mixin
     private BackupOptions options = new BackupOptions();
 
@@ -35,6 +38,15 @@ public final class RestoreOptions {
             out.flush();
         });
         source.showProgress(progress);
+        if (source.migration().isDue()) {
+            source.migration().lines().forEach(source::tell);
+            if (!migrate) {
+                source.close();
+                throw new BackupException(
+                        "the backup is of an older release, and nothing was changed."
+                                + " To migrate the restored store as shown, repeat this command with --migrate. The backup itself stays as it is");
+            }
+        }
         return source;
     }
 

@@ -20,6 +20,7 @@ import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;
+import io.coffer.deploy.migration.MigrationPlan;
 import io.coffer.metaserver.MetadataRestore;
 import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.restore.DiskSurvey;
@@ -111,6 +112,11 @@ public final class RestoreSource implements Closeable {
 
     public BackupSummary summary() {
         return backup.summary();
+    }
+
+    /** The migration that {@link #unpack} carries out if it is due. */
+    public MigrationPlan migration() {
+        return new MigrationPlan(summary().point().clusterVersion());
     }
 
     /** The files beside the groups, by their paths. */

@@ -15,6 +15,7 @@ import io.coffer.deploy.observe.ServiceStatus;
 import io.coffer.deploy.observe.StatusFile;
 import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
+import io.coffer.deploy.single.StoreMigration;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -115,7 +116,8 @@ public final class ServerCommand implements Callable<Integer> {
             return serve(config, environment, signal);
         } catch (StartException e) {
             Journal.printError(e.getMessage());
-            return FAILED;
+            // systemd repeats every start that fails otherwise.
+            return e instanceof StoreMigration.DueException ? WRONG_USAGE : FAILED;
         }
     }
 

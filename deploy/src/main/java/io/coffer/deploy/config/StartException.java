@@ -3,7 +3,7 @@ package io.coffer.deploy.config;
 import org.jspecify.annotations.Nullable;
 
 /** A failed start, with a one-line reason for the operator. */
-public final class StartException extends Exception {
+public class StartException extends Exception {
     private static final long serialVersionUID = 1L;
 
     public StartException(String message) {

@@ -6,39 +6,83 @@ import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.remote.HeartbeatSender;
+import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.migration.MigrationNotice;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Stops a process that does not know the cluster version, before it changes anything on its disks. */
+/** Holds a starting process back until it can serve at the cluster's version. Its roles, and the disks of a dataserver, are not open before. */
 final class ClusterVersion {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterVersion.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private ClusterVersion() {}
 
-    static void requireKnown(MetadataClient metadata) throws StartException, InterruptedException {
-        ClusterIdReply cluster = StartupRetry.until("can't read the cluster's version: no metaserver answers", () -> {
-            try {
-                return Optional.of(metadata.query(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
-                        .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
-            } catch (ExecutionException e) {
-                if (e.getCause() instanceof RefusedException refused) {
-                    throw new StartException("the cluster refuses this process: " + refused.getMessage(), refused);
-                }
-                return Optional.empty();
-            } catch (TimeoutException e) {
-                return Optional.empty();
+    /** For a gateway or a dataserver. It sends heartbeats while it waits, so that it does not count as lost when the migration ends. */
+    static void await(JoinedNode node, RemoteMetadataClient metadata, RemovedNodeExit removal)
+            throws StartException, InterruptedException {
+        ClusterIdReply cluster = read(metadata, "can't read the cluster's version: no metaserver answers");
+        if (isOlder(cluster)) {
+            try (HeartbeatSender _ =
+                    HeartbeatSender.start(metadata, node.identity().node(), List::of, node.clock(), removal::tell)) {
+                cluster = awaitMigration(metadata, MigrationNotice.forMetaserver(cluster.version()));
             }
-        });
+        }
         int version = cluster.version();
         if (!KnownVersions.OWN.include(version)) {
             throw new StartException("the cluster is at version " + version + ", and this program knows "
                     + KnownVersions.OWN + ": run a release that knows it; nothing was changed");
         }
         ProgramVersion.logUnfinishedUpgrade(cluster);
+    }
+
+    /** For a metaserver, which has joined its groups and sends heartbeats already. */
+    static void await(MetadataClient metadata, String directory) throws StartException, InterruptedException {
+        ClusterIdReply cluster = read(metadata, "the metadata groups have no leader");
+        if (isOlder(cluster)) {
+            var _ = awaitMigration(metadata, MigrationNotice.withCommand(cluster.version(), List.of(directory)));
+        }
+    }
+
+    private static boolean isOlder(ClusterIdReply cluster) {
+        return cluster.version() < KnownVersions.SERVED;
+    }
+
+    /** A new cluster is at the first version until its founder has raised that and then named it. */
+    private static ClusterIdReply read(MetadataClient metadata, String failure)
+            throws StartException, InterruptedException {
+        return StartupRetry.until(failure, () -> ask(metadata).filter(reply -> reply.cluster() != null));
+    }
+
+    private static ClusterIdReply awaitMigration(MetadataClient metadata, String notice)
+            throws StartException, InterruptedException {
+        LOG.warn("{}", notice);
+        ClusterIdReply migrated =
+                StartupRetry.indefinitely(notice, () -> ask(metadata).filter(reply -> !isOlder(reply)));
+        LOG.info("the store has been migrated to cluster version {}", migrated.version());
+        return migrated;
+    }
+
+    private static Optional<ClusterIdReply> ask(MetadataClient metadata) throws StartException, InterruptedException {
+        try {
+            return Optional.of(metadata.query(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
+                    .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RefusedException refused) {
+                throw new StartException("the cluster refuses this process: " + refused.getMessage(), refused);
+            }
+            return Optional.empty();
+        } catch (TimeoutException e) {
+            return Optional.empty();
+        }
     }
 }

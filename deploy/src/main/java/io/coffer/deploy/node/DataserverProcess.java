@@ -88,7 +88,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
             RemoteMetadataClient metadata = resources.add(new RemoteMetadataClient(
                     node.connector(), node.seeds(), RemoteMetadataClient.Settings.DEFAULT, Ticker.SYSTEM));
             node.follow(metadata.watch());
-            ClusterVersion.requireKnown(metadata);
+            ClusterVersion.await(node, metadata, environment.removal());
             ClusterClock clock = node.clock();
             this.map = metadata.watch()::current;
             RoleContext context = node.context(metadata, clock, random, new Scheduler(Ticker.SYSTEM, clock), resources);

@@ -89,7 +89,7 @@ public final class GatewayProcess implements RoleProcess {
                     RemoteMetadataClient.Settings.DEFAULT,
                     Ticker.SYSTEM));
             node.follow(metadata.watch());
-            ClusterVersion.requireKnown(metadata);
+            ClusterVersion.await(node, metadata, environment.removal());
             ClusterClock clock = node.clock();
             Consumer<String> end = why -> {
                 metadata.dismiss(why);

@@ -120,6 +120,7 @@ public final class MetaserverProcess implements RoleProcess {
             RemoteChunkStores remote = resources.add(node.chunkStores(map, null, ChunkClientOptions.DEFAULT));
             ChunkStores stores = environment.local().chunkStores(node.identity().node(), remote);
             MetadataClient metadata = meta.client();
+            ClusterVersion.await(metadata, config.node().directory());
             DefaultPolicy policies = new DefaultPolicy(metadata);
             if (config.initialize()) {
                 found(node, policies, metadata, random);

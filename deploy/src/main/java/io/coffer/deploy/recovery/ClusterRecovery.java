@@ -13,7 +13,6 @@ import io.coffer.common.backup.disk.Seed;
 import io.coffer.common.backup.job.BackupAgenda;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -26,7 +25,6 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.JoinLine;
@@ -363,6 +361,9 @@ public final class ClusterRecovery {
             operator.tell(
                     "WARNING: An object that was being renamed in a split bucket at that moment may be lost without being listed.");
         }
+        if (backup.migration().isDue()) {
+            backup.migration().lines().forEach(operator::tell);
+        }
         operator.confirm();
         List<Node> returned = hosts.running.get();
         if (!returned.isEmpty()) {
@@ -378,7 +379,7 @@ public final class ClusterRecovery {
     /** The key that the operator has just used opens the next backups too, whichever one the restored state had. */
     private void keepKey(RestoredMetadata states, ClusterKey clusterKey, long nowMillis) throws RefusedException {
         Optional<RecoveryKey> key = sources.provenKey();
-        if (key.isPresent() && states.ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_5) {
+        if (key.isPresent()) {
             states.replace(
                     ValueNames.RECOVERY_KEYS,
                     RecoveryKeys.recovered(key.get(), sources.highestGeneration(), nowMillis)

@@ -41,11 +41,13 @@ public final class SourceSeed {
                             .authority()
                             .encode()),
                     ByteBuffer.wrap(backup.clusterKey().bytes()),
-                    backup.summary().point().clusterVersion(),
+                    states.ask(new ClusterQuery.GetClusterId()).version(),
                     states.map(),
                     CopyPlacement.copies(states.map()),
                     HostConfigurations.decode(hosts),
                     value(states, ValueNames.SHARED_ADDRESSES));
+        } catch (RefusedException e) {
+            throw new BackupException("the metadata in " + source.label() + " cannot be used: " + e.getMessage());
         } finally {
             work.deleteRecursively(SCRATCH);
         }

@@ -115,10 +115,16 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             } else {
                 MetadataMarks.check(directories, accepted.olderMetadata());
             }
+            if (failover.isEmpty()) {
+                StoreMigration.requireDone(directories, paths);
+            }
             StoreDirectory.Identity identity = directories.identity(UUID::randomUUID);
             MetaServer meta = resources.add(
                     StoreMetadata.open(config.recovery(), directories, identity, accepted.olderMetadata(), failover));
             this.metadata = meta;
+            if (!isNew) {
+                StoreMigration.requireDone(meta, paths);
+            }
             StoreMetadata.warnOfTimeAhead(meta);
             this.metadataDirectory = directories.first().path();
             if (directories.all().size() > 1) {

@@ -200,6 +200,11 @@ final class StoreDirectories {
         return choice == null;
     }
 
+    /** The subdirectories {@code meta} that have metadata of the store, which may be old copies. */
+    Set<FileSystem> holders() {
+        return holders.keySet();
+    }
+
     List<StoreDirectory> all() {
         return all;
     }

@@ -35,7 +35,7 @@ import java.util.regex.Pattern;
  */
 public final class StoreDirectory {
     static final String DISK = "disk";
-    static final String META = "meta";
+    public static final String META = "meta";
     public static final String KEYS = RootCredentials.KEYS;
 
     static final String STORE = BackupSource.STORE;

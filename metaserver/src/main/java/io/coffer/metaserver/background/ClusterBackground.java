@@ -11,6 +11,7 @@ import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.background.group.GroupHost;
 import io.coffer.metaserver.background.group.GroupMembership;
+import io.coffer.metaserver.background.group.GroupMigration;
 import io.coffer.metaserver.background.group.GroupPlan;
 import io.coffer.metaserver.background.group.GroupSplit;
 import io.coffer.metaserver.background.group.GroupSplitter;
@@ -94,12 +95,17 @@ public final class ClusterBackground implements Closeable, Measured {
                 movers,
                 MOVES_PATIENCE);
         Job liveness = Job.of(JobKind.NODE_WATCH, nodes, busy, settings.nodes());
-        Job membership = Job.of(JobKind.GROUP_MEMBERSHIP, members, busy, settings.membership())
+        Job membership = Job.of(
+                        JobKind.GROUP_MEMBERSHIP, GroupMigration.after(calls, members), busy, settings.membership())
                 .late(members::lateness);
         SplitCounts counts = new SplitCounts();
         GroupSplitter splitter = new GroupSplitter(
                 new GroupSplit.Parts(calls, here, hosts, movers, ticker, settings.splits(), counts), groups);
-        Job splits = Job.of(JobKind.GROUP_SPLITS, splitter, Settings.SPLIT_PAUSE, Settings.BETWEEN_SPLIT_CHECKS)
+        Job splits = Job.of(
+                        JobKind.GROUP_SPLITS,
+                        GroupMigration.after(calls, splitter),
+                        Settings.SPLIT_PAUSE,
+                        Settings.BETWEEN_SPLIT_CHECKS)
                 .watching(Changes.Kind.DATA)
                 .awakeWhile(() -> !splitter.rests());
         return new ClusterBackground(

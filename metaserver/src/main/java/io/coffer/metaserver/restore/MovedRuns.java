@@ -44,7 +44,6 @@ final class MovedRuns {
 
     private final Map<VolumeId, Volume> volumes;
     private final Map<VolumeId, VolumeKind> needed = new TreeMap<>();
-    private boolean usesLaterPacks;
 
     MovedRuns(RestoredMetadata metadata) {
         this.metadata = metadata;
@@ -146,16 +145,10 @@ final class MovedRuns {
     }
 
     private synchronized void claim(Transaction tx, ExtentSlice packed) {
-        usesLaterPacks = true;
         if (survey.laterCopies().claim(packed)) {
             StoredExtent pack = ContentRules.requireExtent(tx, packed.extent());
             tx.put(ContentRows.EXTENTS, ContentRows.extent(packed.extent()), pack.withPackedBy(StoredExtent.RESTORED));
         }
-    }
-
-    /** Whether a run has moved into a pack that was written after the backup. */
-    boolean usesLaterPacks() {
-        return usesLaterPacks;
     }
 
     /** The further failures that an extent of the backup tolerates; negative if it cannot be read. */

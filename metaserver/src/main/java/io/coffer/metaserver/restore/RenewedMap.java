@@ -3,7 +3,6 @@ package io.coffer.metaserver.restore;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -16,7 +15,6 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.metaserver.state.account.AccessKeyRules;
 import io.coffer.metaserver.state.cluster.ClusterRows;
-import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.cluster.DiskReport;
 import io.coffer.metaserver.store.Transaction;
 import java.util.Collections;
@@ -112,19 +110,16 @@ final class RenewedMap {
         return volumes;
     }
 
-    /** The disk's own memory counts unless the backup is newer, or is from a cluster version without classes. */
+    /** The disk's own memory counts unless the backup is newer. */
     private DiskClass classOf(DiskStatus disk, @Nullable Disk known) {
         if (known != null && disk.obeyedRevision() < before.revision()) {
             return known.diskClass();
         }
-        return ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4) ? disk.diskClass() : DiskClass.DEFAULT;
+        return disk.diskClass();
     }
 
-    private String driveOf(DiskStatus disk, @Nullable Disk known) {
-        if (known != null) {
-            return known.drive();
-        }
-        return ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_5) ? disk.drive() : "";
+    private static String driveOf(DiskStatus disk, @Nullable Disk known) {
+        return known == null ? disk.drive() : known.drive();
     }
 
     /** Chunks name no class. The majority decides, because a member may still have to leave a disk whose class was changed. */

@@ -18,7 +18,9 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.cluster.BackupNotes;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ObjectCommand.PurgePartition;
 import io.coffer.common.metadata.object.PurgedReply;
 import io.coffer.common.metadata.value.NamedValue;
@@ -30,12 +32,10 @@ import io.coffer.metaserver.query.SystemGroupQueries;
 import io.coffer.metaserver.rules.BucketGroupRules;
 import io.coffer.metaserver.rules.SystemGroupRules;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.account.AccountIndexes;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.StoredBucket;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.cluster.ClusterRows;
-import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.cluster.CommittedMap;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.Relatives;
@@ -96,7 +96,7 @@ public final class RestoredMetadata implements AutoCloseable {
     }
 
     /**
-     * Opens the states.
+     * Opens the states, and migrates those of an older release. They are copies, so the backup itself does not change.
      *
      * @param directories the directories of the groups, including the system group
      * @param scratch a new directory, which the caller deletes
@@ -122,6 +122,7 @@ public final class RestoredMetadata implements AutoCloseable {
             for (GroupId group : opened.bucketGroups()) {
                 RestoredForks.settle(group, opened.store(group), opened.map());
             }
+            opened.migrate();
             int count = Math.clamp(Math.ceilDiv(opened.map().disks().size(), DISKS_PER_STORE), 1, MAX_LISTING_STORES);
             StoreResources.requireBackgroundThreads(Math.min(count, THREADS));
             opened.listings.open(listings, count, opened.resources);
@@ -133,6 +134,17 @@ public final class RestoredMetadata implements AutoCloseable {
             if (!complete) {
                 opened.close();
             }
+        }
+    }
+
+    private void migrate() throws RefusedException {
+        for (GroupId group : bucketGroups()) {
+            if (store(group).version() < KnownVersions.SERVED) {
+                var _ = apply(group, store(group), new RaiseGroupVersion(KnownVersions.SERVED));
+            }
+        }
+        if (system().version() < KnownVersions.SERVED) {
+            tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.SERVED));
         }
     }
 
@@ -232,11 +244,7 @@ public final class RestoredMetadata implements AutoCloseable {
             RenewedMap map = new RenewedMap(system, map(), nowMillis);
             founder.ifPresent(map::replaceMetaservers);
             Successors successors = survey.successors();
-            MovedRuns runs = new MovedRuns(this);
-            Map<VolumeId, VolumeKind> needed = runs.move();
-            // A pack proves that the upgrade was finished after the backup, and earlier releases would misread it.
-            int version = runs.usesLaterPacks() ? KnownVersions.RELEASE_0_3 : KnownVersions.FIRST;
-            AccountIndexes.raiseVersion(system, version);
+            Map<VolumeId, VolumeKind> needed = new MovedRuns(this).move();
             needed.putAll(successors.choose());
             successors.replace(map.adopt(survey, needed), nowMillis);
             map.cancelDepartures();
@@ -258,7 +266,6 @@ public final class RestoredMetadata implements AutoCloseable {
                 RenewedCluster.renew(tx, expected);
                 RestoredForks.shareAll(tx, newestMillis);
                 RestoredCopies.dropAll(tx, clockMillis(tx));
-                ClusterVersionRules.raise(tx, version);
                 positions.put(group, commit(store, tx, notes.lastMillis(), nowMillis));
                 finishDeletions(group, system, expected.values());
             }
@@ -269,7 +276,7 @@ public final class RestoredMetadata implements AutoCloseable {
         }
     }
 
-    /** Applies a command to the renewed system group, durably. */
+    /** Applies a command to the system group, durably. */
     public void tell(SystemGroupCommand<?> command) throws RefusedException {
         var _ = new Calls().submit(command);
     }

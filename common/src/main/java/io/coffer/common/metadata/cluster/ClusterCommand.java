@@ -14,7 +14,7 @@ public sealed interface ClusterCommand<R extends Reply> extends SystemGroupComma
 
     /**
      * Raises the version of the cluster, for good; a lower one than it has changes nothing. VERSION_TOO_LOW while a node doesn't know it,
-     * or a metaserver or gateway is away. The bucket groups follow by {@link RaiseGroupVersion}.
+     * or a metaserver or gateway of a serving cluster is away. The bucket groups follow by {@link RaiseGroupVersion}.
      */
     record RaiseClusterVersion(int version) implements ClusterCommand<Reply.Done> {}
 

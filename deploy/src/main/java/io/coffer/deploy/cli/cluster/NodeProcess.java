@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.cluster;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.unit.MemoryBudget;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.migration.MigrationNotice;
 import io.coffer.deploy.node.RemovedNodeExit;
 import java.io.File;
 import java.io.IOException;
@@ -156,7 +157,17 @@ final class NodeProcess {
                 throw new StartException(node.name() + (alive ? " is not ready in time" : " has ended") + ": " + last
                         + " (see " + path + "/" + LOG + ")");
             }
+            requireMigrated();
             Thread.sleep(POLL);
+        }
+    }
+
+    /** Only a process that has just been started counts, because the log keeps the notice after a migration. */
+    private void requireMigrated() throws IOException, StartException {
+        int notice = started == null ? -1 : log().indexOf(MigrationNotice.MARK);
+        if (notice >= 0) {
+            throw new StartException("the processes keep running, but the cluster "
+                    + log().substring(notice).lines().findFirst().orElseThrow());
         }
     }
 

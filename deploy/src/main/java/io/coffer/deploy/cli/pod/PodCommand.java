@@ -9,6 +9,9 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.migration.MigrationNotice;
+import io.coffer.deploy.migration.MigrationPlan;
+import io.coffer.deploy.single.StoreMigration;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
@@ -99,6 +102,9 @@ public final class PodCommand implements Callable<Integer> {
             throw new StartException("the volume belongs to " + (peers.isEmpty() ? "a cluster" : "a single node")
                     + ": restore the former value of 'replicas', or install another release and copy the objects");
         }
+        if (peers.isEmpty()) {
+            awaitMigration(List.of(DATA + "/" + STORE), System.err::println);
+        }
         try (ApiServer api = new ApiServer(System.getenv())) {
             SharedSecret secret = new SharedSecret(api, secretName);
             RootCredentials root = rootKey(secret);
@@ -107,6 +113,30 @@ public final class PodCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    /** The server would exit at once with an older store, and leave no container in which an operator could migrate it. */
+    void awaitMigration(List<String> store, Consumer<String> log) throws InterruptedException {
+        Optional<MigrationPlan> due = storedPlan(store).filter(MigrationPlan::isDue);
+        if (due.isPresent()) {
+            log.accept(
+                    "Waiting, because " + MigrationNotice.withCommand(due.get().from(), store));
+            log.accept("Run it with 'kubectl exec -it " + name + " -c prepare --'.");
+            while (storedPlan(store).map(MigrationPlan::isDue).orElse(true)) {
+                Thread.sleep(PAUSE);
+            }
+            // The end of this container would cut the command off before it has reported its success.
+            Thread.sleep(PAUSE_AFTER_REFUSAL);
+        }
+    }
+
+    private static Optional<MigrationPlan> storedPlan(List<String> store) {
+        try {
+            return StoreMigration.stored(store);
+        } catch (StartException e) {
+            // The server reports what is wrong with its directory.
+            return Optional.empty();
+        }
     }
 
     private RootCredentials rootKey(SharedSecret secret) throws IOException, StartException {

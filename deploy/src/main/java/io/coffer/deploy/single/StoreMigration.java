@@ -1,0 +1,108 @@
+package io.coffer.deploy.single;
+
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.time.WallClock;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.migration.MigrationNotice;
+import io.coffer.deploy.migration.MigrationPlan;
+import io.coffer.metaserver.MetaServer;
+import io.coffer.metaserver.MetaServerIdentity;
+import io.coffer.metaserver.background.group.GroupMigration;
+import io.coffer.metaserver.background.step.Calls;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Keeps an older single-node store from starting, and migrates it while it is stopped. */
+public final class StoreMigration {
+    private StoreMigration() {}
+
+    /** The refusal of a start, which no repetition cures. */
+    public static final class DueException extends StartException {
+        private static final long serialVersionUID = 1L;
+
+        private DueException(MigrationPlan plan, List<String> paths) {
+            super(MigrationNotice.withCommand(plan.from(), paths));
+        }
+    }
+
+    /** Refuses an older store before any of its files changes. */
+    static void requireDone(StoreDirectories directories, List<String> paths) throws DueException {
+        Optional<MigrationPlan> plan = stored(directories).filter(MigrationPlan::isDue);
+        if (plan.isPresent()) {
+            throw new DueException(plan.get(), paths);
+        }
+    }
+
+    /** Refuses an older store whose version shows only now, as in a copy that consists of logs. */
+    static void requireDone(MetaServer meta, List<String> paths) throws DueException {
+        MigrationPlan plan = plan(meta);
+        if (plan.isDue()) {
+            throw new DueException(plan, paths);
+        }
+    }
+
+    /** The plan for the version that the files show; empty for a new store, and if none shows it. Changes nothing. */
+    public static Optional<MigrationPlan> stored(List<String> paths) throws StartException {
+        return stored(StoreDirectories.at(paths));
+    }
+
+    /** The highest version counts, because a directory that was in use earlier may have an outdated state. */
+    private static Optional<MigrationPlan> stored(StoreDirectories directories) {
+        return directories.holders().stream()
+                .flatMap(metadata -> MetaServerIdentity.storedVersion(metadata).stream())
+                .max(Integer::compare)
+                .map(MigrationPlan::new);
+    }
+
+    private static MigrationPlan plan(MetaServer meta) {
+        return new MigrationPlan(meta.status().getFirst().version());
+    }
+
+    /**
+     * Migrates the store if it needs that, and returns whether it did.
+     *
+     * @param olderMetadata whether the operator accepts metadata that are an old copy
+     */
+    public static <E extends Exception> boolean run(
+            ServerConfig config, boolean olderMetadata, MigrationPlan.Consent<E> consent)
+            throws E, StartException, IOException, InterruptedException, MetadataUnavailableException,
+                    RefusedException {
+        List<String> paths = config.directories();
+        StoreDirectories directories = StoreDirectories.without(AbsentDirectory.among(paths, List.of()), paths);
+        if (directories.isNew()) {
+            throw new StartException("there is no store in " + String.join(", ", paths)
+                    + ": name the directories that 'coffer server' gets, or that of a metaserver");
+        }
+        MetadataMarks.check(directories, olderMetadata);
+        Optional<MigrationPlan> agreed = stored(directories).filter(MigrationPlan::isDue);
+        if (agreed.isPresent()) {
+            consent.require(agreed.get());
+        }
+        try (MetaServer meta = StoreMetadata.open(
+                config.recovery(),
+                directories,
+                directories.identity(UUID::randomUUID),
+                olderMetadata,
+                Optional.empty())) {
+            MigrationPlan plan = plan(meta);
+            if (!plan.isDue()) {
+                return agreed.isPresent();
+            }
+            if (agreed.isEmpty()) {
+                consent.require(plan);
+            }
+            List<GroupId> bucketGroups = meta.status().stream()
+                    .map(MetaServer.GroupStatus::group)
+                    .filter(group -> !group.isSystem())
+                    .toList();
+            GroupMigration.run(new Calls(meta.client(), WallClock.SYSTEM, new SecureRandom()), bucketGroups);
+            return true;
+        }
+    }
+}
