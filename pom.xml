@@ -39,6 +39,7 @@
     <amqp-client.version>5.39.0</amqp-client.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
     <grpc.version>1.86.0</grpc.version>
     <gson.version>2.15.0</gson.version>
@@ -440,6 +441,11 @@
         <groupId>com.dynatrace.hash4j</groupId>
         <artifactId>hash4j</artifactId>
         <version>${hash4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

@@ -9,16 +9,13 @@ const UNITS: [name: string, bytes: number][] = [
 /** The server counts in 63 bits. */
 const TOO_LARGE = 2 ** 63;
 
-/** Pasted text without invisible characters, and without quotation marks or spaces around it. */
-const plain = (text: string) => text.replace(/\p{Cf}/gu, "").replace(/^[\s\p{QMark}]+|[\s\p{QMark}]+$/gu, "");
-
 /**
  * Reads a size such as "500 GiB" or "1,5 tb", and returns NaN for anything else.
  * Three decimals are refused, because "1,000" and "1.000" mean different numbers in different languages.
  * `sizes.test.ts` keeps it in line with the server's reader.
  */
 export function parseSize(text: string): number {
-  const [, whole = "", decimals = "", name = ""] = /^(\d+)(?:[.,](\d\d?))?\s*([a-z]+)$/i.exec(plain(text)) ?? [];
+  const [, whole = "", decimals = "", name = ""] = /^(\d+)(?:[.,](\d\d?))?\s*([a-z]+)$/i.exec(text.trim()) ?? [];
   const unit = UNITS.find(([each]) => each.toLowerCase() === name.toLowerCase().replace(/i$/, "ib"))?.[1];
   if (unit === undefined || (unit === 1 && Number(decimals) > 0)) return Number.NaN;
   const size = Number((BigInt(whole + decimals.padEnd(2, "0")) * BigInt(unit)) / 100n);

@@ -4,7 +4,6 @@ import io.coffer.common.config.ConfigNode.Mapping;
 import io.coffer.common.config.ConfigNode.Nothing;
 import io.coffer.common.config.ConfigNode.Scalar;
 import io.coffer.common.config.ConfigNode.Sequence;
-import io.coffer.common.text.LookAlikes;
 import io.coffer.common.text.SavedText;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -107,7 +106,7 @@ final class YamlReader {
         if (indent.indexOf('\t') >= 0) {
             return "a tab indents this line; YAML takes spaces only";
         }
-        String found = LookAlikes.find(line, 0, line.length());
+        String found = SavedText.lookAlike(line, 0, line.length());
         return found == null ? null : found.substring(found.indexOf("column"));
     }
 
@@ -122,9 +121,9 @@ final class YamlReader {
                     name + ":" + line + ": " + shown + " isn't in UTF-8; save the file in this encoding");
         }
         int last = text.length() - 1;
-        String unseen = LookAlikes.find(text, 0, key ? text.length() : 1);
+        String unseen = SavedText.lookAlike(text, 0, key ? text.length() : 1);
         if (unseen == null) {
-            unseen = LookAlikes.find(text, last, text.length());
+            unseen = SavedText.lookAlike(text, last, text.length());
         }
         if (unseen != null) {
             String what = unseen.substring(unseen.indexOf(" has ") + 5);

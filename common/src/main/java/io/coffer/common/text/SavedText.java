@@ -1,123 +1,120 @@
 package io.coffer.common.text;
 
+import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.SequenceInputStream;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Documents, configuration and keys as editors save them: in UTF-8 or UTF-16, with a byte-order mark or without. Text without a mark is
- * UTF-16 where one of its first two bytes is zero, which no character of such text is.
- */
+/** Decodes text in UTF-8, or in UTF-16 with a byte-order mark. The message of an {@link IOException} names the cause, and quotes no text. */
 public final class SavedText {
     /** The replacement character, which a lenient decoder substitutes for invalid bytes. */
     public static final char NO_CHARACTER = '\ufffd';
 
-    private static final char BYTE_ORDER_MARK = '\ufeff';
+    /** The spaces, dashes and quotation marks that word processors put in the place of plain ones. */
+    private static final Pattern LOOK_ALIKE =
+            Pattern.compile("[\u00a0\u2007\u202f\u200b\u2060\ufeff\u2010-\u2014\u2212\u2018-\u201f\u00ab\u00bb]");
+
+    /** The no-break and zero-width spaces. Stored secrets and documents depend on this set. */
+    private static final String OTHER_SPACES = "\u00a0\u2007\u202f\u200b\u2060\ufeff";
 
     private SavedText() {}
 
-    /**
-     * The text without its byte-order mark.
-     *
-     * @throws CharacterCodingException if it is in neither encoding
-     */
-    public static String decode(ByteBuffer bytes) throws CharacterCodingException {
-        String text = charsetOf(bytes).newDecoder().decode(bytes.duplicate()).toString();
-        return withoutMark(text);
+    /** Refuses invalid bytes. */
+    public static String decode(ByteBuffer buffer) throws IOException {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.duplicate().get(bytes);
+        try {
+            return reader(new ByteArrayInputStream(bytes), CodingErrorAction.REPORT)
+                    .readAllAsString();
+        } catch (CharacterCodingException e) {
+            String text = decodeLeniently(bytes);
+            throw new IOException(place(text, text.indexOf(NO_CHARACTER)) + " isn't in UTF-8", e);
+        }
     }
 
-    /** The same, with {@link #NO_CHARACTER} for whatever is no character. */
-    public static String decodeLeniently(byte[] bytes) {
-        return withoutMark(new String(bytes, charsetOf(ByteBuffer.wrap(bytes))));
+    /** Replaces invalid bytes with {@link #NO_CHARACTER}, for formats whose comments may be in any encoding. */
+    public static String decodeLeniently(byte[] bytes) throws IOException {
+        return reader(new ByteArrayInputStream(bytes), CodingErrorAction.REPLACE)
+                .readAllAsString();
     }
 
-    /** The content of a file with one value, such as a secret, without the white space and the line end around it. */
-    public static String value(byte[] bytes) {
-        return strip(decodeLeniently(bytes));
-    }
-
-    /** The lines of a file or a pipe, without the byte-order mark. It waits for the first two bytes. */
+    /** The same for a stream. It waits for the first bytes. */
     public static BufferedReader lines(InputStream in) throws IOException {
-        byte[] start = in.readNBytes(2);
-        BufferedReader lines = new BufferedReader(new InputStreamReader(
-                new SequenceInputStream(new ByteArrayInputStream(start), in), charsetOf(ByteBuffer.wrap(start))));
-        lines.mark(1);
-        if (lines.read() != BYTE_ORDER_MARK) {
-            lines.reset();
+        return new BufferedReader(reader(new BufferedInputStream(in), CodingErrorAction.REPLACE));
+    }
+
+    /** Converts text with a byte-order mark to plain UTF-8. Other bytes stay, because a certificate may be in DER. */
+    public static byte[] toUtf8(byte[] bytes) throws IOException {
+        return open(new ByteArrayInputStream(bytes)).hasBOM()
+                ? decodeLeniently(bytes).getBytes(StandardCharsets.UTF_8)
+                : bytes;
+    }
+
+    private static Reader reader(InputStream source, CodingErrorAction onInvalid) throws IOException {
+        BOMInputStream in = open(source);
+        Charset charset = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : StandardCharsets.UTF_8;
+        return new InputStreamReader(in, charset.newDecoder().onMalformedInput(onInvalid));
+    }
+
+    /** Refuses UTF-16 without a mark, which would pass as UTF-8 with other characters. */
+    private static BOMInputStream open(InputStream source) throws IOException {
+        source.mark(2);
+        int first = source.read();
+        int second = source.read();
+        if (first == 0 || second == 0) {
+            throw new IOException("it is binary, or in UTF-16 without a byte-order mark: save it in UTF-8");
         }
-        return lines;
+        source.reset();
+        return BOMInputStream.builder()
+                .setInputStream(source)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
     }
 
-    /**
-     * A moment, an amount or a name that was pasted from a web page or a word processor, as it would have been typed: with plain spaces and
-     * dashes, and without quotation marks around it. It is not for secrets, in which every character counts.
-     */
-    public static String plain(String pasted) {
-        StringBuilder plain = new StringBuilder();
-        for (char c : strip(pasted).toCharArray()) {
-            plain.append(LookAlikes.plain(c));
-        }
-        String text = plain.toString().replaceAll("\\s+", " ");
-        return text.matches("[\"'].*[\"']")
-                ? text.substring(1, text.length() - 1).strip()
-                : text;
-    }
-
-    /** Where text that {@link #decode} refuses is in no encoding that it knows. */
-    public static String undecodable(ByteBuffer bytes) {
-        byte[] all = new byte[bytes.remaining()];
-        bytes.duplicate().get(all);
-        String text = decodeLeniently(all);
-        return LookAlikes.place(text, Math.max(0, text.indexOf(NO_CHARACTER))) + " isn't in UTF-8";
-    }
-
-    /** The same bytes, or UTF-8 where they are UTF-16: for readers of formats such as PEM, which may be binary instead. */
-    public static byte[] toUtf8(byte[] bytes) {
-        return charsetOf(ByteBuffer.wrap(bytes)).equals(StandardCharsets.UTF_8)
-                ? bytes
-                : decodeLeniently(bytes).getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static String withoutMark(String text) {
-        return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
-    }
-
-    private static Charset charsetOf(ByteBuffer bytes) {
-        if (bytes.remaining() < 2) {
-            return StandardCharsets.UTF_8;
-        }
-        int first = bytes.get(bytes.position()) & 0xff;
-        int second = bytes.get(bytes.position() + 1) & 0xff;
-        if (first == 0xff && second == 0xfe || first != 0 && second == 0) {
-            return StandardCharsets.UTF_16LE;
-        }
-        if (first == 0xfe && second == 0xff || first == 0 && second != 0) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return StandardCharsets.UTF_8;
-    }
-
-    /** The text without white space around it, no-break and invisible spaces included. */
-    public static String strip(String text) {
+    /** Like {@link String#strip}, but also removes no-break and zero-width spaces. */
+    public static String stripAllSpaces(String text) {
         int start = 0;
         int end = text.length();
-        while (start < end && isBlank(text.charAt(start))) {
+        while (start < end && isSpace(text.charAt(start))) {
             start++;
         }
-        while (end > start && isBlank(text.charAt(end - 1))) {
+        while (end > start && isSpace(text.charAt(end - 1))) {
             end--;
         }
         return text.substring(start, end);
     }
 
-    private static boolean isBlank(char c) {
-        return Character.isWhitespace(c) || LookAlikes.isSpace(c);
+    private static boolean isSpace(char c) {
+        return Character.isWhitespace(c) || OTHER_SPACES.indexOf(c) >= 0;
+    }
+
+    /** For an error message: names the first character between two offsets that looks like a plain one. Null if there is none. */
+    public static @Nullable String lookAlike(String text, int from, int to) {
+        Matcher found = LOOK_ALIKE.matcher(text);
+        if (!found.find(Math.clamp(from, 0, text.length())) || found.start() >= to) {
+            return null;
+        }
+        int character = text.charAt(found.start());
+        return "%s has U+%04X %s".formatted(place(text, found.start()), character, Character.getName(character));
+    }
+
+    /** The line and column of an offset, counted from 1. */
+    public static String place(String text, int offset) {
+        String before = text.substring(0, Math.clamp(offset, 0, text.length()));
+        return "line " + (before.chars().filter(c -> c == '\n').count() + 1) + ", column "
+                + (before.length() - before.lastIndexOf('\n'));
     }
 }

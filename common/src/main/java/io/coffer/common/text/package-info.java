@@ -1,4 +1,4 @@
-/** Decodes text files in the encodings of common editors, and detects lookalike characters. */
+/** Decodes the text of files and documents, and removes the white space around secrets. */
 @NullMarked
 package io.coffer.common.text;
 

@@ -1,6 +1,5 @@
 package io.coffer.common.unit;
 
-import io.coffer.common.text.SavedText;
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,7 +14,7 @@ record Amount(BigDecimal number, String unit) {
 
     /** @throws NumberFormatException if the text has another form */
     static Amount parse(String text) {
-        Matcher parts = FORM.matcher(SavedText.plain(text));
+        Matcher parts = FORM.matcher(Typed.words(text));
         if (!parts.matches()) {
             throw new NumberFormatException("not a number with a unit");
         }

@@ -52,7 +52,7 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
         } catch (NumberFormatException e) {
             throw refusal(text, e);
         } catch (ArithmeticException e) {
-            throw new IllegalArgumentException("'" + text + "' is not a whole number of bytes below 8 EiB", e);
+            throw new IllegalArgumentException(Typed.quoted(text) + " is not a whole number of bytes below 8 EiB", e);
         }
     }
 
@@ -74,7 +74,7 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
     }
 
     private static IllegalArgumentException refusal(String text, Exception cause) {
-        return new IllegalArgumentException("'" + text + "' is not a size such as 64 MiB", cause);
+        return new IllegalArgumentException(Typed.quoted(text) + " is not a size such as 64 MiB", cause);
     }
 
     /** For logs: about the same size with three digits. */

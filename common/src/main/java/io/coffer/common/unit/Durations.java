@@ -1,6 +1,5 @@
 package io.coffer.common.unit;
 
-import io.coffer.common.text.SavedText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;
@@ -25,18 +24,19 @@ public final class Durations {
             BigDecimal unit = BigDecimal.valueOf(unitNanos(amount.unit()));
             return Duration.ofNanos(amount.number().multiply(unit).longValueExact());
         } catch (ArithmeticException | NumberFormatException e) {
-            throw new IllegalArgumentException("'" + text + "' is not a duration such as 250 ms, 30 s or 1 h", e);
+            throw new IllegalArgumentException(
+                    Typed.quoted(text) + " is not a duration such as 250 ms, 30 s or 1 h", e);
         }
     }
 
     /** Whether the text is the word for no length at all, where a length can be switched off. */
     public static boolean isOff(String text) {
-        return SavedText.plain(text).equalsIgnoreCase("off");
+        return Typed.words(text).equalsIgnoreCase("off");
     }
 
     /** A warning about a bare {@code m}, for a length that is normally days. */
     public static Optional<String> doubtAbout(String text) {
-        String typed = SavedText.plain(text);
+        String typed = Typed.words(text);
         return typed.matches("[0-9.,]+ ?m")
                 ? Optional.of("%1$s means minutes, not months: write %1$sin for minutes, or days such as 60d"
                         .formatted(typed))

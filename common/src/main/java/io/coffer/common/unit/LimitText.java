@@ -1,6 +1,5 @@
 package io.coffer.common.unit;
 
-import io.coffer.common.text.SavedText;
 import java.util.function.ToLongFunction;
 
 /** Reads the limits of quotas and rates, for commands and files alike. A wrong text gives an {@link IllegalArgumentException} that names the cause. */
@@ -15,7 +14,7 @@ public final class LimitText {
 
     /** Reads {@code none} and {@code unlimited} as {@link #NONE}, and any other text with the reader. */
     public static long orNone(String text, ToLongFunction<String> reader) {
-        String typed = SavedText.plain(text);
+        String typed = Typed.words(text);
         return typed.matches("(?i)none|unlimited") ? NONE : reader.applyAsLong(typed);
     }
 
@@ -32,7 +31,7 @@ public final class LimitText {
         } catch (NumberFormatException e) {
             // Refused below, like a negative number.
         }
-        throw new IllegalArgumentException("'" + text + "' is not a whole number such as 1000000");
+        throw new IllegalArgumentException(Typed.quoted(text) + " is not a whole number such as 1000000");
     }
 
     public static long entries(String text) {

@@ -1,6 +1,5 @@
 package io.coffer.common.unit;
 
-import io.coffer.common.text.SavedText;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -39,9 +38,9 @@ public final class Moments {
     /** Reads any form. A duration counts back from now. */
     public static Instant past(String typed, @Nullable ZoneId zone, Instant now) {
         if (isDuration(typed)) {
-            return now.minus(Durations.parse(SavedText.plain(typed).replaceFirst(AGO, "")));
+            return now.minus(Durations.parse(Typed.words(typed).replaceFirst(AGO, "")));
         }
-        return SavedText.plain(typed).equalsIgnoreCase("now")
+        return Typed.words(typed).equalsIgnoreCase("now")
                 ? now
                 : namedDay(typed, now).map(Moments::start).orElseGet(() -> fixed(typed, zone));
     }
@@ -53,17 +52,17 @@ public final class Moments {
 
     /** Whether the text has the shape of a duration, such as {@code 2h} or {@code 2 hours ago}. */
     public static boolean isDuration(String typed) {
-        return SavedText.plain(typed).replaceFirst(AGO, "").matches("[0-9.,]+ ?\\p{L}+");
+        return Typed.words(typed).replaceFirst(AGO, "").matches("[0-9.,]+ ?\\p{L}+");
     }
 
     /** Whether the text means another moment when it is read again later. */
     public static boolean isRelative(String typed) {
-        return isDuration(typed) || SavedText.plain(typed).matches("(?i)now|today|yesterday");
+        return isDuration(typed) || Typed.words(typed).matches("(?i)now|today|yesterday");
     }
 
     /** Reads a day or a time, and refuses the forms that depend on the present. */
     public static Instant fixed(String typed, @Nullable ZoneId zone) {
-        String text = SavedText.plain(typed).toUpperCase(Locale.ROOT);
+        String text = Typed.words(typed).toUpperCase(Locale.ROOT);
         TemporalAccessor time;
         try {
             time = text.matches("[A-Z]{3}, .*") ? OffsetDateTime.parse(text, HTTP) : dayAndTime(text);
@@ -72,8 +71,8 @@ public final class Moments {
                     ? "has no certain order of day and month: write a time"
                     : "is not a time";
             throw new IllegalArgumentException(
-                    "'%s' %s such as \"2030-01-31 08:00\" or 2030-01-31T08:00:00Z, a day such as 2030-01-31, or a duration such as 2h"
-                            .formatted(typed, cause),
+                    "%s %s such as \"2030-01-31 08:00\" or 2030-01-31T08:00:00Z, a day such as 2030-01-31, or a duration such as 2h"
+                            .formatted(Typed.quoted(typed), cause),
                     e);
         }
         return time instanceof LocalDateTime local ? inZone(typed, local, zone) : Instant.from(time);
@@ -82,7 +81,7 @@ public final class Moments {
     /** Reads a date without a time. Empty if the text is none. */
     public static Optional<LocalDate> day(String typed) {
         try {
-            return Optional.of(LocalDate.parse(SavedText.plain(typed), DAY));
+            return Optional.of(LocalDate.parse(Typed.words(typed), DAY));
         } catch (DateTimeException e) {
             return Optional.empty();
         }
@@ -91,7 +90,7 @@ public final class Moments {
     /** Reads {@code today} or {@code yesterday}. Empty if the text is neither. */
     public static Optional<LocalDate> namedDay(String typed, Instant now) {
         LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
-        return switch (SavedText.plain(typed).toLowerCase(Locale.ROOT)) {
+        return switch (Typed.words(typed).toLowerCase(Locale.ROOT)) {
             case "today" -> Optional.of(today);
             case "yesterday" -> Optional.of(today.minusDays(1));
             default -> Optional.empty();

@@ -1,6 +1,5 @@
 package io.coffer.common.unit;
 
-import io.coffer.common.text.SavedText;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.YearMonth;
@@ -29,7 +28,7 @@ public final class Months {
 
     /** Reads {@code 2030-01}, {@code 1/2030}, {@code Jan 2030}, {@code this}, {@code last} or {@code next}. */
     public static YearMonth parse(String text, InstantSource clock) {
-        String typed = SavedText.plain(text).toLowerCase(Locale.ROOT).replaceAll("[/. ]+", "-");
+        String typed = Typed.words(text).toLowerCase(Locale.ROOT).replaceAll("[/. ]+", "-");
         return switch (typed) {
             case "this", "current" -> current(clock);
             case "last", "previous" -> current(clock).minusMonths(1);
@@ -46,6 +45,6 @@ public final class Months {
         } catch (DateTimeParseException e) {
             // Reported below.
         }
-        throw new IllegalArgumentException("'" + text + "' is not a month such as 2030-01, 'this' or 'last'");
+        throw new IllegalArgumentException(Typed.quoted(text) + " is not a month such as 2030-01, 'this' or 'last'");
     }
 }

@@ -1,7 +1,5 @@
 package io.coffer.common.unit;
 
-import io.coffer.common.text.SavedText;
-
 /** Reads rates per second as people type them. A wrong text gives an {@link IllegalArgumentException} that names the cause. */
 public final class RateText {
     private RateText() {}
@@ -10,7 +8,7 @@ public final class RateText {
     public static long requests(String text) {
         String amount = amount(text);
         if (!amount.matches("[0-9]{1,18}")) {
-            throw new IllegalArgumentException("'" + text + "' is not a whole number of requests such as 500/s");
+            throw new IllegalArgumentException(Typed.quoted(text) + " is not a whole number of requests such as 500/s");
         }
         return Long.parseLong(amount);
     }
@@ -26,14 +24,15 @@ public final class RateText {
         try {
             return DataSize.parse(size).bytes() / (size.equals(amount) ? 1 : Byte.SIZE);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("'" + text + "' is not a bandwidth such as 1.5MB/s or 100Mbit/s", e);
+            throw new IllegalArgumentException(
+                    Typed.quoted(text) + " is not a bandwidth such as 1.5MB/s or 100Mbit/s", e);
         }
     }
 
     private static String amount(String text) {
-        String amount = SavedText.plain(text).replaceFirst("(?i) */ *s(ec|econd)?$", "");
+        String amount = Typed.words(text).replaceFirst("(?i) */ *s(ec|econd)?$", "");
         if (amount.contains("/")) {
-            throw new IllegalArgumentException("'" + text + "' is not per second, as all rate limits are");
+            throw new IllegalArgumentException(Typed.quoted(text) + " is not per second, as all rate limits are");
         }
         return amount;
     }

@@ -265,11 +265,11 @@ class ConfigLoaderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     's3:\n\tlisten: x'                | c.yaml:2: not YAML: a tab indents this line; YAML takes spaces only
-                    's3:\n  listen:\u00a0x\n  idle-timeout: 1s' | c.yaml:2: not YAML: column 10 has a no-break space (U+00A0)
+                    's3:\n  listen:\u00a0x\n  idle-timeout: 1s' | c.yaml:2: not YAML: column 10 has U+00A0 NO-BREAK SPACE
                     '```yaml'                          | c.yaml:1: not YAML: found character '`' that cannot start any token. (Do not use ` for indentation)
-                    'quiet: \u201ctrue\u201d'         | c.yaml:1: '\u201ctrue\u201d' has a typographic quotation mark (U+201C); type it again
-                    'quiet: \u00a0true'               | c.yaml:1: '\u00a0true' has a no-break space (U+00A0); type it again
-                    '\u00a0quiet: true'               | c.yaml:1: '\u00a0quiet' has a no-break space (U+00A0); type it again
+                    'quiet: \u201ctrue\u201d'         | c.yaml:1: '\u201ctrue\u201d' has U+201C LEFT DOUBLE QUOTATION MARK; type it again
+                    'quiet: \u00a0true'               | c.yaml:1: '\u00a0true' has U+00A0 NO-BREAK SPACE; type it again
+                    '\u00a0quiet: true'               | c.yaml:1: '\u00a0quiet' has U+00A0 NO-BREAK SPACE; type it again
                     'durability: gr\ufffd\ufffde'       | c.yaml:1: 'gr\ufffd\ufffde' isn't in UTF-8; save the file in this encoding
                     """)
     void whatPeopleDontSeeIsNamed(String yaml, String message) {

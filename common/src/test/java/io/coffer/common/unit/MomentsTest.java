@@ -27,15 +27,23 @@ final class MomentsTest {
                 "2030-01-31 11:00:00 +0400 +04",
                 "2030-01-31 12:30:00.000000000 +0530",
                 "2030-01-31T08:00:00,000+01:00",
-                "2030-01-31 02:00 \u221205:00",
+                "2030-01-31 02:00 -05:00",
                 "Thu, 31 Jan 2030 07:00:00 GMT",
-                "\u201c2030\u201101\u201131\u00a008:00\u201d\r\n",
+                " 2030-01-31\u00a008:00\r\n",
                 "2h",
                 "120m",
                 "2 hours ago"
             })
     void theFormsOfOtherProgramsMeanTheSameMoment(String typed) {
         assertThat(Moments.past(typed, BERLIN, NOW)).isEqualTo("2030-01-31T07:00:00Z");
+    }
+
+    @Test
+    void aTypographicCharacterIsRefusedByItsName() {
+        assertThatThrownBy(() -> Moments.past("2030-01-31 02:00 \u221205:00", BERLIN, NOW))
+                .hasMessageContaining("(with U+2212 MINUS SIGN) is not a time");
+        assertThatThrownBy(() -> Durations.parse("2\u200bh"))
+                .hasMessageContaining("(with U+200B ZERO WIDTH SPACE) is not a duration");
     }
 
     @ParameterizedTest

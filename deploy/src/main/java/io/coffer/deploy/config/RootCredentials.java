@@ -175,7 +175,12 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
 
     /** The pair in the content of a file; empty if that is malformed. */
     public static Optional<RootCredentials> parse(byte[] content) {
-        Matcher matcher = FORM.matcher(SavedText.decodeLeniently(content));
+        Matcher matcher;
+        try {
+            matcher = FORM.matcher(SavedText.decodeLeniently(content));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
         return matcher.matches()
                 ? Optional.of(new RootCredentials(matcher.group(1), matcher.group(2), false))
                 : Optional.empty();

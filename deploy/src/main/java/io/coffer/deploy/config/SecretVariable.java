@@ -1,7 +1,7 @@
 package io.coffer.deploy.config;
 
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import java.io.File;
 import java.io.IOException;
 import java.util.Map;
@@ -39,7 +39,7 @@ public final class SecretVariable {
         }
         try {
             byte[] saved = RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_BYTES);
-            return SavedText.value(saved);
+            return SecretText.decode(saved);
         } catch (IOException e) {
             throw new StartException("can't read " + file + ", which " + name + FILE + " names: " + e.getMessage(), e);
         }

@@ -1,7 +1,7 @@
 package io.coffer.deploy.declared;
 
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import java.io.File;
 import java.io.IOException;
 import java.util.Map;
@@ -22,7 +22,7 @@ record Secrets(Map<String, String> environment, File directory) {
     }
 
     private String ofVariable(String name) {
-        String value = SavedText.strip(environment.getOrDefault(name, ""));
+        String value = SecretText.strip(environment.getOrDefault(name, ""));
         Declaration.require(!value.isEmpty(), "the variable " + name + " is not set");
         return value;
     }
@@ -31,7 +31,7 @@ record Secrets(Map<String, String> environment, File directory) {
         File file = new File(path).isAbsolute() ? new File(path) : new File(directory, path);
         Declaration.require(file.isFile(), "there is no file " + file);
         try {
-            String value = SavedText.value(
+            String value = SecretText.decode(
                     RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_BYTES));
             Declaration.require(!value.isEmpty(), "the file " + file + " is empty");
             return value;

@@ -2,7 +2,7 @@ package io.coffer.deploy.hardware;
 
 import io.coffer.common.hardware.Condition;
 import io.coffer.common.hardware.Sensor;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.deploy.config.HardwareConfig;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
@@ -48,7 +48,7 @@ final class Redfish implements SensorSource, AutoCloseable {
         this.address = URI.create(config.address());
         this.limit = limit;
         try (InputStream file = Files.newInputStream(Path.of(config.passwordFile()))) {
-            String password = SavedText.value(file.readNBytes(MAX_PASSWORD_BYTES));
+            String password = SecretText.decode(file.readNBytes(MAX_PASSWORD_BYTES));
             this.authorization = "Basic "
                     + Base64.getEncoder()
                             .encodeToString((config.user() + ":" + password).getBytes(StandardCharsets.UTF_8));

@@ -5,7 +5,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.NodeIdentity;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.deploy.config.NodeConfig;
 import io.coffer.deploy.config.StartException;
 import java.io.File;
@@ -40,7 +40,7 @@ final class ConfiguredToken {
         }
         File file = new File(config.tokenFile()).getAbsoluteFile();
         FileSystem directory = RealFileSystem.at(String.valueOf(file.getParent()));
-        return SavedText.value(directory.readSmall(file.getName(), MAX_BYTES));
+        return SecretText.decode(directory.readSmall(file.getName(), MAX_BYTES));
     }
 
     /** A token shows that a cluster exists. A token file that is missing does not, because all metaservers may share one template. */

@@ -1,7 +1,7 @@
 package io.coffer.deploy.observe;
 
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.common.trace.Tracing;
 import io.coffer.common.trace.otlp.OtlpTracer;
 import io.coffer.deploy.config.ProgramVersion;
@@ -86,7 +86,7 @@ public final class TraceSender implements AutoCloseable {
     private static Map<String, String> read(String name) throws IOException {
         File file = new File(name).getAbsoluteFile();
         try {
-            return TraceHeaders.parse(SavedText.value(
+            return TraceHeaders.parse(SecretText.decode(
                     RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_HEADER_BYTES)));
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(name + " cannot be read: " + e.getMessage(), e);

@@ -2,7 +2,7 @@ package io.coffer.deploy.role;
 
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.deploy.config.AlarmsConfig;
 import io.coffer.deploy.config.OutboundConfig;
 import io.coffer.deploy.config.StartException;
@@ -59,7 +59,7 @@ final class AlarmDestinations {
         Destination.Credential saved = () -> {
             try {
                 String path = DirectoryNames.canonical(file).substring(1);
-                return SavedText.value(RealFileSystem.at("/").readSmall(path, MAX_SECRET_BYTES));
+                return SecretText.decode(RealFileSystem.at("/").readSmall(path, MAX_SECRET_BYTES));
             } catch (IOException e) {
                 throw new IOException(file + " cannot be read: " + e, e);
             }

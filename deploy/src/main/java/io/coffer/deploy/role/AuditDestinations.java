@@ -3,7 +3,7 @@ package io.coffer.deploy.role;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.common.time.Ticker;
 import io.coffer.deploy.config.AuditConfig;
 import io.coffer.deploy.config.OutboundConfig;
@@ -116,7 +116,7 @@ public final class AuditDestinations {
     }
 
     private static String read(String file) throws IOException {
-        return SavedText.value(RealFileSystem.at("/").readSmall(fromRoot(file), MAX_TOKEN_BYTES));
+        return SecretText.decode(RealFileSystem.at("/").readSmall(fromRoot(file), MAX_TOKEN_BYTES));
     }
 
     private static String fromRoot(String path) throws IOException {

@@ -2,7 +2,7 @@ package io.coffer.deploy.role;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.seal.ClusterKey;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.deploy.config.EncryptionConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.config.VaultConfig;
@@ -121,7 +121,7 @@ public final class EncryptionRoots {
 
     public static String content(String file) throws IOException {
         byte[] saved = directory(file).readSmall(new File(file).getName(), MAX_FILE_BYTES);
-        return SavedText.value(saved);
+        return SecretText.decode(saved);
     }
 
     private static RealFileSystem directory(String file) {

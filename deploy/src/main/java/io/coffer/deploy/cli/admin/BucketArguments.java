@@ -1,6 +1,5 @@
 package io.coffer.deploy.cli.admin;
 
-import io.coffer.common.text.SavedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -149,7 +148,7 @@ final class BucketArguments implements IParameterPreprocessor {
         }
 
         private String name(String typed) {
-            String name = SavedText.plain(typed).replaceFirst(SCHEME, "").replaceFirst("/$", "");
+            String name = typed.strip().replaceFirst(SCHEME, "").replaceFirst("/$", "");
             // An empty name would mean all buckets to some commands.
             if (name.contains("/") || name.startsWith("-") || name.isEmpty() && !typed.isEmpty()) {
                 throw new ParameterException(

@@ -1,6 +1,5 @@
 package io.coffer.deploy.cli.setup;
 
-import io.coffer.common.text.SavedText;
 import io.coffer.deploy.cli.admin.shared.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -41,7 +40,7 @@ final class Dialogue {
                 throw new SetupException("the input has ended; nothing was changed");
             }
             try {
-                String answer = SavedText.strip(reply);
+                String answer = reply.strip();
                 return reading.of(answer.isEmpty() ? fallback : answer);
             } catch (SetupException | IllegalArgumentException e) {
                 say("Try again: " + e.getMessage());

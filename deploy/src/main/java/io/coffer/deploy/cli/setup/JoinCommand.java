@@ -7,7 +7,7 @@ import io.coffer.common.rpc.HostClient;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.rpc.NodeIdentity;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.StartException;
@@ -71,7 +71,7 @@ public final class JoinCommand extends HostCommand {
 
     private static String read(Path file) throws StartException {
         try (InputStream in = Files.newInputStream(file)) {
-            return SavedText.value(in.readNBytes(MAX_LINE_BYTES));
+            return SecretText.decode(in.readNBytes(MAX_LINE_BYTES));
         } catch (IOException e) {
             throw new StartException("can't read the line from " + file + ": " + e, e);
         }

@@ -1,7 +1,6 @@
 package io.coffer.deploy.cli.admin.safeguard;
 
 import io.coffer.common.metadata.identity.OperatorRole;
-import io.coffer.common.text.SavedText;
 import io.coffer.common.unit.Durations;
 import io.coffer.deploy.backup.S3Location;
 import io.coffer.deploy.cli.admin.client.AdminClient;
@@ -423,8 +422,9 @@ final class HardenDialogue {
     /** @param usual empty if an answer is needed */
     private String ask(String question, String usual) throws AdminFailure {
         String fallback = answers.getOrDefault(question, usual);
-        String answer = SavedText.strip(
-                admin.terminal().ask(question + (fallback.isEmpty() ? "" : " [" + fallback + ']') + ": "));
+        String answer = admin.terminal()
+                .ask(question + (fallback.isEmpty() ? "" : " [" + fallback + ']') + ": ")
+                .strip();
         if (answer.isEmpty() && fallback.isEmpty()) {
             throw new AdminFailure("no answer was given");
         }

@@ -1,6 +1,5 @@
 package io.coffer.deploy.cli.admin.shared;
 
-import io.coffer.common.text.SavedText;
 import io.coffer.common.unit.Moments;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -38,7 +37,7 @@ public abstract class MomentOption implements ITypeConverter<String> {
 
         @Override
         String forApi(String typed, Instant moment) {
-            return Moments.isDuration(typed) ? SavedText.plain(typed) : moment.toString();
+            return Moments.isDuration(typed) ? typed.strip() : moment.toString();
         }
     }
 

@@ -21,8 +21,9 @@ public final class PemFile {
         File file = new File(name).getAbsoluteFile();
         String text;
         try {
-            text = SavedText.value(
-                    RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_PEM_BYTES));
+            text = SavedText.decodeLeniently(RealFileSystem.at(String.valueOf(file.getParent()))
+                            .readSmall(file.getName(), MAX_PEM_BYTES))
+                    .strip();
         } catch (IOException e) {
             throw new AdminFailure("can't read " + name + ": " + e.getMessage());
         }

@@ -1,7 +1,7 @@
 package io.coffer.deploy.cli.admin.shared;
 
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import java.io.File;
 import java.io.IOException;
@@ -19,18 +19,18 @@ public final class TextFile {
      */
     public static String read(String name, String noun) throws AdminFailure {
         File file = new File(name).getAbsoluteFile();
-        byte[] bytes;
+        String text;
         try {
-            bytes = name.equals("-")
+            byte[] bytes = name.equals("-")
                     ? System.in.readNBytes(MAX_BYTES + 1)
                     : RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_BYTES);
+            if (bytes.length > MAX_BYTES) {
+                throw new AdminFailure("the " + noun + " has more than " + MAX_BYTES + " bytes");
+            }
+            text = SecretText.decode(bytes);
         } catch (IOException e) {
             throw new AdminFailure("can't read the " + noun + " from " + name + ": " + e.getMessage());
         }
-        if (bytes.length > MAX_BYTES) {
-            throw new AdminFailure("the " + noun + " has more than " + MAX_BYTES + " bytes");
-        }
-        String text = SavedText.value(bytes);
         // An empty text would mean "no policy", which for a key is the opposite of a limit.
         if (text.isEmpty()) {
             throw new AdminFailure("there is no " + noun + " in " + name + ": it is empty");

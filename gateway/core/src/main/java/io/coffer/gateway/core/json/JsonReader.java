@@ -1,6 +1,6 @@
 package io.coffer.gateway.core.json;
 
-import io.coffer.common.text.LookAlikes;
+import io.coffer.common.text.SavedText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,10 +128,10 @@ public final class JsonReader {
         String before = text.substring(0, at).stripTrailing();
         if (before.endsWith(",") && (text.startsWith("]", at) || text.startsWith("}", at))) {
             return JsonException.malformed(
-                    LookAlikes.place(text, before.length() - 1) + " has a comma after the last item");
+                    SavedText.place(text, before.length() - 1) + " has a comma after the last item");
         }
         String unseen = at == text.length() ? null : unseen(text, at);
-        return JsonException.malformed(unseen == null ? LookAlikes.place(text, at) + " isn't well-formed" : unseen);
+        return JsonException.malformed(unseen == null ? SavedText.place(text, at) + " isn't well-formed" : unseen);
     }
 
     /** Describes the character at a position if it is invisible or looks like another. */
@@ -139,9 +139,9 @@ public final class JsonReader {
         char c = text.charAt(at);
         if (c < ' ') {
             String what = c == '\t' ? "a tab" : c == '\n' || c == '\r' ? "the end of a line" : "a control character";
-            return LookAlikes.place(text, at) + " has " + what + " within a value";
+            return SavedText.place(text, at) + " has " + what + " within a value";
         }
-        return LookAlikes.find(text, at, at + 1);
+        return SavedText.lookAlike(text, at, at + 1);
     }
 
     private static Json value(JsonParser parser, @Nullable JsonToken token) throws JsonException {

@@ -4,8 +4,8 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -56,8 +56,8 @@ public final class BucketPolicy {
         String text;
         try {
             text = SavedText.decode(document);
-        } catch (CharacterCodingException e) {
-            throw Malformed.policy("This policy contains invalid Json: " + SavedText.undecodable(document));
+        } catch (IOException e) {
+            throw Malformed.policy("This policy contains invalid Json: " + e.getMessage());
         }
         if (StandardCharsets.UTF_8.encode(text).remaining() > MAX_BYTES) {
             throw Malformed.policy("Policy exceeds the maximum allowed document size.");

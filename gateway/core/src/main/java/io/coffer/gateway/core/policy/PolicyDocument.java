@@ -1,6 +1,6 @@
 package io.coffer.gateway.core.policy;
 
-import io.coffer.common.text.LookAlikes;
+import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.json.Json;
@@ -59,7 +59,7 @@ final class PolicyDocument {
 
     private static Map<String, Json> members(String text) throws RequestException {
         if (!text.stripLeading().startsWith("{")) {
-            String unseen = LookAlikes.find(text, 0, 1);
+            String unseen = SavedText.lookAlike(text, 0, 1);
             throw Malformed.policy(RequestError.MALFORMED_POLICY.message() + (unseen == null ? "" : ": " + unseen));
         }
         try {

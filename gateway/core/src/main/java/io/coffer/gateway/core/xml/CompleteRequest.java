@@ -1,7 +1,6 @@
 package io.coffer.gateway.core.xml;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.nio.ByteBuffer;
@@ -63,7 +62,7 @@ public record CompleteRequest(List<Part> parts) {
     private static int number(String text) throws RequestException {
         int number;
         try {
-            number = Integer.parseInt(SavedText.strip(text));
+            number = Integer.parseInt(text.strip());
         } catch (NumberFormatException e) {
             throw XmlElement.malformed();
         }

@@ -137,7 +137,7 @@ public record CorsConfiguration(List<Rule> rules) {
     private static List<String> texts(XmlElement element, String name) throws RequestException {
         List<String> texts = new ArrayList<>();
         for (XmlElement child : element.children(name)) {
-            String text = SavedText.strip(child.text());
+            String text = SavedText.stripAllSpaces(child.text());
             // An empty origin is no web site's, and the first thing that Terraform sends where none is configured.
             boolean missing = text.isEmpty() && !name.equals(ORIGIN);
             // Spaces and control characters could break the response header that carries the text.
@@ -158,7 +158,7 @@ public record CorsConfiguration(List<Rule> rules) {
             return null;
         }
         try {
-            int seconds = Integer.parseInt(SavedText.strip(text));
+            int seconds = Integer.parseInt(text.strip());
             if (seconds >= 0) {
                 return seconds;
             }

@@ -4,7 +4,6 @@ import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRule.Expiration;
 import io.coffer.common.lifecycle.LifecycleRule.Noncurrent;
-import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
@@ -281,7 +280,7 @@ final class LifecycleRuleReader {
 
     static long integer(String text) throws RequestException {
         try {
-            return Long.parseLong(SavedText.strip(text));
+            return Long.parseLong(text.strip());
         } catch (NumberFormatException e) {
             throw XmlElement.malformed();
         }

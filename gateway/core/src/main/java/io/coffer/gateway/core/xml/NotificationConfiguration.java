@@ -1,6 +1,5 @@
 package io.coffer.gateway.core.xml;
 
-import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.nio.ByteBuffer;
@@ -70,7 +69,7 @@ public record NotificationConfiguration(List<Rule> rules) {
     private static Rule rule(String service, XmlElement element) throws RequestException {
         Set<String> events = new LinkedHashSet<>();
         for (XmlElement event : element.children("Event")) {
-            events.add(SavedText.strip(event.text()));
+            events.add(event.text().strip());
         }
         if (events.isEmpty()) {
             throw XmlElement.malformed("a rule needs an Event");

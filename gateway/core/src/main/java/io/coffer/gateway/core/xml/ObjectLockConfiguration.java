@@ -3,7 +3,6 @@ package io.coffer.gateway.core.xml;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.ObjectLock.DefaultRetention;
 import io.coffer.common.metadata.bucket.RetentionMode;
-import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.LockHeaders;
@@ -63,7 +62,7 @@ public record ObjectLockConfiguration(ObjectLock lock) {
         }
         long number;
         try {
-            number = Long.parseLong(SavedText.strip(text));
+            number = Long.parseLong(text.strip());
         } catch (NumberFormatException e) {
             throw XmlElement.malformed();
         }

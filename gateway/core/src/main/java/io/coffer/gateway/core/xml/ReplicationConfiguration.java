@@ -3,7 +3,6 @@ package io.coffer.gateway.core.xml;
 import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationRule;
-import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.nio.ByteBuffer;
@@ -226,7 +225,7 @@ public record ReplicationConfiguration(String role, Map<RemoteBucket, List<Repli
     }
 
     private static String text(XmlElement parent, String name) throws RequestException {
-        String text = SavedText.strip(Objects.requireNonNullElse(parent.textOf(name), ""));
+        String text = Objects.requireNonNullElse(parent.textOf(name), "").strip();
         if (text.length() > MAX_TEXT_CHARS) {
             throw XmlElement.malformed(name + " has more than " + MAX_TEXT_CHARS + " characters");
         }

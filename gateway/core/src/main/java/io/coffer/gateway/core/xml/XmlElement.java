@@ -1,12 +1,11 @@
 package io.coffer.gateway.core.xml;
 
-import io.coffer.common.text.LookAlikes;
 import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An element of a client's document. Documents are parsed with DTDs and entities off and are bounded in depth and elements (their size is
  * bounded before they are read); what isn't well formed, isn't in S3's namespace or none, or isn't what a document's schema says is
- * MalformedXML. No-break and invisible spaces between elements are white space. Immutable.
+ * MalformedXML. Immutable.
  */
 final class XmlElement {
     /** No document of S3's is deeper than ten elements. */
@@ -77,16 +76,16 @@ final class XmlElement {
                 throw malformed();
             }
             return root;
-        } catch (CharacterCodingException e) {
-            throw malformed(SavedText.undecodable(document));
+        } catch (IOException e) {
+            throw malformed(String.valueOf(e.getMessage()));
         }
     }
 
-    /** UTF-8 or UTF-16, whatever is declared; what is neither is in the encoding that it declares. */
-    private static String decode(ByteBuffer document) throws CharacterCodingException {
+    /** The declared encoding counts only if the document is neither UTF-8 nor UTF-16 with a byte-order mark. */
+    private static String decode(ByteBuffer document) throws IOException {
         try {
             return SavedText.decode(document);
-        } catch (CharacterCodingException e) {
+        } catch (IOException e) {
             String beginning = StandardCharsets.ISO_8859_1
                     .decode(document.slice(document.position(), Math.min(document.remaining(), MAX_DECLARATION)))
                     .toString();
@@ -102,7 +101,7 @@ final class XmlElement {
     }
 
     private static XmlElement parse(String text) throws RequestException {
-        String stripped = SavedText.strip(text);
+        String stripped = text.strip();
         try {
             return new Parser(newFactory().createXMLStreamReader(new StringReader(stripped))).document();
         } catch (XMLStreamException e) {
@@ -112,8 +111,8 @@ final class XmlElement {
             }
             int offset = text.indexOf(stripped) + location.getCharacterOffset();
             // The parser notices an error in a tag only after the tag.
-            String unseen = LookAlikes.find(text, text.lastIndexOf('<', Math.max(0, offset - 1)), offset + 1);
-            throw malformed(unseen == null ? LookAlikes.place(text, offset) + " isn't well-formed" : unseen);
+            String unseen = SavedText.lookAlike(text, text.lastIndexOf('<', Math.max(0, offset - 1)), offset + 1);
+            throw malformed(unseen == null ? SavedText.place(text, offset) + " isn't well-formed" : unseen);
         }
     }
 
@@ -193,12 +192,12 @@ final class XmlElement {
 
     /** The text of a child that is one of some words, or a number. */
     String requiredWordOf(String childName) throws RequestException {
-        return SavedText.strip(requiredTextOf(childName));
+        return requiredTextOf(childName).strip();
     }
 
     boolean booleanOf(String childName, boolean absent) throws RequestException {
         String found = textOf(childName);
-        return switch (found == null ? "" : SavedText.strip(found)) {
+        return switch (found == null ? "" : found.strip()) {
             case "true", "1" -> true;
             case "false", "0" -> false;
             case "" -> {
@@ -280,8 +279,10 @@ final class XmlElement {
 
         private static XmlElement finish(String name, String type, List<XmlElement> children, StringBuilder text)
                 throws RequestException {
-            if (!children.isEmpty() && !SavedText.strip(text.toString()).isEmpty()) {
-                throw malformed();
+            String stray = children.isEmpty() ? "" : text.toString().strip();
+            if (!stray.isEmpty()) {
+                throw malformed("%s has text between its elements, beginning with U+%04X"
+                        .formatted(name, stray.codePointAt(0)));
             }
             return new XmlElement(name, type, children, text.toString());
         }

@@ -349,8 +349,8 @@ final class BucketPolicyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        {\u201cStatement\u201d:[]}         | line 1, column 2 has a typographic quotation mark (U+201C)
-        {"Statement":\u00a0[]}            | line 1, column 14 has a no-break space (U+00A0)
+        {\u201cStatement\u201d:[]}         | line 1, column 2 has U+201C LEFT DOUBLE QUOTATION MARK
+        {"Statement":\u00a0[]}            | line 1, column 14 has U+00A0 NO-BREAK SPACE
         {"Id":"a\tb"}                      | line 1, column 9 has a tab within a value
         """)
     void charactersThatNobodySeesAreNamed(String document, String cause) {

@@ -244,36 +244,38 @@ class RequestDocumentsTest {
     }
 
     @Test
-    void whatEditorsAndWebPagesLeaveBehindIsUnderstood() throws RequestException {
-        String document =
-                "<?xml version=\"1.0\" encoding=\"%s\"?>\r\n<Tagging>\u00a0\u00a0<TagSet>\t<Tag><Key>größe</Key>"
-                        + "<Value>1</Value></Tag>\u200b</TagSet></Tagging>\r\n\u00a0";
+    void theEncodingsAndLineEndsOfEditorsAreUnderstood() throws RequestException {
+        String document = "<?xml version=\"1.0\" encoding=\"%s\"?>\r\n<Tagging>  <TagSet>\t<Tag><Key>größe</Key>"
+                + "<Value>1</Value></Tag></TagSet></Tagging>\r\n";
         Map<String, String> tags = Map.of("größe", "1");
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            for (String before : List.of("", "\ufeff", "\ufeff\r\n", "\r\n")) {
+            for (String before : List.of("\ufeff", "\ufeff\r\n")) {
                 ByteBuffer saved = charset.encode(before + document.formatted(charset.name()));
                 assertThat(Tagging.parse(saved, TagSet.Kind.OBJECT).tags().tags())
                         .isEqualTo(tags);
             }
         }
-        ByteBuffer latin = StandardCharsets.ISO_8859_1.encode(
-                document.replace("\u200b", "").formatted("ISO-8859-1"));
+        ByteBuffer latin = StandardCharsets.ISO_8859_1.encode(document.formatted("ISO-8859-1"));
         assertThat(Tagging.parse(latin, TagSet.Kind.OBJECT).tags().tags()).isEqualTo(tags);
-        assertThat(RetentionXml.parseHold(bytes("<LegalHold><Status>\u00a0ON\r\n</Status></LegalHold>"))
+        assertThat(RetentionXml.parseHold(bytes("<LegalHold><Status> ON\r\n</Status></LegalHold>"))
                         .hold())
                 .isTrue();
     }
 
     @Test
     void whatIsNotWellFormedIsNamedWithItsPlace() {
+        assertThatThrownBy(() -> Tagging.parse(bytes("<Tagging>\u00a0<TagSet/></Tagging>"), TagSet.Kind.OBJECT))
+                .hasMessageEndingWith(": Tagging has text between its elements, beginning with U+00A0");
+        assertThatThrownBy(() -> Tagging.parse(StandardCharsets.UTF_16LE.encode("<Tagging/>"), TagSet.Kind.OBJECT))
+                .hasMessageContaining("UTF-16 without a byte-order mark");
         assertThatThrownBy(() -> Tagging.parse(
                         bytes(
                                 "\r\n<?xml version=\"1.0\"?>\r\n<Tagging xmlns=\u201chttp://s3.amazonaws.com/doc/2006-03-01/\u201d/>"),
                         TagSet.Kind.OBJECT))
                 .hasMessage(RequestError.MALFORMED_XML.message()
-                        + ": line 3, column 16 has a typographic quotation mark (U+201C)");
+                        + ": line 3, column 16 has U+201C LEFT DOUBLE QUOTATION MARK");
         assertThatThrownBy(() -> Tagging.parse(bytes("<Tagging\u00a0a=\"b\"/>"), TagSet.Kind.OBJECT))
-                .hasMessageEndingWith(": line 1, column 9 has a no-break space (U+00A0)");
+                .hasMessageEndingWith(": line 1, column 9 has U+00A0 NO-BREAK SPACE");
         assertThatThrownBy(() -> Tagging.parse(bytes("<Tagging>\n<TagSet>\n</Tagging>"), TagSet.Kind.OBJECT))
                 .hasMessageContaining(": line 3, column ");
     }

@@ -5,8 +5,8 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.json.Json;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
+import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ final class PostPolicyReader {
         }
         try {
             return JsonReader.read(SavedText.decode(ByteBuffer.wrap(bytes)), ESCAPES);
-        } catch (CharacterCodingException | JsonException e) {
+        } catch (IOException | JsonException e) {
             throw invalidJson();
         }
     }

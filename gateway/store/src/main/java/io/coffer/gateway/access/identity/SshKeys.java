@@ -39,7 +39,7 @@ public final class SshKeys {
     /** Takes one key in the form of OpenSSH or of RFC 4716, which PuTTY saves, or an RSA key in PEM. */
     public static SshKey parse(String saved, long nowMillis) throws RequestException {
         EntityLimits.valid(saved.length() <= MAX_TEXT, "An SSH public key has at most " + MAX_TEXT + " characters.");
-        String text = SavedText.strip(saved);
+        String text = SavedText.stripAllSpaces(saved);
         EntityLimits.valid(
                 !text.contains("PRIVATE KEY") && !text.startsWith("PuTTY-User-Key-File"),
                 "This is a private key, which must stay with its owner. Give the public key, whose file name ends in .pub.");

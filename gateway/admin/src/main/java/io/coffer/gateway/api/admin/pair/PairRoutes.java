@@ -7,7 +7,7 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.replica.RemoteBucket;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -190,7 +190,7 @@ public final class PairRoutes {
         Remote admin = site(request, "admin", "ca", peer.accessKey());
         Remote self = site(request, "address", "addressCa", peer.accessKey());
         try {
-            String secret = SavedText.strip(request.required("secretKey"));
+            String secret = SecretText.strip(request.required("secretKey"));
             peer = remotes.sealed(peer, secret);
             admin = remotes.sealed(admin, secret);
         } catch (IllegalArgumentException e) {
@@ -214,10 +214,10 @@ public final class PairRoutes {
             throws AdminException {
         Remote site = new Remote(
                 RemoteBucket.PAIR,
-                SavedText.strip(request.required(address)).replaceFirst("/$", ""),
+                request.required(address).strip().replaceFirst("/$", ""),
                 "us-east-1",
                 false,
-                SavedText.strip(request.optional(ca)),
+                request.optional(ca).strip(),
                 List.of(),
                 0,
                 accessKey,

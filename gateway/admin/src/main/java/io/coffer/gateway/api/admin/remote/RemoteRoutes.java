@@ -9,7 +9,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.tier.StorageClass;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -161,7 +161,7 @@ public final class RemoteRoutes {
             boolean keepsKeys = !request.has("secretKey")
                     && given.endpoint().equals(before.endpoint())
                     && given.accessKey().equals(before.accessKey());
-            remote = keepsKeys ? given : remotes.sealed(given, SavedText.strip(request.required("secretKey")));
+            remote = keepsKeys ? given : remotes.sealed(given, SecretText.strip(request.required("secretKey")));
         } catch (IllegalArgumentException e) {
             throw AdminException.invalid(String.valueOf(e.getMessage()));
         }
@@ -238,7 +238,7 @@ public final class RemoteRoutes {
     }
 
     private static String text(AdminRequest request, String name, String before) throws AdminException {
-        return request.has(name) ? SavedText.strip(request.optional(name)) : before;
+        return request.has(name) ? request.optional(name).strip() : before;
     }
 
     private void remove(AdminRequest request) throws AdminException, RefusedException, RequestException {

@@ -11,7 +11,6 @@ import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
-import io.coffer.common.text.SavedText;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -248,7 +247,7 @@ public final class ReplicationRoutes {
 
     /** Reads the name of a bucket of a remote or of this cluster. */
     static RemoteBucket named(String text) throws AdminException {
-        String name = SavedText.strip(text).replaceFirst("/$", "");
+        String name = text.strip().replaceFirst("/$", "");
         if (!RemoteBucket.FORM.matcher(name).matches()) {
             throw AdminException.invalid("'" + text + "' is neither REMOTE/BUCKET nor the name of a bucket");
         }

@@ -1,6 +1,6 @@
 package io.coffer.gateway.feature.event.sender;
 
-import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.core.outbound.WebClient;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -34,7 +34,7 @@ record TargetUrl(
     /** @throws IllegalArgumentException with the cause, and without the URL, which may hold a secret */
     static TargetUrl parse(String text) {
         require(text.length() <= MAX_CHARS, "the URL has more than " + MAX_CHARS + " characters");
-        Matcher parts = PARTS.matcher(SavedText.strip(text));
+        Matcher parts = PARTS.matcher(SecretText.strip(text));
         require(parts.matches(), SCHEMES);
         String authority = parts.group("servers");
         require(
