@@ -19,6 +19,14 @@
 - name: Restart the host when the cluster can spare it
   when: coffer_stale.stdout | length > 0
   block:
+    # The admin host may still have the former program, which does not know the oldest store that this one serves.
+    - name: Stop if the store is too old for a rolling upgrade
+      ansible.builtin.command: coffer admin upgrade check
+      register: coffer_check
+      changed_when: false
+      failed_when: "'older-store.md' in coffer_check.stderr"
+      when: "'program' in coffer_stale.stdout_lines"
+
     - name: Read the host's location
       ansible.builtin.slurp:
         src: /etc/coffer/node.yaml

@@ -1,6 +1,5 @@
 package io.coffer.deploy;
 
-import io.coffer.deploy.cli.Superseded;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.admin.LiveNames;
 import java.time.Duration;
@@ -82,7 +81,6 @@ final class Completer {
             return Optional.of(matching(
                     command.subcommands().values().stream()
                             .map(CommandLine::getCommandSpec)
-                            .filter(Superseded::isCurrent)
                             .map(CommandSpec::name),
                     word));
         }

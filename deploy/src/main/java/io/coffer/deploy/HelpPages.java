@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import io.coffer.deploy.cli.CommandGroup;
 import io.coffer.deploy.cli.CommonCommands;
-import io.coffer.deploy.cli.Superseded;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -79,8 +78,6 @@ final class HelpPages {
         int width = command.usageMessage().width();
         StringBuilder page = new StringBuilder(wrapped("Usage: ", synopsis(command), width));
         page.append(wrapped("", String.join(" ", command.usageMessage().description()), width));
-        Superseded.successorOf(command)
-                .ifPresent(successor -> page.append("It is superseded by '" + successor + "'.\n"));
         CommonCommands.examples(command.qualifiedName())
                 .ifPresent(examples -> page.append('\n').append(examples));
         Map<String, List<CommandSpec>> groups = command.userObject() instanceof AdminCommand

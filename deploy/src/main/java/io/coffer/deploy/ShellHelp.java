@@ -1,7 +1,6 @@
 package io.coffer.deploy;
 
 import io.coffer.deploy.cli.CommandGroup;
-import io.coffer.deploy.cli.Superseded;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -58,9 +57,7 @@ final class ShellHelp {
     }
 
     private static String sections(Stream<CommandLine> commands) {
-        return commands.filter(command -> Superseded.isCurrent(command.getCommandSpec()))
-                .map(ShellHelp::sections)
-                .collect(Collectors.joining());
+        return commands.map(ShellHelp::sections).collect(Collectors.joining());
     }
 
     /** They end the page, because {@code admin} is the last command. */

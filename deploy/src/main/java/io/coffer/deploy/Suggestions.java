@@ -3,7 +3,6 @@ package io.coffer.deploy;
 import static java.util.stream.Collectors.toSet;
 
 import io.coffer.deploy.cli.CommonCommands;
-import io.coffer.deploy.cli.Superseded;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -242,7 +241,7 @@ final class Suggestions {
         return command.subcommands().values().stream()
                 .distinct()
                 .map(CommandLine::getCommandSpec)
-                .filter(child -> !child.helpCommand() && Superseded.isCurrent(child))
+                .filter(child -> !child.helpCommand())
                 .flatMap(child -> Stream.concat(Stream.of(child), below(child)));
     }
 }

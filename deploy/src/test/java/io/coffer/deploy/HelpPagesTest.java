@@ -3,8 +3,6 @@ package io.coffer.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.deploy.cli.CommonCommands;
-import io.coffer.deploy.cli.Superseded;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -86,31 +84,6 @@ final class HelpPagesTest {
                         .flatMap(command -> HelpPages.whole(command).lines()))
                 .hasSizeGreaterThan(1000)
                 .allMatch(line -> line.length() <= 80);
-    }
-
-    @Test
-    void aSupersededCommandIsNeitherListedNorCompletedButNamesItsSuccessor() throws Exception {
-        List<CommandSpec> superseded = tree(Coffer.runnable().getCommandSpec())
-                .filter(command -> !Superseded.isCurrent(command))
-                .toList();
-
-        assertThat(superseded).extracting(CommandSpec::name).containsExactlyInAnyOrder("replace", "rename");
-        for (CommandSpec command : superseded) {
-            String parent = command.parent().qualifiedName().replaceFirst("coffer ", "");
-            String successor = Superseded.successorOf(command).orElseThrow();
-            assertThat(Printed.by(parent + " --help").out())
-                    .contains("  list ")
-                    .doesNotContain("  " + command.name() + " ");
-            assertThat(new Completer(List.of(Printed.words(parent)), Duration.ZERO)
-                            .complete("")
-                            .orElseThrow())
-                    .contains("list")
-                    .doesNotContain(command.name());
-            assertThat(Printed.by(parent + " " + command.name() + " --help").out())
-                    .contains(successor);
-            String[] words = Printed.words(successor.replaceFirst("coffer ", ""));
-            assertThat(Coffer.runnable(words).parseArgs(words).errors()).isEmpty();
-        }
     }
 
     private static Stream<CommandSpec> tree(CommandSpec command) {

@@ -2,7 +2,6 @@ package io.coffer.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.deploy.cli.Superseded;
 import io.coffer.rules.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,17 +86,6 @@ final class AdviceTest {
                 .filteredOn(file -> PRODUCT.matcher(file).matches()
                         && otherName.matcher(TEXTS.get(file)).find())
                 .isEmpty();
-    }
-
-    @Test
-    void theProductRecommendsNoSupersededCommand() {
-        TEXTS.forEach((file, text) -> {
-            if (PRODUCT.matcher(file).matches() && !file.endsWith("/Superseded.java")) {
-                assertThat(Advice.inText(text))
-                        .as(file)
-                        .allMatch(words -> Superseded.isCurrent(named(words).getCommandSpec()));
-            }
-        });
     }
 
     @ParameterizedTest

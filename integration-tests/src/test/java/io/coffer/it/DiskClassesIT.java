@@ -115,7 +115,7 @@ final class DiskClassesIT {
         awaitCauses(cluster, "WARNING DISK_FAILED", "WARNING DISK_FAILED");
         awaitSettled(cluster);
         for (String id : ids) {
-            admin(cluster, "disk", "replace", id, "--yes");
+            admin(cluster, "disk", "lost", id, "--yes");
         }
         awaitCauses(cluster);
     }

@@ -28,7 +28,7 @@ public record CommandGroup(String title, List<Class<?>> commands) {
         command.subcommands().values().stream()
                 .map(CommandLine::getCommandSpec)
                 .distinct()
-                .filter(subcommand -> !subcommand.helpCommand() && Superseded.isCurrent(subcommand))
+                .filter(subcommand -> !subcommand.helpCommand())
                 .forEach(subcommand -> {
                     CommandGroup home = groups.stream()
                             .filter(group -> group.commands.contains(

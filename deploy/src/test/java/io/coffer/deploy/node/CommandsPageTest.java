@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toList;
 
 import io.coffer.common.suite.GeneratedPage;
 import io.coffer.deploy.cli.CommandGroup;
-import io.coffer.deploy.cli.Superseded;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,20 +33,10 @@ final class CommandsPageTest {
             [two more](../operate/processes.md#exit-codes).
             """;
 
-    private static final String SUPERSEDED = """
-
-            ## Superseded commands
-
-            These commands keep working, but help and completion leave them out.
-
-            | Command | Successor |
-            | --- | --- |
-            """;
-
     @Test
     void thePageListsEveryCommand() throws Exception {
         List<CommandSpec> commands = Surface.commands().stream()
-                .filter(command -> command.parent() != null && Superseded.isCurrent(command))
+                .filter(command -> command.parent() != null)
                 .toList();
         StringBuilder page = new StringBuilder(INTRODUCTION);
         CommandSpec coffer = commands.getFirst().root();
@@ -90,11 +79,6 @@ final class CommandsPageTest {
                 page.append(lists.isEmpty() ? "" : lists + "Commands:\n\n");
                 entries.forEach(command -> page.append(entry(command, shared)));
             }
-        }
-        page.append(SUPERSEDED);
-        for (CommandSpec command : Surface.commands()) {
-            Superseded.successorOf(command)
-                    .ifPresent(successor -> page.append("| `%s` | `%s` |\n".formatted(synopsis(command), successor)));
         }
         GeneratedPage.assertCurrent("reference/commands.md", page.toString());
     }

@@ -112,7 +112,7 @@ class TenantCommandsIT {
         await().until(() ->
                 admin(ann, "key show " + job.id()).get("lastUsedFor").asString().equals("s3"));
 
-        admin(ann, "key rename " + job.id() + " nightly");
+        admin(ann, "key set " + job.id() + " --name nightly");
         Key rotated = new Key(admin(ann, "key rotate " + job.id()));
         awaitStatus(403, job, object);
         assertThat(List.of(s3(rotated, "GET", object), s3(rotated, "PUT", object)))

@@ -224,7 +224,7 @@ final class HelmChartIT {
             kubernetes.pods().get(2).close();
             Files.move(temp.resolve("flash-0-coffer-2"), temp.resolve("lost"));
             serve(kubernetes.start(2));
-            eventually(() -> inPod(pod, "disk", "replace", "node-2:/disks/flash-0") != null);
+            eventually(() -> inPod(pod, "disk", "lost", "node-2:/disks/flash-0") != null);
             eventually(() -> disks(pod).equals(disks));
             eventually(() -> inPod(pod, "status").path("redundancy").asString().equals("WHOLE"));
 

@@ -26,7 +26,7 @@ final class ClassChoice {
     private final List<DiskClass> present;
     private final Dialogue dialogue;
 
-    /** @param present the classes that the cluster has; none if its version does not support them */
+    /** @param present the classes that the cluster has */
     ClassChoice(DiskSurvey survey, List<DiskClass> present, Dialogue dialogue) {
         this.survey = survey;
         this.present = present;
@@ -119,10 +119,6 @@ final class ClassChoice {
                         "'" + name + "' is not the serial number or directory of a disk that is taken");
             }
             chosen.replaceAll((disk, before) -> isCalled(disk, name) ? named : before);
-        }
-        if (present.isEmpty() && !chosen.values().stream().allMatch(DiskClass::isDefault)) {
-            throw new SetupException(
-                    "this cluster has no disk classes yet: run 'coffer admin upgrade finish' first, or choose all=default");
         }
         if (founds && !chosen.containsValue(DiskClass.DEFAULT)) {
             throw new IllegalArgumentException(

@@ -281,9 +281,8 @@ final class DiskChange {
             Path directory = disk.directory().orElseThrow();
             DiskClass actual = awaitHealthy(directory).diskClass();
             if (!disk.diskClass().orElse(actual).equals(actual)) {
-                throw new SetupException(
-                        "%s was added, but in the class %s. Run 'coffer admin upgrade finish', and then 'coffer admin disk class'"
-                                .formatted(directory, actual));
+                throw new SetupException("%s was added, but in the class %s. 'coffer admin disk class' changes that"
+                        .formatted(directory, actual));
             }
             dialogue.document().withArrayProperty("healthy").add(directory.toString());
             dialogue.say("The cluster lists " + directory + " as healthy.");

@@ -6,6 +6,7 @@ import io.coffer.deploy.cli.admin.Execution;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.client.CodeOption;
 import io.coffer.deploy.cli.admin.client.HostDefaults;
+import io.coffer.deploy.cli.admin.host.UpgradeCommand;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.json.JsonException;
@@ -117,8 +118,8 @@ public final class RestartCommand implements Callable<Integer> {
         for (int attempt = 1; ; attempt++) {
             require(admin("upgrade", "next", node, "--wait", wait));
             Answer shown = admin("host", "show", node, "--json");
-            // Release 0.3.0 has no routes for hosts. An operator's own maintenance stays as it is.
-            if (shown.code().equals("NoSuchPath") || isInMaintenance(require(shown))) {
+            // An operator's own maintenance stays as it is.
+            if (isInMaintenance(require(shown))) {
                 return false;
             }
             Answer begun = admin("host", "maintain", node, "--for", RESERVATION);
@@ -145,6 +146,9 @@ public final class RestartCommand implements Callable<Integer> {
     }
 
     private static Answer require(Answer answer) throws SetupException {
+        if (answer.code().equals(UpgradeCommand.OLDER_STORE)) {
+            throw new SetupException("this host was not restarted: " + answer.text());
+        }
         if (!answer.succeeded()) {
             throw new SetupException(
                     "this host was not restarted, because the cluster has not confirmed that it can spare it. "

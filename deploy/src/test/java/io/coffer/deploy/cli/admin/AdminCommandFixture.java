@@ -50,7 +50,7 @@ public abstract class AdminCommandFixture {
 
     protected final StringWriter out = new StringWriter();
     protected final StringWriter err = new StringWriter();
-    final Map<String, String> environment = new HashMap<>();
+    protected final Map<String, String> environment = new HashMap<>();
     final List<String> questions = new ArrayList<>();
     private Terminal terminal = Terminal.NONE;
     HttpServer server;

@@ -275,19 +275,6 @@ final class AdminCommandTest extends AdminCommandFixture {
     }
 
     @Test
-    void aStatusThatIsNotWholeNamesTheNextStep() {
-        answers.put("GET /v1/status", "{\"redundancy\":\"WHOLE\"}");
-        assertThat(run("status")).isZero();
-        assertThat(out.toString()).doesNotContain("repair status");
-
-        answers.put("GET /v1/status", "{\"redundancy\":\"UNAVAILABLE\"}");
-        assertThat(run("status", "--json")).isZero();
-        assertThat(out.toString()).doesNotContain("repair status");
-        assertThat(run("status")).isZero();
-        assertThat(out.toString()).contains("Run 'coffer admin repair status'");
-    }
-
-    @Test
     void repairIsShownInTablesOrAsOneDocument() {
         String repair =
                 "{\"redundancy\":\"DEGRADED\",\"volumes\":9,\"exposure\":[{\"spare\":1,\"missing\":1,\"volumes\":2},"
@@ -369,23 +356,10 @@ final class AdminCommandTest extends AdminCommandFixture {
     @Test
     void theServerResolvesTheNameOfADisk() {
         assertThat(run("disk", "lost", "n2:/d1")).isZero();
-        assertThat(run("disk", "replace", "n2:/d1")).isZero();
+        assertThat(run("disk", "locate", "n2:/d1")).isZero();
         assertThat(requests)
                 .map(String::strip)
-                .containsExactly("POST /v1/disks/n2%3A/d1/replace", "POST /v1/disks/n2%3A/d1/replace");
-    }
-
-    @Test
-    void anEarlierGatewayGetsTheIdOfADisk() {
-        answers.put("GET /v1/disks", """
-                {"items": [{"diskId": "a", "node": "n1", "path": "/d"}, {"diskId": "b", "node": "n2", "path": "/d"}]}""");
-        for (String request : List.of("PUT /v1/disks/n2%3A/d/locate", "DELETE /v1/disks//d")) {
-            answers.put(request, "!{\"error\": {\"code\": \"NoSuchPath\", \"message\": \"nothing\"}}");
-        }
-        assertThat(run("disk", "locate", "n2:/d")).isZero();
-        assertThat(requests.getLast()).isEqualTo("PUT /v1/disks/b/locate");
-        assertThat(run("disk", "remove", "/d")).isEqualTo(1);
-        assertThat(err.toString()).contains("2 disks have the path '/d'");
+                .containsExactly("POST /v1/disks/n2%3A/d1/replace", "PUT /v1/disks/n2%3A/d1/locate");
     }
 
     @Test
@@ -466,16 +440,14 @@ final class AdminCommandTest extends AdminCommandFixture {
     }
 
     @Test
-    void aLimitedKeyIsNotAskedOfAGatewayThatWouldIgnoreTheLimit() throws IOException {
-        answers.put("GET /v1/whoami", "!{\"error\":{\"code\":\"NoSuchPath\",\"message\":\"there is nothing here\"}}");
+    void anEmptyLimitMakesNoKey() throws IOException {
         String empty = Files.createFile(working.resolve("empty.json")).toString();
 
-        assertThat(run("key", "create", "--account", "alice", "--user", "ann")).isEqualTo(1);
         assertThat(run("key", "create", "--account", "alice", "--policy", empty))
                 .isEqualTo(1);
         assertThat(run("key", "create", "--account", "alice", "--expires", "")).isEqualTo(2);
         assertThat(run("key", "create", "--account", "alice", "--user", "")).isEqualTo(2);
-        assertThat(requests).containsExactly("GET /v1/whoami");
+        assertThat(requests).isEmpty();
     }
 
     @Test
@@ -519,11 +491,11 @@ final class AdminCommandTest extends AdminCommandFixture {
     void aReasonForNotBeingReadyIsShownOnlyWhenThereIsOne() {
         answers.put("GET /v1/status", "{\"ready\":true,\"notReady\":\"\"}");
         assertThat(run("status")).isZero();
-        assertThat(out.toString()).isEqualTo("ready  true\n");
+        assertThat(out.toString()).doesNotContain("not ready");
 
         answers.put("GET /v1/status", "{\"ready\":false,\"notReady\":\"no leader\"}");
         assertThat(run("status")).isZero();
-        assertThat(out.toString()).contains("notReady  no leader");
+        assertThat(out.toString()).contains("not ready    no leader");
     }
 
     @Test

@@ -134,6 +134,11 @@ final class FakeHost implements AutoCloseable {
         return run(new CommandLine(new RecoverCommand(machine())), withAnswers(options));
     }
 
+    /** Makes systemd report a running service, without starting a node. */
+    void pretendToRun() {
+        state = "running";
+    }
+
     Run restart(String... options) {
         return run(new CommandLine(new RestartCommand(machine())), options);
     }

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -105,9 +104,7 @@ public final class KeyCommand extends Noun {
             throw misuse("--user, --policy or --expires is empty: leave it out for a key without that limit");
         }
         try (AdminClient client = admin.client()) {
-            // A gateway of an earlier release would ignore what limits the key. It does not know this route, so the
-            // command fails there.
-            if (!Set.of("account", "description").containsAll(key.keySet()) || own) {
+            if (own || account.isEmpty()) {
                 JsonNode caller = client.get("whoami");
                 key.putIfAbsent("account", caller.path("accountId").asString(""));
                 if (own) {
@@ -115,11 +112,6 @@ public final class KeyCommand extends Noun {
                 }
             }
             JsonNode made = client.post(key, "keys");
-            if ((key.containsKey("purpose") || key.containsKey("buckets")) && !made.has("purpose")) {
-                client.tell("DELETE", "keys", made.path("accessKey").asString(""));
-                throw new AdminFailure(
-                        "this gateway is too old for --purpose, so the key was deleted again: upgrade it, or use --policy");
-            }
             if (made.has("warning")) {
                 admin.warn(made.path("warning").asString(""));
                 if (!admin.printsJson()) {
@@ -185,12 +177,6 @@ public final class KeyCommand extends Noun {
             }
         }
         return 0;
-    }
-
-    @Command(name = "rename", description = "Rename a key.")
-    int rename(@Parameters(paramLabel = "ID") String accessKey, @Parameters(paramLabel = "NAME") String name)
-            throws AdminFailure {
-        return send("PATCH", Map.of("name", name), "keys", accessKey);
     }
 
     @Command(name = "rotate", description = "Replace a key's secret. The new one is shown only once.")

@@ -332,7 +332,7 @@ final class AttackedBucket {
         try {
             new SavedFile(file)
                     .save(new ByteArrayInputStream(
-                            BackupTargetCommand.lines(target, 0).getBytes(StandardCharsets.UTF_8)));
+                            BackupTargetCommand.lines(target).getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw new AdminFailure("the file " + file + " cannot be written: " + e.getMessage());
         }

@@ -104,23 +104,19 @@ public final class BackupTargetCommand extends Noun {
                 admin.print(target);
                 return 0;
             }
-            admin.write(lines(target, quota == null ? 0 : DataSize.parse(quota).bytes()));
+            admin.write(lines(target));
         }
         return 0;
     }
 
-    /**
-     * The text for the machine of the backup program.
-     *
-     * @param askedQuota stands in for the quota that a gateway of release 0.4.0 does not report
-     */
-    public static String lines(JsonNode target, long askedQuota) {
+    /** The text for the machine of the backup program. */
+    public static String lines(JsonNode target) {
         return "# The bucket %s is ready. Recovery window: %s. Object Lock: %s.%s\n"
                         .formatted(
                                 target.path("bucket").asString(""),
                                 WindowCommand.span(target.path("windowSeconds")),
                                 target.path("objectLock").asBoolean(false) ? "on" : "off",
-                                bounds(target, askedQuota))
+                                bounds(target))
                 + "# Keep these lines, because the secret is never shown again.\n"
                 + target.path("lines")
                         .valueStream()
@@ -128,8 +124,8 @@ public final class BackupTargetCommand extends Noun {
                         .collect(Collectors.joining());
     }
 
-    private static String bounds(JsonNode target, long askedQuota) {
-        long bytes = target.path("quotaBytes").asLong(askedQuota);
+    private static String bounds(JsonNode target) {
+        long bytes = target.path("quotaBytes").asLong(0);
         JsonNode lock = target.path("longestLockSeconds");
         return (bytes == 0 ? "" : " Quota: " + DataSize.ofBytes(bytes).shortest() + '.')
                 + (lock.isMissingNode() ? "" : " Longest lock: " + WindowCommand.span(lock) + '.');

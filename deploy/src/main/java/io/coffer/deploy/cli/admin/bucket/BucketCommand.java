@@ -215,7 +215,7 @@ public final class BucketCommand extends Noun {
             @Option(
                             names = "--off",
                             description =
-                                    "Allow cuts, and agree to automatic ones although they make renames and compositions non-atomic. The consent needs a finished upgrade.")
+                                    "Allow cuts, and agree to automatic ones although they make renames and compositions non-atomic.")
                     boolean off)
             throws AdminFailure {
         return tell(off ? "DELETE" : "PUT", "buckets", bucket, "keep-whole");

@@ -79,7 +79,6 @@ final class RollbackCommand implements Callable<Integer> {
             } else if (options.dryRun) {
                 admin.print(plan.json());
             }
-            options.checkDates(admin, plan);
             if (options.dryRun) {
                 return 0;
             }

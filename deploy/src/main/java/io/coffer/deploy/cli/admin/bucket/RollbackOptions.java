@@ -1,6 +1,5 @@
 package io.coffer.deploy.cli.admin.bucket;
 
-import io.coffer.deploy.cli.admin.shared.Invocation;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
@@ -27,20 +26,8 @@ final class RollbackOptions {
     boolean dryRun;
 
     void addTo(Map<String, Object> order) {
-        // A gateway of release 0.4.0 does not know all of them.
-        Map.of("newDates", newDates, "keepLifecycle", keepLifecycle, "keepPublic", keepPublic)
-                .forEach((name, isGiven) -> {
-                    if (isGiven) {
-                        order.put(name, true);
-                    }
-                });
-    }
-
-    /** Warns if the store cannot keep the dates yet. */
-    void checkDates(Invocation admin, RollbackPlan plan) {
-        if (!newDates && !plan.json().path("keepsDates").asBoolean(false)) {
-            admin.warn(
-                    "restored objects get new dates, because the upgrade to 0.5.0 is not finished. 'coffer admin upgrade finish' changes that");
-        }
+        order.put("newDates", newDates);
+        order.put("keepLifecycle", keepLifecycle);
+        order.put("keepPublic", keepPublic);
     }
 }

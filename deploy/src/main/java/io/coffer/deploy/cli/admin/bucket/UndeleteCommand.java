@@ -8,7 +8,6 @@ import io.coffer.deploy.cli.admin.shared.Noun;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -39,39 +38,20 @@ final class UndeleteCommand implements Callable<Integer> {
         Map<String, Object> order = new LinkedHashMap<>();
         options.addTo(order);
         try (AdminClient client = admin.client()) {
-            RollbackPlan plan = plan(client, order);
-            if (plan != null) {
-                if (!admin.printsJson()) {
-                    plan.print(admin, plan.json().path("to").asString(""), null);
-                } else if (options.dryRun) {
-                    admin.print(plan.json());
-                }
-                options.checkDates(admin, plan);
+            Map<String, Object> question = new LinkedHashMap<>(order);
+            question.put("undelete", true);
+            RollbackPlan plan = RollbackPlan.ask(admin, client, bucket, question);
+            if (!admin.printsJson()) {
+                plan.print(admin, plan.json().path("to").asString(""), null);
+            } else if (options.dryRun) {
+                admin.print(plan.json());
             }
             if (options.dryRun) {
                 return 0;
             }
             confirmation.ask(admin, "Bring the bucket back?");
             return new RollbackWatch(admin, client)
-                    .report(
-                            client.post(order, "buckets", plan == null ? bucket : plan.exactName(bucket), "undelete"),
-                            true);
-        }
-    }
-
-    /** Null from a gateway of release 0.4.0, which misses the moment. */
-    private @Nullable RollbackPlan plan(AdminClient client, Map<String, Object> order) throws AdminFailure {
-        Map<String, Object> question = new LinkedHashMap<>(order);
-        question.put("undelete", true);
-        try {
-            return RollbackPlan.ask(buckets.admin, client, bucket, question);
-        } catch (AdminFailure e) {
-            if (options.dryRun || !e.code().equals("InvalidArgument")) {
-                throw e;
-            }
-            buckets.admin.warn(
-                    "this gateway is too old to plan an undeletion, so check the bucket's lifecycle rules and policy afterwards");
-            return null;
+                    .report(client.post(order, "buckets", plan.exactName(bucket), "undelete"), true);
         }
     }
 }

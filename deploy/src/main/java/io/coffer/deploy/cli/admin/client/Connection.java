@@ -105,11 +105,6 @@ public final class Connection {
         return hostDefaults().isPresent();
     }
 
-    /** The directory that stands for {@code /} on this host. */
-    public File hostRoot() {
-        return HostDefaults.rootOf(configuration);
-    }
-
     /** The admin address with the caller's key, without a session of the second factor. */
     public StoreClient.Target ownKey(String region) throws AdminFailure {
         URI address = address();
@@ -168,7 +163,7 @@ public final class Connection {
     private void require(String value, String name, String variable) {
         if (value.isEmpty()) {
             String where = hostDefaults().isPresent()
-                    ? "Root on a host with a metaserver needs no key, once the upgrade to release 0.4.0 is finished."
+                    ? "Root on a host with a metaserver needs no key."
                             + " There, 'coffer admin key create --account root' makes one for other hosts and users"
                     : "A store of one process keeps the pair that it made in the file keys/root of its directory,"
                             + " where it is found by commands that run in that directory, or in the one above if no other store is there";

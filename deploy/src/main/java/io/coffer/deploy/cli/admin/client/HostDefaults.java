@@ -56,7 +56,7 @@ public record HostDefaults(String address, String ca, String keyDirectory, boole
     }
 
     /** The directory that stands for {@code /} on the host that has this directory of defaults. */
-    static File rootOf(File directory) {
+    private static File rootOf(File directory) {
         return new File(directory.getAbsolutePath().replaceFirst(DIRECTORY + "$", "") + "/");
     }
 

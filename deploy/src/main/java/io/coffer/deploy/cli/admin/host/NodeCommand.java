@@ -243,7 +243,7 @@ public final class NodeCommand {
                 @Parameters(paramLabel = "DISK", description = DISK) String disk,
                 @Option(names = "--off", description = "Turn it off.") boolean off)
                 throws AdminFailure {
-            return onDisk(disk, name -> tell(off ? "DELETE" : "PUT", "disks", name, "locate"));
+            return tell(off ? "DELETE" : "PUT", "disks", disk, "locate");
         }
 
         @Command(name = "drain", description = "Move a disk's data to other disks, and place no new data on it.")
@@ -251,7 +251,7 @@ public final class NodeCommand {
                 @Parameters(paramLabel = "DISK", description = DISK) String disk,
                 @Option(names = "--force", description = FORCE_DRAIN) boolean force)
                 throws AdminFailure {
-            onDisk(disk, name -> tellForced(force, "POST", "disks", name, "drain"));
+            tellForced(force, "POST", "disks", disk, "drain");
             return drainHasBegun(admin, "'coffer admin disk drains' shows its progress.");
         }
 
@@ -314,7 +314,7 @@ public final class NodeCommand {
 
         @Command(name = "undrain", description = "Cancel a drain, and return the disk to service.")
         int undrain(@Parameters(paramLabel = "DISK", description = DISK) String disk) throws AdminFailure {
-            return onDisk(disk, name -> tell("POST", "disks", name, "undrain"));
+            return tell("POST", "disks", disk, "undrain");
         }
 
         @Command(name = "lost", description = "Declare a disk permanently lost, so that a new disk can take its path.")
@@ -322,12 +322,6 @@ public final class NodeCommand {
                 throws AdminFailure {
             confirmation.ask(admin, "Declare the disk " + disk + " permanently lost, with all data on it?");
             return tell("POST", "disks", disk, "replace");
-        }
-
-        @Command(name = "replace", description = "Declare a disk permanently lost.")
-        int replace(@Parameters(paramLabel = "DISK", description = DISK) String disk, @Mixin Confirmation confirmation)
-                throws AdminFailure {
-            return lost(disk, confirmation);
         }
 
         @Command(
@@ -354,45 +348,7 @@ public final class NodeCommand {
         int remove(@Parameters(paramLabel = "DISK", description = DISK) String disk, @Mixin Confirmation confirmation)
                 throws AdminFailure {
             confirmation.ask(admin, "Remove the disk " + disk + " from the cluster permanently?");
-            return onDisk(disk, name -> tell("DELETE", "disks", name));
-        }
-
-        private interface DiskCall {
-            int send(String disk) throws AdminFailure;
-        }
-
-        /** A gateway of release 0.3.0 has no route for a name with slashes, and needs the id. */
-        private int onDisk(String disk, DiskCall call) throws AdminFailure {
-            try {
-                return call.send(disk);
-            } catch (AdminFailure e) {
-                if (!e.code().equals("NoSuchPath") || !disk.contains("/")) {
-                    throw e;
-                }
-                return call.send(idOf(disk));
-            }
-        }
-
-        private String idOf(String disk) throws AdminFailure {
-            try (AdminClient client = admin.client()) {
-                List<JsonNode> found = client.list(Map.of(), "disks")
-                        .valueStream()
-                        .filter(listed -> isAt(listed, disk))
-                        .toList();
-                if (found.size() != 1) {
-                    throw new AdminFailure(found.size() + " disks have the path '" + disk
-                            + "': this gateway needs NODE:PATH, or an id from 'coffer admin disk list --json'");
-                }
-                return found.getFirst().path("diskId").asString();
-            }
-        }
-
-        /** A single-node deployment keeps its chunks in the subdirectory {@code disk} of each configured path. */
-        private static boolean isAt(JsonNode listed, String typed) {
-            String path = listed.path("path").asString("");
-            List<String> names = List.of(path, listed.path("node").asString("") + ":" + path);
-            String plain = typed.replaceFirst("/+$", "");
-            return !path.isEmpty() && (names.contains(plain) || names.contains(plain + "/disk"));
+            return tell("DELETE", "disks", disk);
         }
     }
 }

@@ -6,20 +6,15 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.Table;
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin upgrade}. */
@@ -28,6 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
         description = "Upgrades of the cluster to another release.",
         synopsisSubcommandLabel = "COMMAND")
 public final class UpgradeCommand extends Noun {
+    /** The code of the failure for a store that is too old for a rolling upgrade. */
+    public static final String OLDER_STORE = "OlderStore";
+
     private static final Map<String, List<String>> TABLES = Map.of("nodes", List.of("node", "role", "state", "knows"));
     private static final int MUST_WAIT = 3;
     private static final int CANNOT_BE_SPARED = 4;
@@ -38,81 +36,42 @@ public final class UpgradeCommand extends Noun {
 
     @Command(
             name = "check",
-            description =
-                    "List the obstacles to an upgrade to this release, and the changes that affect the store or this host. The exit code is 1 if there is an obstacle.")
-    int check(
-            @Option(
-                            names = "--s3",
-                            paramLabel = "URL",
-                            description =
-                                    "The store's S3 address, at which a server before release 0.4.0 shows bucket policies. Default: port 9000, if the admin interface is at port 9001")
-                    @Nullable
-                    URI s3)
-            throws AdminFailure {
-        URI address = admin.connection().s3Address(s3).orElse(null);
+            description = "List the obstacles to an upgrade to this release. The exit code is 1 if there is one.")
+    int check() throws AdminFailure {
         ObjectNode check;
         try (AdminClient client = admin.client()) {
-            OptionalInt version = clusterVersion(client);
-            check = version.isPresent() ? (ObjectNode) client.get("upgrade", "check") : checkFirstRelease(client);
-            ChangedBehaviour.Notes notes = ChangedBehaviour.affecting(
-                    client,
-                    version.orElse(KnownVersions.FIRST),
-                    check,
-                    address == null ? null : admin.target(AdminClient.REGION).at(address),
-                    admin.connection().hostRoot());
-            notes.changes().forEach(check.putArray("changes")::add);
-            notes.unaffected().forEach(check.putArray("unaffected")::add);
+            requireServedVersion(client);
+            check = (ObjectNode) client.get("upgrade", "check");
         }
         boolean ready = check.path("ready").asBoolean();
         if (admin.printsJson()) {
+            // Scripts read this list of changed behaviour. No change of this release depends on the state of a store.
+            check.putArray("changes");
             admin.print(check);
         } else {
             check.path("obstacles").forEach(obstacle -> admin.print(obstacle.asString("")));
-
             check.path("warnings").forEach(warning -> admin.print("warning: " + warning.asString("")));
-            check.path("changes").forEach(change -> admin.print(change.asString("")));
-            check.path("unaffected").forEach(note -> admin.print("checked: " + note.asString("")));
             if (ready) {
-                boolean noted = !check.path("warnings").isEmpty()
-                        || !check.path("changes").isEmpty();
                 admin.print(
-                        noted
-                                ? "the upgrade is possible, but act on the notes above first"
-                                : "nothing stands in the way of an upgrade");
+                        check.path("warnings").isEmpty()
+                                ? "nothing stands in the way of an upgrade"
+                                : "the upgrade is possible, but act on the notes above first");
             }
         }
         return ready ? 0 : 1;
     }
 
-    /** Empty for a server of the first release, which has no routes for upgrades. */
-    private static OptionalInt clusterVersion(AdminClient client) throws AdminFailure {
-        try {
-            return OptionalInt.of(client.get("upgrade").path("version").asInt());
-        } catch (AdminFailure e) {
-            if (e.code().equals("NoSuchPath")) {
-                return OptionalInt.empty();
-            }
-            throw e;
+    /** A host of an older store would not serve again after a restart with this release. */
+    private static void requireServedVersion(AdminClient client) throws AdminFailure {
+        int version = client.get("upgrade").path("version").asInt();
+        if (version < KnownVersions.SERVED) {
+            throw new AdminFailure(
+                    "this store has cluster version " + version
+                            + ", but a rolling upgrade needs release 0.5.0 at cluster version " + KnownVersions.SERVED
+                            + ". If all hosts run 0.5.0, run 'coffer admin upgrade finish'. Otherwise upgrade to 0.5.0 first,"
+                            + " or stop the store and migrate it as in docs/operate/older-store.md",
+                    OLDER_STORE);
         }
-    }
-
-    private static ObjectNode checkFirstRelease(AdminClient client) throws AdminFailure {
-        JsonNode status = client.get("status");
-        ObjectNode check = JsonNodeFactory.instance.objectNode();
-        ArrayNode obstacles = check.putArray("obstacles");
-        String redundancy = status.path("redundancy").asString("");
-        if (!redundancy.equals("WHOLE")) {
-            obstacles.add("redundancy is " + redundancy + ": wait until it is WHOLE");
-        }
-        if (status.path("nodesDown").asInt(0) > 0) {
-            obstacles.add("nodes are away: bring them back, or remove them from the cluster");
-        }
-        ArrayNode warnings = check.putArray("warnings");
-        if (status.path("nodes").asInt(0) > 1) {
-            warnings.add("release 0.1.0 does not check the metadata groups: each needs three members in"
-                    + " 'coffer admin metaserver list' to answer while one restarts");
-        }
-        return check.put("ready", obstacles.isEmpty());
     }
 
     @Command(
@@ -157,6 +116,7 @@ public final class UpgradeCommand extends Noun {
                 boolean last = Duration.ofNanos(System.nanoTime() - began).compareTo(patience) >= 0;
                 List<String> reasons;
                 try {
+                    requireServedVersion(client);
                     JsonNode hosts =
                             client.getWith(parameters, "upgrade", "restarts").path("items");
                     if (last || exitCode(hosts) != MUST_WAIT) {
@@ -164,10 +124,6 @@ public final class UpgradeCommand extends Noun {
                     }
                     reasons = reasons(hosts);
                 } catch (AdminFailure e) {
-                    if (e.code().equals("NoSuchPath")) {
-                        throw new AdminFailure("this server's release cannot tell: ask one that is upgraded, or wait"
-                                + " until 'coffer admin status' shows the redundancy WHOLE");
-                    }
                     if (last || !PASSING.contains(e.code())) {
                         throw e;
                     }

@@ -14,11 +14,6 @@ import tools.jackson.databind.node.ObjectNode;
 final class HealthText {
     private HealthText() {}
 
-    /** Whether the server has sent its verdict, which releases before 0.4.0 do not. */
-    static boolean isJudged(JsonNode document) {
-        return document.has("summary");
-    }
-
     static String status(JsonNode status) {
         ObjectNode lines = JsonNodeFactory.instance.objectNode();
         lines.put("redundancy", text(status, "redundancy"));
@@ -95,7 +90,7 @@ final class HealthText {
         return out.append(causes(health, true)).toString();
     }
 
-    static String tolerance(JsonNode health) {
+    private static String tolerance(JsonNode health) {
         JsonNode tolerance = health.path("tolerance");
         tolerance.forEach(row -> ((ObjectNode) row).set("toleratedFailures", row.path("failures")));
         return Table.of(tolerance, List.of("domain", "present", "toleratedFailures"));
@@ -137,7 +132,7 @@ final class HealthText {
         }
     }
 
-    /** A single node and an earlier release have no such backup, and get no line. */
+    /** A single node has no such backup, and gets no line. */
     private static void diskBackup(ObjectNode lines, JsonNode backup) {
         String state = backup.path("state").asString("UNAVAILABLE");
         if (state.equals("UNAVAILABLE")) {

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class InspectionCommands {
     private static final Map<String, String> REASONS = Map.of(
             "DOWN", "is down",
-            "NOT_CONNECTED", "is not connected, or runs an older release",
+            "NOT_CONNECTED", "is not connected",
             "NO_ANSWER", "did not answer",
             "FILES_OFF", "writes no audit files",
             "UNREADABLE", "cannot read its audit files",

@@ -64,7 +64,6 @@ final class PolicyOptions {
     Map<String, String> fields() throws AdminFailure {
         Map<String, String> fields =
                 new TreeMap<>(Map.of("large", large, "small", small, "smallBelow", smallBelow, "across", across));
-        // An earlier release refuses this field, also when it is empty.
         if (sites != null) {
             if (sites.isBlank()) {
                 throw new AdminFailure("--sites names no site; leave it out for a policy that uses all");

@@ -97,13 +97,15 @@ public final class VerifyCommand implements Callable<Integer> {
         if (quick && readTiers) {
             throw misuse.apply("give either --quick or --read-tiers");
         }
-        Map<String, Object> request = new HashMap<>(
-                Map.of("bucket", parts[0].strip(), "prefix", parts.length > 1 ? parts[1] : "", "quick", quick));
-        // Earlier releases do not know the field.
-        if (readTiers) {
-            request.put("readTiers", true);
-        }
-        return request;
+        return new HashMap<>(Map.of(
+                "bucket",
+                parts[0].strip(),
+                "prefix",
+                parts.length > 1 ? parts[1] : "",
+                "quick",
+                quick,
+                "readTiers",
+                readTiers));
     }
 
     /** Returns whether another page follows. */

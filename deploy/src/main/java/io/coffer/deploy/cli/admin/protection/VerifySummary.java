@@ -120,10 +120,6 @@ final class VerifySummary {
                     + " in remote tiers that could not be read. The gateway's log has the cause"
                     + (readTiers ? ", unless they are in a remote archive." : "."));
         }
-        if (count("skippedUploads") > 0) {
-            lines.add("Not checked: the parts of " + VerifyText.count(count("skippedUploads"), "open upload")
-                    + ". That needs 'coffer admin upgrade finish'.");
-        }
         return lines.toString();
     }
 

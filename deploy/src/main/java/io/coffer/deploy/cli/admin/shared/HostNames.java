@@ -12,8 +12,8 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives the rows of a table the names that operators use: {@code node}, {@code host}, and {@code disk} as {@code HOST:PATH}. It needs only the
- * list of nodes, which the servers of every release have. Used by one command.
+ * Gives the rows of a table the names that operators use: {@code node}, {@code host}, and {@code disk} as {@code HOST:PATH}.
+ * Used by one command.
  */
 public final class HostNames {
     /** The node of a single-node deployment has no name. */

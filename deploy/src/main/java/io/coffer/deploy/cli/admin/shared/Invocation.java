@@ -18,6 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** One run of {@code coffer admin} as its commands see it: the store that they call, the terminal at which they ask, and their output. */
 public abstract class Invocation {
@@ -139,7 +140,9 @@ public abstract class Invocation {
             print(document);
             return;
         }
-        StringBuilder text = new StringBuilder(Table.of(Table.without(document, tables.keySet())));
+        ObjectNode lines = (ObjectNode) document.deepCopy();
+        tables.forEach((name, _) -> lines.remove(name));
+        StringBuilder text = new StringBuilder(Table.of(lines));
         tables.forEach((name, columns) -> {
             if (!document.path(name).isEmpty()) {
                 text.append('\n').append(Table.of(document.path(name), columns));

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Shows documents to people: lists in columns, single ones line by line. */
 public final class Table {
@@ -80,11 +79,6 @@ public final class Table {
             out.append('\n');
         }
         return out.toString();
-    }
-
-    /** A copy of a document without these members. */
-    public static JsonNode without(JsonNode document, Set<String> names) {
-        return ((ObjectNode) document.deepCopy()).remove(names);
     }
 
     /** {@code accountId} becomes {@code ACCOUNT ID}. */

@@ -11,17 +11,6 @@ import org.junit.jupiter.api.Test;
 
 /** The commands for alarms, log levels, the history and branding. */
 final class MonitoringCommandsTest extends AdminCommandFixture {
-    private static final String ALARMS =
-            "\"alarms\":[{\"kind\":\"DISK_FAILED\",\"severity\":\"WARNING\",\"subject\":\"/a on h\",\"problem\":\"It failed.\",\"remedy\":\"Replace it.\"}]";
-    private static final String PRINTED = "\nWARNING DISK_FAILED: /a on h\n  It failed.\n  Replace it.\n";
-
-    @Test
-    void alarmsFollowTheLinesOfTheStatusAndLeaveItsExitCode() {
-        answers.put("GET /v1/status", "{\"ready\":true," + ALARMS + "}");
-        assertThat(run("status")).isZero();
-        assertThat(out.toString()).isEqualTo("ready  true\n" + PRINTED);
-    }
-
     @Test
     void theStatusBeginsWithItsSummaryAndFoldsTheConsequences() {
         answers.put("GET /v1/status", """
@@ -55,9 +44,12 @@ final class MonitoringCommandsTest extends AdminCommandFixture {
 
     @Test
     void theHealthIsShownWithoutMetadata() {
-        answers.put("GET /v1/health", "{" + ALARMS + ",\"tolerance\":[],\"capacity\":null}");
+        answers.put("GET /v1/health", """
+                {"summary":"A disk has failed.","tolerance":[],"capacity":null,"alarms":[{"kind":"DISK_FAILED"}],
+                 "causes":[{"kind":"DISK_FAILED","severity":"WARNING","subject":"/a on h","problem":"It failed.","remedy":"Replace it."}]}""");
         assertThat(run("health")).isZero();
-        assertThat(out.toString()).isEqualTo(PRINTED);
+        assertThat(out.toString())
+                .isEqualTo("A disk has failed.\n\nWARNING DISK_FAILED: /a on h\n  It failed.\n  Replace it.\n");
     }
 
     @Test
