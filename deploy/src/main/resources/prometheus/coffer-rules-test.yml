@@ -5,10 +5,10 @@ tests:
   - name: An alarm of any kind fires once, although two gateways report it
     interval: 1m
     input_series:
-      - {series: 'coffer_alarms{job="coffer", instance="gw-1", kind="of_a_later_release", severity="critical"}', values: 1x30}
-      - {series: 'coffer_alarms{job="coffer", instance="gw-1", kind="node_down", severity="warning"}', values: 1x30}
-      - {series: 'coffer_alarms{job="coffer", instance="gw-2", kind="of_a_later_release", severity="critical"}', values: 1x30}
-      - {series: 'coffer_alarms{job="coffer", instance="gw-2", kind="node_down", severity="warning"}', values: 1x30}
+      - {series: 'coffer_alarm_causes{job="coffer", instance="gw-1", kind="of_a_later_release", severity="critical"}', values: 1x30}
+      - {series: 'coffer_alarm_causes{job="coffer", instance="gw-1", kind="node_down", severity="warning"}', values: 1x30}
+      - {series: 'coffer_alarm_causes{job="coffer", instance="gw-2", kind="of_a_later_release", severity="critical"}', values: 1x30}
+      - {series: 'coffer_alarm_causes{job="coffer", instance="gw-2", kind="node_down", severity="warning"}', values: 1x30}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 25m
@@ -34,9 +34,9 @@ tests:
   - name: An alarm keeps firing while gateways restart and take turns to report it
     interval: 1m
     input_series:
-      - {series: 'coffer_alarms{job="coffer", instance="gw-1", kind="of_a_later_release", severity="critical"}', values: 1x30 stale _x5 NaN 1x30}
-      - {series: 'coffer_alarms{job="coffer", instance="gw-2", kind="of_a_later_release", severity="critical"}', values: NaN 1x44 stale _x30}
-      - {series: 'coffer_alarms{job="coffer", instance="gw-1", kind="node_down", severity="warning"}', values: 1x30 stale _ NaN 1x30}
+      - {series: 'coffer_alarm_causes{job="coffer", instance="gw-1", kind="of_a_later_release", severity="critical"}', values: 1x30 stale _x5 NaN 1x30}
+      - {series: 'coffer_alarm_causes{job="coffer", instance="gw-2", kind="of_a_later_release", severity="critical"}', values: NaN 1x44 stale _x30}
+      - {series: 'coffer_alarm_causes{job="coffer", instance="gw-1", kind="node_down", severity="warning"}', values: 1x30 stale _ NaN 1x30}
     promql_expr_test:
       - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[29m30s]))
         eval_time: 60m
@@ -298,9 +298,10 @@ tests:
       - {series: 'up{job="coffer", instance="gw-1"}', values: 1x20 0 0 1x60}
       - {series: 'up{job="coffer", instance="meta-2"}', values: 1x80}
       - {series: 'coffer_map_revision{job="coffer", instance="meta-2"}', values: 7x80}
-      - {series: 'coffer_alarms{job="coffer", instance="gw-1", kind="of_a_later_release", severity="critical"}', values: 0x20 stale _ NaN 0x60}
-      - {series: 'coffer_alarms{job="coffer", instance="gw-2", kind="of_a_later_release", severity="critical"}', values: 0x20 1 0x60}
       - {series: 'coffer_alarms{job="coffer", instance="gw-2", kind="node_down", severity="warning"}', values: 0x20 1x4 0x60}
+      - {series: 'coffer_alarm_causes{job="coffer", instance="gw-1", kind="of_a_later_release", severity="critical"}', values: 0x20 stale _ NaN 0x60}
+      - {series: 'coffer_alarm_causes{job="coffer", instance="gw-2", kind="of_a_later_release", severity="critical"}', values: 0x20 1 0x60}
+      - {series: 'coffer_alarm_causes{job="coffer", instance="gw-2", kind="node_down", severity="warning"}', values: 0x20 1x4 0x60}
       - {series: 'coffer_metadata_stopped{job="coffer", instance="meta-1", group="1"}', values: 0x19 1 stale _ 0x60}
       - {series: 'coffer_metadata_damaged{job="coffer", instance="meta-1", group="1"}', values: 0x19 0 stale _ 0x60}
       - {series: 'coffer_metadata_differs{job="coffer", instance="meta-1", group="1"}', values: 0x19 0 stale _ 0x60}

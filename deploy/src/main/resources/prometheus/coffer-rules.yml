@@ -6,12 +6,10 @@
 groups:
   - name: coffer
     rules:
-      # One cause fires one alert. The single alarms count only for gateways of releases before 0.4.0, which export no causes.
+      # One cause fires one alert.
       - alert: CofferCriticalAlarm
         expr: >-
           max by (job, cluster, kind, subject) (max_over_time(coffer_alarm_causes{severity="critical"}[1m]) > 0 or coffer_alarm_causes{severity="critical"} > 0)
-          or max by (job, cluster, kind) (max_over_time(coffer_alarms{severity="critical"}[1m]) > 0 or coffer_alarms{severity="critical"} > 0)
-          unless on (job, cluster) (max_over_time(coffer_alarm_causes[1m]) or coffer_alarm_causes)
         for: 2m
         labels: {severity: critical}
         annotations:
@@ -23,8 +21,6 @@ groups:
       - alert: CofferWarning
         expr: >-
           max by (job, cluster, kind, subject) (max_over_time(coffer_alarm_causes{severity="warning", kind!~"approval_waiting|protection_weakened"}[5m]) > 0)
-          or max by (job, cluster, kind) (max_over_time(coffer_alarms{severity="warning"}[5m]) > 0)
-          unless on (job, cluster) max_over_time(coffer_alarm_causes[5m])
         for: 20m
         labels: {severity: warning}
         annotations:
@@ -171,7 +167,7 @@ groups:
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferbackupdatadeleted'
 
       - alert: CofferDiskUnopened
-        # From release 0.4.0, such a disk has an alarm that names it.
+        # The alert is silent while an alarm names such a disk.
         expr: coffer_disks_unopened > 0 unless on (job, cluster) coffer_alarm_causes{kind=~"disk_(failed|missing|unusable)"} > 0
         for: 10m
         labels: {severity: warning}
