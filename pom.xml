@@ -50,6 +50,7 @@
     <sshd.version>2.20.1</sshd.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <jakarta-mail.version>2.1.5</jakarta-mail.version>
+    <commons-text.version>1.15.0</commons-text.version>
     <hash4j.version>0.31.0</hash4j.version>
     <hivemq-client.version>1.4.2</hivemq-client.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -436,6 +437,18 @@
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
         <version>${zstd-jni.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-text</artifactId>
+        <version>${commons-text.version}</version>
+        <exclusions>
+          <!-- Only the edit distance is used, which needs no other library. -->
+          <exclusion>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-lang3</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.dynatrace.hash4j</groupId>

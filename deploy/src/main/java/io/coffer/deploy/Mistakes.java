@@ -46,7 +46,7 @@ final class Mistakes {
             line.usage(err);
         }
         err.println("coffer: " + reason);
-        List<String> meant = unknown.isEmpty() ? List.of() : Suggestions.of(command, List.of(arguments));
+        List<String> meant = unknown.isEmpty() ? List.of() : Suggestions.of(command, unknown.getFirst());
         if (!meant.isEmpty()) {
             err.println("Did you mean:");
             meant.forEach(one -> err.println("  " + one));

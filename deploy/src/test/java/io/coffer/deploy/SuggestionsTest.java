@@ -10,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,82 +17,41 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SuggestionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            status | admin status
-            bucket list --json | admin bucket list --json
-            --json status | admin status --json
-            help bucket | admin bucket --help
-            admin setup --hosts 3 | setup --hosts 3
-            admin recover | recover
-            admin disk add | disk add
-            disk list | admin disk list
-            node list | admin node list
-            disk replace /disks/2 | disk add --replace /disks/2
-            version | --version
-            setpu | setup
-            admin user add ann | admin user create ann
-            admin user add myminio ann secret | admin user create NAME
-            admin info myminio | admin status
-            admin rollback backups | admin bucket rollback backups --to TIME
-            admin restore | admin bucket rollback BUCKET --to TIME; recover
-            restore backups --to 1h | admin bucket rollback backups --to 1h
-            admin bucket restore backups --at 1h | admin bucket rollback backups --to 1h
-            admin bucket rm old | admin bucket delete old
-            admin user make | admin user create NAME
-            admin bucket craete photos --versoning | admin bucket create photos --versioning
-            admin accounts | admin account list
-            admin policies ls | admin policy list
-            admin list buckets | admin bucket list
-            Admin Status | admin status
-            admin --ca ca.pem stauts | admin status --ca ca.pem
-            admin node udrain n1 | admin node undrain n1
-            admin config get | admin config show
-            admin key revoke AKIA1 | admin key disable AKIA1
-            admin cluster status | admin status
-            admin usage --acounts | admin usage --accounts
-            admin alarm list | admin status
-            admin alarm ack backups | admin alarm acknowledge backups
-            admin approval reject 3f | admin approval veto 3f
-            admin host add | admin token create --role host --bare
-            admin backup target b --for restic | admin backup-target b --for restic
-            admin backup-target create b --for restic | admin backup-target b --for restic
-            mb photos | admin bucket create photos
-            s3 ls | admin bucket list
-            s3api create-bucket --bucket photos | admin bucket create photos
-            iam create-access-key --user-name ann | admin key create --user ann
-            admin bucket list --jsn | admin bucket list --json
-            admin bucket list -json | admin bucket list --json
-            admin bucket rollback b --too=1h | admin bucket rollback b --to 1h
-            admin user create --name ann | admin user create ann
-            admin status --endpoint-url https://s:9001 | admin status --admin https://s:9001
-            admin status --secret-ky hunter2 | admin status --secret-key SECRET
-            admin join hunter2 | join LINE
-            admin config set federation.ldap password=hunter2 timeout=5s --jsn | admin config set federation.ldap password=VALUE timeout=5s --json
-            admin status --url https://ann:hunter2@s:9001 | admin status --admin URL
-            admin bucket rm old --yes | admin bucket delete old --yes
-            admin bucket restore b --to 1h --folder a/ --yes | admin bucket rollback b --to 1h
+            status | coffer admin status
+            bucket list --json | coffer admin bucket
+            help bucket | coffer admin bucket
+            admin setup --hosts 3 | coffer setup
+            admin disk add | coffer disk add
+            disk list | coffer admin disk list
+            disk drain d1 | coffer admin disk drain; coffer admin disk drains
+            node drain n1 | coffer admin node drain
+            setpu | coffer setup
+            Admin Status | coffer admin
+            admin accounts | coffer admin account
+            admin bucket craete photos | coffer admin bucket create
+            admin --ca ca.pem stauts | coffer admin status
+            admin node udrain n1 | coffer admin node undrain
+            admin alarm ack backups | coffer admin alarm acknowledge
+            admin bucket list --jsn | --json
+            admin bucket list -json | --json
+            admin bucket rollback b --too=1h | --to
+            admin status --secret-ky hunter2 | --secret-key
+            admin join hunter2 | coffer join
             admin bucket delte |
+            admin bucket undelte |
+            admin key disabel |
             admin bucket delete b --forc |
             admin bucket frobnicate |
             make-coffee |
             """)
-    void aMistakeGetsWholeLinesThatParseButNoHarmfulGuess(String typed, @Nullable String meant) {
+    void aMistakeGetsTheNearNamesButNoHarmfulGuess(String typed, @Nullable String meant) {
         Printed answer = Printed.by(typed);
 
         assertThat(answer.exitCode()).isEqualTo(2);
-        List<String> lines = answer.err()
-                .lines()
-                .filter(line -> line.startsWith("  coffer "))
-                .map(line -> line.substring("  coffer ".length()))
-                .toList();
-        assertThat(lines).as(answer.err()).isEqualTo(meant == null ? List.of() : List.of(meant.split("; ")));
-        for (String line : lines) {
-            String[] words = Printed.words(line.replace("TIME", "1h"));
-            assertThat(Coffer.runnable(words)
-                            .setCaseInsensitiveEnumValuesAllowed(true)
-                            .parseArgs(words)
-                            .unmatched())
-                    .isEmpty();
-        }
+        assertThat(answer.err().lines().filter(line -> line.startsWith("  ")).map(String::strip))
+                .as(answer.err())
+                .isEqualTo(meant == null ? List.of() : List.of(meant.split("; ")));
+        assertThat(answer.err()).doesNotContain("hunter2");
     }
 
     @ParameterizedTest
@@ -144,12 +102,6 @@ final class SuggestionsTest {
         assertThat(Mistakes.reason(failure, Coffer.commands(typed).parseArgs(typed))
                         .endsWith("--s3 URL"))
                 .isEqualTo(advised);
-    }
-
-    @Test
-    void aSuggestedLineQuotesTheTypedValues() {
-        assertThat(Suggestions.of(Coffer.runnable().getCommandSpec(), List.of("user", "add", "it's; me")))
-                .containsExactly("coffer admin user create 'it'\\''s; me'");
     }
 
     @ParameterizedTest

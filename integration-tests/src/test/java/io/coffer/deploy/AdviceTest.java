@@ -30,9 +30,9 @@ final class AdviceTest {
             "gateway/console/src/.*\\.tsx?|.*/src/main/.*\\.(java|txt|html|ya?ml|json|service)|deploy/(ansible|docker|helm)/.*\\.(ya?ml|txt)");
     private static final Pattern MANUAL = Pattern.compile("(README|SECURITY|(docs|deploy)/.*)\\.md");
 
-    /** These files tell of the past, give the syntax of commands, or list typical mistakes. */
+    /** These files tell of the past, or give the syntax of commands. */
     private static final Pattern NO_ADVICE =
-            Pattern.compile("docs/internals/decisions/.*|docs/reference/commands\\.md|.*/Suggestions\\.java");
+            Pattern.compile("docs/internals/decisions/.*|docs/reference/commands\\.md");
 
     /** Labels of stored keys, and the title of the man page. */
     private static final Pattern NO_COMMAND = Pattern.compile("key check|root key|\\\\- .*");

@@ -2,6 +2,7 @@ package io.coffer.common.cluster;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
 /** The names of protection policies as people type them. Letter case and spaces around a name don't matter. */
 public final class PolicyNames {
@@ -45,24 +46,7 @@ public final class PolicyNames {
 
     /** Whether a word differs by one typo from a name of four or more characters: a character added, omitted or changed, or two neighbours swapped. */
     public static boolean isMisspelling(String word, String name) {
-        String typed = fold(word);
-        if (name.length() < 4 || typed.equals(name)) {
-            return false;
-        }
-        int shorter = Math.min(typed.length(), name.length());
-        int head = 0;
-        while (head < shorter && typed.charAt(head) == name.charAt(head)) {
-            head++;
-        }
-        int tail = 0;
-        while (head + tail < shorter
-                && typed.charAt(typed.length() - 1 - tail) == name.charAt(name.length() - 1 - tail)) {
-            tail++;
-        }
-        String wrong = typed.substring(head, typed.length() - tail);
-        String right = name.substring(head, name.length() - tail);
-        return (wrong.length() <= 1 && right.length() <= 1)
-                || (wrong.length() == 2 && right.contentEquals(new StringBuilder(wrong).reverse()));
+        return name.length() >= 4 && new DamerauLevenshteinDistance(1).apply(fold(word), name) == 1;
     }
 
     private static String fold(String text) {
