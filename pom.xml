@@ -52,6 +52,7 @@
     <jakarta-mail.version>2.1.5</jakarta-mail.version>
     <commons-text.version>1.15.0</commons-text.version>
     <hash4j.version>0.31.0</hash4j.version>
+    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hivemq-client.version>1.4.2</hivemq-client.version>
     <guava.version>33.8.0-jre</guava.version>
     <jackson.version>3.3.1</jackson.version>
@@ -509,6 +510,11 @@
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-thirdparty-misc</artifactId>
         <version>${ratis-thirdparty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.hdrhistogram</groupId>
+        <artifactId>HdrHistogram</artifactId>
+        <version>${hdrhistogram.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

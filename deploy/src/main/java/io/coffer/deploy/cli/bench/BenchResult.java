@@ -50,11 +50,11 @@ record BenchResult(
         map.put("bytes", tally.bytes());
         map.put("opsPerSecond", round(operationsPerSecond()));
         map.put("mbPerSecond", round(megabytesPerSecond()));
-        map.put("p50Millis", millis(tally.latencies().quantile(0.5)));
-        map.put("p90Millis", millis(tally.latencies().quantile(0.9)));
-        map.put("p99Millis", millis(tally.latencies().quantile(0.99)));
-        map.put("p999Millis", millis(tally.latencies().quantile(0.999)));
-        map.put("maxMillis", millis(tally.latencies().max()));
+        map.put("p50Millis", millis(tally.latencies().getValueAtPercentile(50)));
+        map.put("p90Millis", millis(tally.latencies().getValueAtPercentile(90)));
+        map.put("p99Millis", millis(tally.latencies().getValueAtPercentile(99)));
+        map.put("p999Millis", millis(tally.latencies().getValueAtPercentile(99.9)));
+        map.put("maxMillis", millis(tally.latencies().getMaxValue()));
         map.put("failures", tally.failures());
         map.put("errors", tally.errors());
         map.put("clientCpuMicrosPerOp", perOperation(clientCpuSeconds));
@@ -75,11 +75,11 @@ record BenchResult(
                 tally.operations(), operationsPerSecond(), megabytesPerSecond());
         out.format(
                 "  p50 %.2f ms, p90 %.2f ms, p99 %.2f ms, p99.9 %.2f ms, max %.2f ms%n",
-                millis(tally.latencies().quantile(0.5)),
-                millis(tally.latencies().quantile(0.9)),
-                millis(tally.latencies().quantile(0.99)),
-                millis(tally.latencies().quantile(0.999)),
-                millis(tally.latencies().max()));
+                millis(tally.latencies().getValueAtPercentile(50)),
+                millis(tally.latencies().getValueAtPercentile(90)),
+                millis(tally.latencies().getValueAtPercentile(99)),
+                millis(tally.latencies().getValueAtPercentile(99.9)),
+                millis(tally.latencies().getMaxValue()));
         out.format("  client CPU %.1f us per operation%n", perOperation(clientCpuSeconds));
         if (serverCpuSeconds >= 0) {
             out.format(

@@ -3,13 +3,17 @@ package io.coffer.deploy.cli.bench;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import org.HdrHistogram.Histogram;
 
 /**
  * One worker's counts during the measurement. Written by its thread; others read only the sums until that thread has
  * ended.
  */
 final class Tally {
-    private final LatencyHistogram latencies = new LatencyHistogram();
+    /** Two digits keep the error of a latency below one percent. */
+    private static final int SIGNIFICANT_DIGITS = 2;
+
+    private final Histogram latencies = new Histogram(SIGNIFICANT_DIGITS);
     private final Map<String, Long> errors = new TreeMap<>();
     private boolean lied;
     private long lastNanos = Long.MIN_VALUE;
@@ -18,7 +22,7 @@ final class Tally {
     private final LongAdder failures = new LongAdder();
 
     void succeeded(long nanos, long bodyBytes, long now) {
-        latencies.add(nanos);
+        latencies.recordValue(nanos);
         lastNanos = now;
         bytes.add(bodyBytes);
         operations.increment();
@@ -32,7 +36,7 @@ final class Tally {
     }
 
     void merge(Tally other) {
-        latencies.merge(other.latencies);
+        latencies.add(other.latencies);
         other.errors.forEach((code, count) -> errors.merge(code, count, Long::sum));
         lied |= other.lied;
         lastNanos = Math.max(lastNanos, other.lastNanos);
@@ -41,7 +45,8 @@ final class Tally {
         failures.add(other.failures());
     }
 
-    LatencyHistogram latencies() {
+    /** The durations of the successful operations, in nanoseconds. */
+    Histogram latencies() {
         return latencies;
     }
 

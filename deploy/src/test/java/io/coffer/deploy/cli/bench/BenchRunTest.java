@@ -71,7 +71,7 @@ final class BenchRunTest {
             assertThat(key).startsWith("p/0000000");
             assertThat(body).hasSize((int) size);
         });
-        assertThat(result.tally().latencies().count()).isEqualTo(200);
+        assertThat(result.tally().latencies().getTotalCount()).isEqualTo(200);
         assertThat(result.toMap())
                 .containsKeys("p99Millis", "p999Millis", "serverCpuMicrosPerOp", "serverResidentBytes");
         assertThat(result.toText()).contains("200 operations");
