@@ -1,7 +1,7 @@
 package io.coffer.gateway.core.header;
 
 import java.time.Instant;
-import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 
 /** HTTP's dates, in seconds since 1970: written in one form, and read in every spelling that clients of S3 send. */
 public final class HttpDate {
-    private static final String DAYS = "MonTueWedThuFriSatSun";
-    private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
-    private static final int SECONDS_PER_DAY = 86_400;
+    /** RFC_1123_DATE_TIME would write a day with one digit, which some clients refuse. */
+    private static final DateTimeFormatter WRITTEN =
+            DateTimeFormatter.ofPattern("EEE, dd MMM u HH:mm:ss 'GMT'", Locale.US);
 
     /** RFC 850 has two digits of the year; those over half a century ahead mean the past. */
     private static final int OLDEST_TWO_DIGIT_YEAR = 1970;
@@ -63,21 +63,7 @@ public final class HttpDate {
 
     /** {@code Sun, 06 Nov 1994 08:49:37 GMT}. */
     public static String format(long seconds) {
-        LocalDate date = LocalDate.ofEpochDay(Math.floorDiv(seconds, SECONDS_PER_DAY));
-        int ofDay = (int) Math.floorMod(seconds, (long) SECONDS_PER_DAY);
-        StringBuilder text = new StringBuilder(29);
-        int day = (date.getDayOfWeek().getValue() - 1) * 3;
-        text.append(DAYS, day, day + 3).append(", ");
-        twoDigits(text, date.getDayOfMonth()).append(' ');
-        int month = (date.getMonthValue() - 1) * 3;
-        text.append(MONTHS, month, month + 3).append(' ').append(date.getYear()).append(' ');
-        twoDigits(text, ofDay / 3600).append(':');
-        twoDigits(text, ofDay / 60 % 60).append(':');
-        return twoDigits(text, ofDay % 60).append(" GMT").toString();
-    }
-
-    private static StringBuilder twoDigits(StringBuilder text, int number) {
-        return text.append((char) ('0' + number / 10)).append((char) ('0' + number % 10));
+        return WRITTEN.format(LocalDateTime.ofEpochSecond(seconds, 0, ZoneOffset.UTC));
     }
 
     /** The seconds, or empty when it is no date. */
