@@ -2,16 +2,12 @@ package io.coffer.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.FakeExchange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,13 +34,6 @@ final class EventHoldsTest {
     @BeforeEach
     void createBucket() {
         owner.ok("PUT", "/vault", "", "x-amz-bucket-object-lock-enabled", "true");
-    }
-
-    private void finishUpgrade() {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        store.metadata.tell(
-                store.metadata.bucket("vault").partitions().getFirst().group(),
-                new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
     }
 
     /** Turns {@code mode=COMPLIANCE} into a header and its value. */
@@ -79,7 +68,6 @@ final class EventHoldsTest {
     @Test
     @Tag(Suite.CI)
     void theDateMovesUntilTheRelease() {
-        finishUpgrade();
         owner.ok("PUT", "/vault/k", "x", headers(HELD));
         store.pass(Duration.ofDays(100));
         String date = "retain-until-date=" + Instant.ofEpochMilli(store.now()).plus(Duration.ofDays(30));
@@ -102,7 +90,6 @@ final class EventHoldsTest {
 
     @Test
     void aDefaultIsKeptAndApplied() {
-        finishUpgrade();
         assertRefused(setDefault("<Mode>COMPLIANCE</Mode><DefaultEventHold/>"), 400, "MalformedXML");
         assertThat(setDefault(DEFAULT).status()).isEqualTo(200);
         assertThat(owner.ok("GET", "/vault?object-lock", "").text())
@@ -112,37 +99,10 @@ final class EventHoldsTest {
     }
 
     @Test
-    void holdsAreRefusedUntilTheUpgradeIsFinished() {
-        owner.ok("PUT", "/vault/k", "x");
-        for (FakeExchange answer : List.of(
-                owner.send("PUT", "/vault/k", "x", headers(HELD)),
-                owner.send("POST", "/vault/k?uploads", "", headers(HELD)),
-                owner.send(
-                        "PUT",
-                        "/vault/copy",
-                        "",
-                        Stream.concat(Stream.of(headers(HELD)), Stream.of("x-amz-copy-source", "/vault/k"))
-                                .toArray(String[]::new)),
-                owner.send(
-                        "PUT",
-                        "/vault/joined?compose",
-                        "<ComposeRequest><Component><Name>k</Name></Component></ComposeRequest>",
-                        headers(HELD)),
-                retain(owner, ON),
-                setDefault(DEFAULT))) {
-            assertRefused(answer, 501, "NotImplemented");
-            assertThat(answer.text()).contains("upgrade finish");
-        }
-        assertThat(shown(owner)).isEmpty();
-    }
-
-    @Test
-    void aBucketPolicyWithTheirConditionKeysWaitsForTheUpgradeToo() {
+    void aBucketPolicyTakesTheirConditionKeys() {
         String policy = """
                 {"Version":"2012-10-17","Statement":[{"Effect":"Deny","Principal":"*","Action":"s3:PutObjectRetention",
                 "Resource":"arn:aws:s3:::vault/*","Condition":{"StringEquals":{"s3:object-lock-event-hold":"OFF"}}}]}""";
-        assertRefused(owner.send("PUT", "/vault?policy", policy), 409, "UpgradeUnfinished");
-        finishUpgrade();
         owner.ok("PUT", "/vault?policy", policy);
     }
 
@@ -163,7 +123,6 @@ final class EventHoldsTest {
             501 | mode=COMPLIANCE retain-until-date=2100-01-01T00:00:00Z event-hold-duration-months=1
             """)
     void badHeadersStoreNothing(int status, String lock) {
-        finishUpgrade();
         assertRefused(
                 owner.send("PUT", "/vault/k", "x", headers(lock)),
                 status,
@@ -173,7 +132,6 @@ final class EventHoldsTest {
 
     @Test
     void badDocumentsChangeNothing() {
-        finishUpgrade();
         owner.ok("PUT", "/vault/k", "x");
         for (String hold : List.of(
                 "<EventHold>ON</EventHold>",
@@ -197,7 +155,6 @@ final class EventHoldsTest {
     @Test
     @Tag(Suite.CI)
     void permissionsAndConditionsApply() throws RequestException {
-        finishUpgrade();
         MemoryGateways.Client writer =
                 limited("{'Effect':'Allow','Action':['s3:PutObject','s3:GetObject'],'Resource':'*'}");
         MemoryGateways.Client keeper = limited("""

@@ -99,7 +99,6 @@ final class Scene implements AutoCloseable {
 
     /** @param locked whether the requests that the SDK describes go to a bucket with Object Lock and versions */
     Scene(boolean locked) throws Exception {
-        store.finishUpgrade();
         store.outbound = Outbound.of(
                 Stream.of("0.0.0.0/0", "::/0")
                         .map(all -> IpRange.parse(all).orElseThrow())

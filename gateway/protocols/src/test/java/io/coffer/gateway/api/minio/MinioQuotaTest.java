@@ -41,7 +41,7 @@ final class MinioQuotaTest {
         assertThat(store.other.call(GET).json())
                 .isEqualTo(json("{'quota':5000000000,'size':5000000000,'quotatype':'hard'}"));
         store.other.call(SET, "{'quota':1,'size':7}").ok();
-        assertThat(limits(bucket).stored()).isEqualTo(new Quantity(7, NONE));
+        assertThat(limits(bucket).stored()).isEqualTo(stored(7, NONE));
         store.other.call(SET, CLEAR).ok();
         assertThat(store.other.call(GET).json()).isEqualTo(json("{'quota':0,'size':0}"));
         assertThat(store.quotas.find(bucket)).isEmpty();
@@ -52,9 +52,9 @@ final class MinioQuotaTest {
         QuotaHolder bucket = photos(OTHER);
         store.quotas.set(bucket, new QuotaLimits(new Quantity(1, 20), NONE, 80, Authority.ACCOUNT));
         store.other.call(SET, "{'size':7}").ok();
-        assertThat(limits(bucket)).isEqualTo(new QuotaLimits(new Quantity(7, 20), NONE, 80, Authority.ACCOUNT));
+        assertThat(limits(bucket)).isEqualTo(new QuotaLimits(stored(7, 20), NONE, 80, Authority.ACCOUNT));
         store.other.call(SET, CLEAR).ok();
-        assertThat(limits(bucket)).isEqualTo(new QuotaLimits(new Quantity(NONE, 20), NONE, 80, Authority.ACCOUNT));
+        assertThat(limits(bucket)).isEqualTo(new QuotaLimits(stored(NONE, 20), NONE, 80, Authority.ACCOUNT));
         assertThat(store.other.call(GET).json()).isEqualTo(json("{'quota':0,'size':0}"));
     }
 
@@ -68,7 +68,7 @@ final class MinioQuotaTest {
             client.call(SET, "{'size':8}").denied();
             client.call(SET, CLEAR).denied();
         }
-        assertThat(limits(bucket)).isEqualTo(new QuotaLimits(new Quantity(7, NONE), NONE, 0, Authority.OPERATOR));
+        assertThat(limits(bucket)).isEqualTo(new QuotaLimits(stored(7, NONE), NONE, 0, Authority.OPERATOR));
         store.root.call(SET, CLEAR).ok();
     }
 
@@ -137,7 +137,7 @@ final class MinioQuotaTest {
 
         store.other.call(SET, "{'size':7}").ok();
 
-        assertThat(limits(bucket).stored()).isEqualTo(new Quantity(7, 20));
+        assertThat(limits(bucket).stored()).isEqualTo(stored(7, 20));
     }
 
     @Test
@@ -190,6 +190,11 @@ final class MinioQuotaTest {
     private QuotaHolder photos(Account owner) {
         return new QuotaHolder.OfBucket(
                 store.metadata.given().bucket("photos", owner.id()).id());
+    }
+
+    /** The limits as they are stored, with the automatic one on entries. */
+    private static Quantity stored(long bytes, long objects) {
+        return new Quantity(bytes, objects, QuotaLimits.AUTOMATIC_WITH_FLOOR);
     }
 
     private QuotaLimits limits(QuotaHolder bucket) throws Exception {

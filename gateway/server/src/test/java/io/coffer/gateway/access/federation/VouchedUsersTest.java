@@ -130,7 +130,6 @@ final class VouchedUsersTest {
     @Test
     void theSessionMakesNoLinkThatOutlastsIt() throws Exception {
         try (MemoryGateways store = new MemoryGateways()) {
-            store.finishUpgrade();
             store.sources = Sources.load(
                     new FederationSettings(
                             directory.settings("staff"),

@@ -19,7 +19,6 @@ final class ListedLocksTest {
     @ParameterizedTest
     @ValueSource(strings = {"/vault?list-type=2", "/vault?versions"})
     void aListingShowsOnlyTheLocksThatAreAskedForAndMayBeRead(String listing) throws RequestException {
-        store.finishUpgrade();
         MemoryGateways.Client owner = store.newAccount("owner");
         String until = Instant.ofEpochMilli(store.now())
                 .plus(Duration.ofDays(2))

@@ -48,7 +48,6 @@ final class RestoreStatusTest {
 
     @BeforeEach
     void makeBucket() {
-        store.finishUpgrade();
         owner.ok("PUT", "/films", "");
         owner.ok(
                 "PUT",

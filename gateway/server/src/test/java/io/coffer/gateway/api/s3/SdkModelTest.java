@@ -26,7 +26,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -85,11 +84,6 @@ final class SdkModelTest {
     private final Map<Boolean, Scene> scenes = new HashMap<>();
 
     private int buckets;
-
-    @BeforeEach
-    void finishUpgrade() {
-        store.finishUpgrade();
-    }
 
     private static SdkOperation newer(String name, String method, String uri, String... elements) {
         return new SdkOperation(name, method, uri, List.of(), Set.of(elements));

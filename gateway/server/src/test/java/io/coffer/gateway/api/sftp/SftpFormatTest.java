@@ -38,7 +38,7 @@ class SftpFormatTest {
     }
 
     @Test
-    void theRecordOfAReplacementHasTheHeadersOfThePageAndNeedsVersion7() throws Exception {
+    void theRecordOfAReplacementHasTheHeadersOfThePage() throws Exception {
         try (MemoryGateways store = new MemoryGateways()) {
             MemoryGateways.Client s3 = store.newAccount("team");
             s3.ok("PUT", "/box", "");

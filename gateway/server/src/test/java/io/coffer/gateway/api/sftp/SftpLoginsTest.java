@@ -53,7 +53,6 @@ final class SftpLoginsTest {
     @BeforeEach
     void takeTheName() throws Exception {
         store.metadata.given().account(root);
-        store.finishUpgrade();
         tenants = store.newAccount("example.com").account;
         addUser(tenants, "ann");
     }

@@ -3,10 +3,7 @@ package io.coffer.gateway.api.sftp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.account.Account;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
@@ -59,11 +56,6 @@ class SftpUploadsTest {
 
     @BeforeEach
     void start() {
-        for (int version = store.metadata.version(GroupId.SYSTEM) + 1;
-                version <= KnownVersions.RELEASE_0_4;
-                version++) {
-            store.metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
         store.gateway = store.newGateway();
         s3.ok("PUT", "/box", "");
         s3.ok("PUT", "/box/file", "old");
@@ -356,7 +348,6 @@ class SftpUploadsTest {
 
     @Test
     void aTimeJoinsItsUploadAndMakesAVersionOnlyLater() throws Exception {
-        store.finishUpgrade();
         s3.ok("PUT", "/box?versioning", "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
         store.gateway = store.newGateway();
         SftpFiles files = ann();
@@ -383,7 +374,6 @@ class SftpUploadsTest {
 
     @Test
     void aLockedVersionKeepsItsMetadata() throws Exception {
-        store.finishUpgrade();
         s3.ok("PUT", "/safe", "", "x-amz-bucket-object-lock-enabled", "true");
         s3.ok("PUT", "/safe/file", "kept", "x-amz-object-lock-legal-hold", "ON");
 

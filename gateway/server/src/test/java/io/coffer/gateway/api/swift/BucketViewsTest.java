@@ -2,11 +2,7 @@ package io.coffer.gateway.api.swift;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.gateway.Wiring;
 import io.coffer.gateway.store.bucket.BucketService;
@@ -26,8 +22,6 @@ class BucketViewsTest extends SwiftFixture {
 
     @BeforeEach
     void createABucketWithAWindow() throws Exception {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        store.metadata.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         windows = new RecoveryWindows(
                 Wiring.find(store.gateway, MetadataService.class), Wiring.find(store.gateway, BucketService.class));
         create("box");

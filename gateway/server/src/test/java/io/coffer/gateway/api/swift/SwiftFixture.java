@@ -2,9 +2,7 @@ package io.coffer.gateway.api.swift;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.account.Account;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.seal.Hmacs;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.access.identity.AccessKeys;
@@ -31,7 +29,6 @@ abstract class SwiftFixture {
 
     @BeforeEach
     void start() throws Exception {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         store.gateway = store.newGateway();
         store.gateway
                 .addresses()

@@ -37,22 +37,6 @@ final class BucketLocationTest {
             metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), "replica-3", Duration.ZERO);
 
     @Test
-    void beforeTheUpgradeIsFinishedARegionIsTakenAndAPolicyIsRefused() throws Exception {
-        assertThat(of("eu-west-1")).isEqualTo(new BucketLocation("eu-west-1", ""));
-        assertRefused(() -> of("ec-4+2"), RequestError.INVALID_REQUEST, "finish the upgrade");
-        assertRefused(() -> of(":archive"), RequestError.INVALID_REQUEST, "finish the upgrade");
-        assertRefused(
-                () -> BucketLocation.of(
-                        Headers.of(BucketLocation.HEADER, "replica-3"),
-                        "",
-                        HostMatch.PATH_STYLE,
-                        Regions.of(Switches.DEFAULT),
-                        protections),
-                RequestError.INVALID_REQUEST,
-                "finish the upgrade");
-    }
-
-    @Test
     void aMisspeltPolicyDoesNotBecomeARegion() throws Exception {
         define("archive", "replica-2");
         assertThat(of("Archive")).isEqualTo(new BucketLocation("us-east-1", "archive"));
