@@ -23,7 +23,6 @@ class CompatibilityPageTest {
               then has the encryption headers, but no `x-amz-version-id` and no `x-amz-expiration`.
             - CompleteMultipartUpload with `If-None-Match: *` is refused with 409 if the object was deleted during the upload. In an unversioned bucket
               it succeeds if that object was also created during the upload, or if the upload began before cluster version 2.
-            - Before [cluster version](../operate/upgrade.md#finish-the-upgrade) 2, SHA-512, MD5 and XXHASH checksums get 501 `NotImplemented`.
               GetObjectLegalHold then also returns `OFF` for an object that never had a legal hold, and GetObject and HeadObject report only an active hold.
             - ListMultipartUploads accepts any upload id as `upload-id-marker`, even that of an upload which was aborted since the last page. Amazon refuses
               ids that do not belong to the key.
