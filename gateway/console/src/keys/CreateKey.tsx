@@ -45,10 +45,6 @@ export default function CreateKey({ account, user, bucket, onCreated, onClose }:
   const expires = lifetime === ON_DAY ? day : lifetime;
   const create = async () => {
     const created = await answer(admin.POST("/v1/keys", { body: { account, user, name, expires, ...limit } }));
-    if (limit && !created.purpose) {
-      await admin.DELETE("/v1/keys/{accessKey}", { params: { path: { accessKey: created.accessKey } } });
-      throw new Error(t.oldGateway);
-    }
     setPair(created);
     onCreated?.(created);
   };

@@ -27,7 +27,6 @@ const STATES: [state: string, tone: Tone, label: string][] = [
   ["RUNNING", "good", t.running],
   ["IDLE", "neutral", t.idle],
   ["STANDBY", "neutral", t.standby],
-  ["UNKNOWN", "neutral", t.unknown],
   ["INACTIVE", "neutral", t.inactive],
 ];
 
@@ -101,7 +100,7 @@ function JobProgress({ job }: { job: Job }) {
 function Pause({ job }: { job: Job }) {
   const { may } = useSession();
   const paused = job.state === "PAUSED";
-  if (!job.pausable || job.state === "UNKNOWN" || !may(paused ? "ResumeJob" : "PauseJob")) return null;
+  if (!job.pausable || !may(paused ? "ResumeJob" : "PauseJob")) return null;
   const path = { params: { path: { job: job.name } } };
   const pause = () => admin.POST("/v1/jobs/{job}/pause", path);
   const resume = () => admin.POST("/v1/jobs/{job}/resume", path);

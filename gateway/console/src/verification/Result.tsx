@@ -17,7 +17,7 @@ function verdictOf({ state, counts, quick, disks }: Run): [Tone, string] {
   if (counts.lost || counts.inconsistent) return ["bad", t.damaged];
   if (counts.degraded) return ["warning", t.verdicts.DEGRADED];
   if (state === "RUNNING") return ["neutral", t.nothingYet];
-  const skipped = counts.tiered || counts.skippedUploads || disks.some(({ kind }) => kind === "UNLISTED");
+  const skipped = counts.tiered || disks.some(({ kind }) => kind === "UNLISTED");
   return state === "CANCELLED" || skipped ? ["warning", t.incomplete] : ["good", quick ? t.nothingMissing : t.intact];
 }
 
@@ -29,13 +29,12 @@ const diskOf = ({ node, path, diskId }: Record<"node" | "path" | "diskId", strin
 const causeOf = ({ worstExtent: { problem, chunks } }: Finding) => problem || chunks.map(diskOf).join(", ");
 
 export function Result({ run }: { run: Run }) {
-  const { versions = 0, parts = 0, objectBytes = 0, tiered, skippedUploads, remoteObjects } = run.counts;
+  const { versions = 0, parts = 0, objectBytes = 0, tiered, remoteObjects } = run.counts;
   const [tone, verdict] = verdictOf(run);
   const notes = [
     run.quick && t.quickText,
     run.lateSeconds > 0 && t.late(duration(run.lateSeconds)),
     tiered && t.tiered(count(tiered)),
-    skippedUploads && t.skippedUploads(count(skippedUploads)),
     remoteObjects && !run.readTiers && t.onlyEnds,
     run.truncated && t.truncated,
     ...run.disks.map((disk) => disk.kind !== "YOUNG" && `${diskOf(disk)}: ${t.disks[disk.kind]}`),

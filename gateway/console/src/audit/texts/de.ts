@@ -58,7 +58,7 @@ export const de: typeof en = {
   aNode: "Ein Knoten",
   omissions: {
     DOWN: (node) => `${node} ist ausgefallen.`,
-    NOT_CONNECTED: (node) => `${node} ist nicht verbunden oder läuft mit einer älteren Version.`,
+    NOT_CONNECTED: (node) => `${node} ist nicht verbunden.`,
     NO_ANSWER: (node) => `${node} hat nicht geantwortet.`,
     FILES_OFF: (node) => `${node} schreibt keine Audit-Dateien (audit.file.enabled).`,
     UNREADABLE: (node) => `${node} kann seine Audit-Dateien nicht lesen.`,

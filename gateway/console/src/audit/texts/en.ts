@@ -55,7 +55,7 @@ export const en = {
   aNode: "A node",
   omissions: {
     DOWN: (node: string) => `${node} is down.`,
-    NOT_CONNECTED: (node: string) => `${node} is not connected, or runs an older release.`,
+    NOT_CONNECTED: (node: string) => `${node} is not connected.`,
     NO_ANSWER: (node: string) => `${node} did not answer.`,
     FILES_OFF: (node: string) => `${node} writes no audit files (audit.file.enabled).`,
     UNREADABLE: (node: string) => `${node} cannot read its audit files.`,

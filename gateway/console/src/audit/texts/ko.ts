@@ -57,7 +57,7 @@ export const ko: typeof en = {
   aNode: "일부 노드",
   omissions: {
     DOWN: (node) => `${node}: 중단되었습니다.`,
-    NOT_CONNECTED: (node) => `${node}: 연결되어 있지 않거나 이전 릴리스를 실행 중입니다.`,
+    NOT_CONNECTED: (node) => `${node}: 연결되어 있지 않습니다.`,
     NO_ANSWER: (node) => `${node}: 응답하지 않았습니다.`,
     FILES_OFF: (node) => `${node}: 감사 파일을 기록하지 않습니다(audit.file.enabled).`,
     UNREADABLE: (node) => `${node}: 감사 파일을 읽을 수 없습니다.`,

@@ -106,8 +106,6 @@ export const de: typeof en = {
   chooseBucket: "Namen wählen oder eingeben",
   bucketsHint: "Ein Schlüssel hat nie mehr Rechte als sein Besitzer.",
   unknownBuckets: (names: string) => `Nicht in der Liste: ${names}. Der Schlüssel kann keine Buckets anlegen.`,
-  oldGateway:
-    "Ein Server mit älterer Version konnte den Schlüssel nicht begrenzen, daher wurde er gelöscht. Versuchen Sie es nach dem Upgrade erneut.",
   targetText: "Dies erstellt einen geschützten Bucket und einen Schlüssel, der nur dessen Dateien erreicht.",
   setUp: "Einrichten",
   targetReady: "Das Backup-Ziel ist bereit",

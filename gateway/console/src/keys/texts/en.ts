@@ -102,7 +102,6 @@ export const en = {
   chooseBucket: "Choose or type a name",
   bucketsHint: "A key never has more rights than its owner.",
   unknownBuckets: (names: string) => `Not in the list: ${names}. The key cannot create buckets.`,
-  oldGateway: "A server of an older release could not limit the key, so it was deleted. Try again after the upgrade.",
   targetText: "This creates a protected bucket, and a key that reaches only its files.",
   setUp: "Set up",
   targetReady: "The backup target is ready",

@@ -100,7 +100,6 @@ export const ko: typeof en = {
   chooseBucket: "이름 선택 또는 입력",
   bucketsHint: "키의 권한은 소유자의 권한을 넘지 않습니다.",
   unknownBuckets: (names: string) => `목록에 없음: ${names}. 이 키로는 버킷을 만들 수 없습니다.`,
-  oldGateway: "이전 버전의 서버가 키를 제한하지 못해 키를 삭제했습니다. 업그레이드 후 다시 시도하세요.",
   targetText: "보호되는 버킷과 그 파일에만 접근하는 키를 만듭니다.",
   setUp: "설정",
   targetReady: "백업 대상이 준비되었습니다",

@@ -64,7 +64,6 @@ export const de: typeof en = {
   running: "Läuft",
   idle: "Wartet",
   standby: "Reserve",
-  unknown: "Unbekannt",
   inactive: "Inaktiv",
   pause: "Anhalten",
   resume: "Fortsetzen",

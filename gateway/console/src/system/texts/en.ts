@@ -60,7 +60,6 @@ export const en = {
   running: "Running",
   idle: "Idle",
   standby: "Standby",
-  unknown: "Unknown",
   inactive: "Inactive",
   pause: "Pause",
   resume: "Resume",

@@ -60,7 +60,6 @@ export const ko: typeof en = {
   running: "실행 중",
   idle: "대기",
   standby: "예비",
-  unknown: "알 수 없음",
   inactive: "비활성",
   pause: "일시 중지",
   resume: "재개",

@@ -24,8 +24,6 @@ export const de: typeof en = {
   checked: "Geprüft",
   late: (time: string) => `Die Prüfung ist überfällig: ${time}.`,
   tiered: (versions: string) => `Versionen in anderen Speichern, die nicht geprüft werden konnten: ${versions}.`,
-  skippedUploads: (uploads: string) =>
-    `Nicht geprüfte unfertige Uploads: ${uploads}. Schließen Sie zuerst das Upgrade ab.`,
   onlyEnds: "Bei Objekten in anderen Speichern wurde nur das Ende oder die Länge geprüft.",
   truncated: "Nur die schwersten Befunde sind aufgeführt. „coffer admin verify“ nennt alle.",
   affected: "Betroffene Objekte",

@@ -22,8 +22,6 @@ export const en = {
   checked: "Checked",
   late: (time: string) => `The verification is late by ${time}.`,
   tiered: (versions: string) => `Versions in other stores that could not be checked: ${versions}.`,
-  skippedUploads: (uploads: string) =>
-    `Unfinished uploads that were not checked: ${uploads}. Finish the upgrade first.`,
   onlyEnds: "Only the end or the length of objects in other stores was checked.",
   truncated: "Only the worst findings are listed. “coffer admin verify” lists all.",
   affected: "Affected objects",

@@ -24,7 +24,6 @@ export const ko: typeof en = {
   checked: "검사함",
   late: (time: string) => `검증이 ${time} 지연되었습니다.`,
   tiered: (versions: string) => `다른 저장소에서 검사하지 못한 버전: ${versions}.`,
-  skippedUploads: (uploads: string) => `검사하지 않은 미완료 업로드: ${uploads}. 먼저 업그레이드를 완료하세요.`,
   onlyEnds: "다른 저장소의 객체는 끝부분이나 길이만 검사했습니다.",
   truncated: "가장 심각한 항목만 표시됩니다. “coffer admin verify”는 모두 표시합니다.",
   affected: "영향받은 객체",

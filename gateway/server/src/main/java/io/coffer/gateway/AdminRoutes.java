@@ -132,13 +132,7 @@ final class AdminRoutes {
         routes.addAll(InspectionRoutes.of(admin, reach, features.inspection));
         routes.addAll(SupportRoutes.of(admin, routes, features.inspection, settings.version()));
         routes.addAll(ClusterRoutes.of(
-                admin,
-                own,
-                features.verifier,
-                features.backups,
-                features.inspection.peers(),
-                features.health,
-                store.tiers));
+                admin, own, features.verifier, features.backups, features.inspection.peers(), features.health));
         routes.addAll(new RecoveryKeyRoutes(
                         admin,
                         features.diskBackups,

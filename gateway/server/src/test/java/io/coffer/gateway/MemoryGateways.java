@@ -3,15 +3,11 @@ package io.coffer.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.RequestSigner;
@@ -91,19 +87,6 @@ public final class MemoryGateways implements AutoCloseable {
 
     public MemoryGateways() {
         gateway = newGateway();
-    }
-
-    /** Raises the cluster and its groups to the newest version. */
-    public void finishUpgrade() {
-        int newest = KnownVersions.OWN.newest();
-        for (int version = metadata.version(GroupId.SYSTEM) + 1; version <= newest; version++) {
-            metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
-        for (GroupId group : metadata.map().bucketGroups()) {
-            for (int version = metadata.version(group) + 1; version <= newest; version++) {
-                metadata.tell(group, new RaiseGroupVersion(version));
-            }
-        }
     }
 
     public Gateway newGateway() {

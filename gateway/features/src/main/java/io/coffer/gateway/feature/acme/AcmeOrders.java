@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.acme;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
@@ -74,11 +73,6 @@ final class AcmeOrders {
     }
 
     private boolean claim() throws RefusedException, RequestException {
-        if (!cluster.metadata().hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RefusedException(
-                    Refusal.VERSION_TOO_LOW,
-                    "ACME needs cluster version " + KnownVersions.RELEASE_0_3 + ": run 'coffer admin upgrade finish'");
-        }
         String orderer = ledger.read().orderer();
         if (orderer.equals(self)) {
             return true;

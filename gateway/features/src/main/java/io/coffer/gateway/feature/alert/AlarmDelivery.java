@@ -70,8 +70,8 @@ public final class AlarmDelivery implements Measured {
      * @param standingIn whether the gateway cannot store the ledger, and takes part in elections
      * @param hasUnstored whether it has sent messages that the ledger lacks
      * @param announced the ids of the alarms that the destination knows, as far as this gateway can tell
-     * @param source the source of its settings; null for the host, as in the answers of release 0.3.0
-     * @param warning see {@link Destination#warning}; null in the answers of release 0.3.0
+     * @param source the source of its settings; null for the host
+     * @param warning see {@link Destination#warning}
      */
     public record State(
             String node,
@@ -83,7 +83,7 @@ public final class AlarmDelivery implements Measured {
             boolean hasUnstored,
             Set<String> announced,
             @Nullable String source,
-            @Nullable String warning) {}
+            String warning) {}
 
     /** The destinations of the gateways that have answered. */
     public record States(List<State> states, List<Omission> omissions) {}

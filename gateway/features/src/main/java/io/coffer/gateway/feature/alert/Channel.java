@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.alert;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
@@ -155,7 +154,7 @@ final class Channel {
     /** Stores a change together with the unstored ones. Returns false if that is not possible now. */
     private boolean store(UnaryOperator<Ledger> change) {
         try {
-            if (standingIn || !metadata.hasReached(KnownVersions.RELEASE_0_3)) {
+            if (standingIn) {
                 return false;
             }
             if (destination.defers()) {

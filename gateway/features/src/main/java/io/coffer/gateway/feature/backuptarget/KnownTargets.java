@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.backuptarget;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.Account;
@@ -61,14 +60,9 @@ public record KnownTargets(
     /** The bits of a default quota that are kept, so that it is a round number. */
     private static final int QUOTA_BITS = 4;
 
-    /** Whether the cluster's version can store the records. */
-    public boolean areOffered() throws RequestException {
-        return metadata.hasReached(KnownVersions.RELEASE_0_5);
-    }
-
     /** Whether new targets get bounds by default, as in every store that release 0.5.0 or a later one has founded. */
     public boolean areBounded() throws RequestException {
-        return areOffered() && mark().read().revision() != 0;
+        return mark().read().revision() != 0;
     }
 
     public void boundNewOnes() throws RefusedException, RequestException {
@@ -121,7 +115,6 @@ public record KnownTargets(
                     TargetException.Reason.NEEDS_OPERATOR,
                     "an operator has bounded the locks of this target, and only an operator can loosen that");
         }
-        metadata.requireVersion(KnownVersions.RELEASE_0_5, "The records of backup targets");
         if (before != null && (after == null || after.isWeakerThan(before))) {
             check.protect(Act.CHANGE_BACKUP_TARGET, bucket, after == null ? -1 : after.losses());
         }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.branding;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
@@ -47,7 +46,6 @@ public final class StoredBranding implements Brandings {
     }
 
     public void set(Branding branding) throws RefusedException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Changes of the branding");
         write(ValueNames.BRANDING, branding);
     }
 
@@ -57,7 +55,6 @@ public final class StoredBranding implements Brandings {
     }
 
     public void set(Tenant tenant, Branding branding) throws RefusedException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_4, "Brandings of tenants");
         write(ValueNames.TENANT_BRANDING + tenant.name(), branding);
         if (tenants.find(tenant.name()).isEmpty()) {
             // It was deleted just before the write.
@@ -76,7 +73,6 @@ public final class StoredBranding implements Brandings {
      * @throws HostsRefused if another tenant has one of them, or if there are too many
      */
     public void setHosts(Tenant tenant, Set<String> names) throws HostsRefused, RefusedException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_4, "Host names of tenants");
         hosts.update(now -> {
             for (String name : names) {
                 String holder = now.tenants().getOrDefault(name, tenant.name());

@@ -1,7 +1,6 @@
 package io.coffer.gateway.feature.config;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
@@ -12,7 +11,6 @@ import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.peer.Peers;
-import io.coffer.gateway.store.tier.LockSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +25,6 @@ import java.util.function.Supplier;
 public final class ClusterSettings {
     private static final int MAX_FAILURE = 500;
 
-    private final MetadataService metadata;
     private final Supplier<ClusterMap> map;
     private final Sealer sealer;
     private final Peers peers;
@@ -62,7 +59,6 @@ public final class ClusterSettings {
 
     /** @param map gives the names of the hosts */
     public ClusterSettings(MetadataService metadata, Supplier<ClusterMap> map, Sealer sealer, Peers peers) {
-        this.metadata = metadata;
         this.map = map;
         this.sealer = sealer;
         this.peers = peers;
@@ -168,10 +164,6 @@ public final class ClusterSettings {
     }
 
     private Draft draft(SettingsChange change, String author) throws SettingsException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_4, "Settings in the cluster");
-        if (change.set().containsKey(LockSettings.LONGEST_RETENTION)) {
-            metadata.requireVersion(KnownVersions.RELEASE_0_5, "Bounds on locks in the cluster's settings");
-        }
         requireOpen(change);
         NamedValue.Stored<StoredSettings> present = stored.read();
         StoredSettings next = change.applyTo(present.value(), keys(), sealer, author);

@@ -42,10 +42,7 @@ public record SettingKey(
         return new SettingKey(item, name, kind, directsSecrets, defaultValue, meaning);
     }
 
-    /**
-     * A value as it is stored. A node of an earlier release ignores a whole component if it cannot read one value, so a duration such as
-     * {@code 2 minutes} gets its plain spelling.
-     */
+    /** A value as it is stored. A duration such as {@code 2 minutes} gets its plain spelling. */
     String stored(String value) {
         if (!PLAIN_DURATION.matcher(defaultValue).matches()
                 || PLAIN_DURATION.matcher(value.strip()).matches()) {

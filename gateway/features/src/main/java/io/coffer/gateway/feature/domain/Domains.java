@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.domain;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.cluster.ClusterQuery;
@@ -55,7 +54,6 @@ public final class Domains {
     public Domain add(String typed, HostMatch.Kind kind, Bucket bucket, @Nullable DomainCertificate certificate)
             throws DomainException, RefusedException, RequestException {
         String name = DomainName.of(typed);
-        metadata.requireVersion(KnownVersions.RELEASE_0_2, "Custom domains");
         requireNotTheStores(name);
         requireFree(all(), name);
         Domain plain = new Domain(name, kind, bucket.qualifiedName(), bucket.id(), 0, 0);

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.event;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.gateway.access.request.Request;
@@ -82,7 +81,6 @@ public final class Notifications {
                 && !buckets.find(bucket.id()).orElse(bucket).settings().hasChangeLog()) {
             return;
         }
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Event notifications");
         List<String> known =
                 subscriptions(bucket).stream().map(Subscription::consumer).toList();
         Author author = Author.of(request, metadata);
@@ -120,10 +118,6 @@ public final class Notifications {
                 if (!EventNames.isKnown(event)) {
                     throw RequestException.invalidArgument(
                             "The event is not supported for notifications", "Event", event);
-                }
-                if (EventNames.matches(event, EventNames.RETENTION_PUT) || EventNames.isOfMinio(event)) {
-                    // A gateway of an earlier release would pass over these events.
-                    metadata.requireVersion(KnownVersions.RELEASE_0_4, "Rules for " + event);
                 }
             }
             if (!ids.add(rule.id())) {

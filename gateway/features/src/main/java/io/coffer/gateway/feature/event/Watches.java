@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.event;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -77,7 +76,6 @@ public final class Watches {
     public S3Response.Body open(
             Bucket bucket, NotificationConfiguration.Rule rule, boolean attributed, Function<Bucket, List<Need>> needs)
             throws RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Event notifications");
         buckets.settle(
                 bucket.settings().hasChangeLog()
                         ? bucket

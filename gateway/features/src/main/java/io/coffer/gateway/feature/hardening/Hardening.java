@@ -4,7 +4,6 @@ import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.backup.job.BackupOrder;
 import io.coffer.common.backup.job.BackupSchedule;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
@@ -60,7 +59,6 @@ public record Hardening(
 
     /** @param caller an operator of the cluster */
     public List<Check> review(Caller caller) throws RefusedException, RequestException, BackupException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_4, "Safeguards");
         SafeguardRule rule = identities.safeguards().rule();
         SettingsReview hosts = new SettingsReview(settings.survey());
         Check outside = metadataBackups();
@@ -86,10 +84,8 @@ public record Hardening(
         if (onDisks.state() != DiskBackupHealth.State.UNAVAILABLE) {
             checks.add(checks.indexOf(outside), recoveryKey(onDisks));
         }
-        if (targets.areOffered()) {
-            checks.add(checks.indexOf(newBuckets) + 1, RetentionReview.of(hosts, settings, targets));
-            checks.addAll(checks.indexOf(newBuckets) + 1, TargetReview.of(targets, identities));
-        }
+        checks.add(checks.indexOf(newBuckets) + 1, RetentionReview.of(hosts, settings, targets));
+        checks.addAll(checks.indexOf(newBuckets) + 1, TargetReview.of(targets, identities));
         hosts.trustedNetworks().ifPresent(checks::add);
         if (pairs.isPaired()) {
             checks.add(new Item(

@@ -1,7 +1,6 @@
 package io.coffer.gateway.feature.health;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Job;
@@ -57,9 +56,7 @@ public final class CertificateInventory {
 
     /** Writes only after a change. */
     public void report(NodeId node) throws RefusedException, RequestException {
-        if (metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            reportOf(node).update(_ -> ownReport());
-        }
+        reportOf(node).update(_ -> ownReport());
     }
 
     private String ownReport() {

@@ -9,7 +9,6 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.GroupSize;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.id.BucketId;
@@ -224,9 +223,6 @@ public final class ClusterHealth implements Measured {
     }
 
     private long eventsSetAside(List<GroupId> groups) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            return 0;
-        }
         // The answer about any bucket has the totals of its group.
         return metadata.survey().ask(groups, _ -> new ChangeQuery.GetChangeLog(new BucketId(1))).values().stream()
                 .mapToLong(reply -> reply.totals().setAside())
@@ -295,9 +291,6 @@ public final class ClusterHealth implements Measured {
 
     /** The latest total of the usage records. */
     private long keptBytes() throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            return 0;
-        }
         return metadata
                 .query(new UsageQuery.ReadUsage(
                         UsageFilter.ALL, 0, List.of(Integer.MAX_VALUE), ByteBuffer.allocate(0), 1))
@@ -323,8 +316,8 @@ public final class ClusterHealth implements Measured {
         }
     }
 
-    public DiskBackupHealth diskBackup() throws RequestException {
-        return parts.isCluster().getAsBoolean() && metadata.hasReached(KnownVersions.RELEASE_0_5)
+    public DiskBackupHealth diskBackup() {
+        return parts.isCluster().getAsBoolean()
                 ? DiskBackupHealth.read(parts.diskBackups(), parts.clock().millis())
                 : DiskBackupHealth.UNAVAILABLE;
     }

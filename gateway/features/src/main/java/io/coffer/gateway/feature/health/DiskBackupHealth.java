@@ -20,7 +20,7 @@ public record DiskBackupHealth(State state, Key key, DiskBackupState progress, S
 
     /** The stages of the backup. */
     public enum State {
-        /** On a single node, and before cluster version 8. */
+        /** On a single node. */
         UNAVAILABLE,
         OFF,
         /** The first backup with the present key is not complete yet. */

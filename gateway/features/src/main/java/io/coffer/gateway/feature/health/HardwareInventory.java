@@ -5,7 +5,6 @@ import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.hardware.Drive;
 import io.coffer.common.hardware.HardwareReport;
@@ -112,9 +111,6 @@ public final class HardwareInventory {
 
     /** Writes only after a change. */
     public void recordDrives() throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            return;
-        }
         ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
         Map<NodeId, List<DiskId>> disks = disksByNode(map);
         for (Map.Entry<NodeId, HardwareReport> node : ask(map, _ -> true).entrySet()) {

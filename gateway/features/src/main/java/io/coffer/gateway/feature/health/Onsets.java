@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.health;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
@@ -30,7 +29,6 @@ final class Onsets {
     /** By this time after its start a gateway sees all causes, and removes once those that have ended while none ran. */
     private static final Duration SETTLED = Duration.ofMinutes(2);
 
-    private final MetadataService metadata;
     private final NamedValue<Map<String, Long>, RequestException> stored;
     private final long startedMillis;
 
@@ -41,7 +39,6 @@ final class Onsets {
     private boolean swept;
 
     Onsets(MetadataService metadata, long nowMillis) {
-        this.metadata = metadata;
         this.stored = new NamedValue<>(metadata, ValueNames.ALARM_ONSETS, Map.of(), Onsets::decode, Onsets::encode);
         this.startedMillis = nowMillis;
     }
@@ -83,18 +80,16 @@ final class Onsets {
             return;
         }
         try {
-            if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-                stored.update(before -> {
-                    Map<String, Long> next = new HashMap<>(before);
-                    next.keySet().removeIf(id -> gone.contains(id) || (sweeps && !own.containsKey(id)));
-                    own.forEach((id, millis) -> {
-                        if (next.size() < MAX_STORED) {
-                            next.putIfAbsent(id, millis);
-                        }
-                    });
-                    return Map.copyOf(next);
+            stored.update(before -> {
+                Map<String, Long> next = new HashMap<>(before);
+                next.keySet().removeIf(id -> gone.contains(id) || (sweeps && !own.containsKey(id)));
+                own.forEach((id, millis) -> {
+                    if (next.size() < MAX_STORED) {
+                        next.putIfAbsent(id, millis);
+                    }
                 });
-            }
+                return Map.copyOf(next);
+            });
             swept |= sweeps;
             synchronized (this) {
                 ended.removeAll(gone);

@@ -2,7 +2,6 @@ package io.coffer.gateway.feature.health;
 
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.id.GroupId;
@@ -124,24 +123,18 @@ public record RepairSurvey(Map<NodeId, List<DiskStatus>> answers, List<Node> sil
     public static StandInBacklog standIns(MetadataService metadata, ClusterMap map, Set<GroupId> silent)
             throws RefusedException, RequestException {
         StandInBacklog standIns = StandInBacklog.NONE;
-        if (metadata.hasReached(KnownVersions.ERASURE_CODES)) {
-            List<GroupId> groups = map.bucketGroups();
-            Map<GroupId, StandInsReply> replies = metadata.survey()
-                    .ask(
-                            groups.stream()
-                                    .filter(group -> !silent.contains(group))
-                                    .toList(),
-                            _ -> new ListStandIns(null, 0));
-            for (GroupId group : groups) {
-                StandInsReply reply = replies.get(group);
-                try {
-                    // The survey does not wait for a group that is paused for a split.
-                    standIns = silent.contains(group)
-                            ? standIns.plusSilentGroup()
-                            : standIns.plus(reply != null ? reply : metadata.query(group, new ListStandIns(null, 0)));
-                } catch (RequestException e) {
-                    standIns = standIns.plusSilentGroup();
-                }
+        List<GroupId> groups = map.bucketGroups();
+        Map<GroupId, StandInsReply> replies = metadata.survey()
+                .ask(groups.stream().filter(group -> !silent.contains(group)).toList(), _ -> new ListStandIns(null, 0));
+        for (GroupId group : groups) {
+            StandInsReply reply = replies.get(group);
+            try {
+                // The survey does not wait for a group that is paused for a split.
+                standIns = silent.contains(group)
+                        ? standIns.plusSilentGroup()
+                        : standIns.plus(reply != null ? reply : metadata.query(group, new ListStandIns(null, 0)));
+            } catch (RequestException e) {
+                standIns = standIns.plusSilentGroup();
             }
         }
         return standIns;

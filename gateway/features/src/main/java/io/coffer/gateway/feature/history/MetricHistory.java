@@ -1,7 +1,6 @@
 package io.coffer.gateway.feature.history;
 
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
@@ -53,7 +52,6 @@ public final class MetricHistory {
     private static final long GROWTH_MINUTES = 10;
     private static final Duration LAST_WRITE = Duration.ofSeconds(1);
 
-    private final MetadataService metadata;
     private final ClusterMapCache maps;
     private final InstantSource clock;
     private final HistoryPages pages;
@@ -79,7 +77,6 @@ public final class MetricHistory {
     private record Estimate(long minute, OptionalLong perDay) {}
 
     public MetricHistory(MetadataService metadata, ClusterMapCache maps, InstantSource clock, RandomGenerator random) {
-        this.metadata = metadata;
         this.maps = maps;
         this.clock = clock;
         this.pages = new HistoryPages(metadata);
@@ -163,9 +160,6 @@ public final class MetricHistory {
     }
 
     private void store() throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            return;
-        }
         SortedMap<Long, Sample> batch = new TreeMap<>(unstored);
         for (long hour : hoursOf(batch)) {
             pages.add(hour, writer, batch);

@@ -4,7 +4,6 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Host;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
@@ -103,7 +102,6 @@ public final class Drains {
 
     public void drainDisk(ClusterMap map, Disk disk, boolean force)
             throws HostException, RefusedException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Drains of single disks");
         if (!force && !map.isDraining(disk.id()) && disk.isInUse(map.nodes().get(disk.node()))) {
             requireFinishable(
                     map.with(disk.withDraining(true)), other -> other.id().equals(disk.id()), "disk " + disk.id());

@@ -2,7 +2,6 @@ package io.coffer.gateway.feature.host;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Host;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Node.Departure;
 import io.coffer.common.metadata.RefusedException;
@@ -30,7 +29,6 @@ public record HostChanges(MetadataService metadata, Drains drains, Metaservers m
         }
         guard.requireMajorities();
         if (leaves) {
-            metadata.requireVersion(KnownVersions.RELEASE_0_4, "Removals of hosts");
             guard.requireAnotherGateway();
         }
         if (!force) {
@@ -72,7 +70,6 @@ public record HostChanges(MetadataService metadata, Drains drains, Metaservers m
     public void checkReplacement(ClusterMap map, Host host, boolean force) throws HostException, RequestException {
         HostGuard guard = new HostGuard(map, host);
         guard.requireCluster();
-        metadata.requireVersion(KnownVersions.RELEASE_0_4, "Replacements of hosts");
         if (!force) {
             guard.requireNoPredecessor();
             guard.requireNoLastCopies();

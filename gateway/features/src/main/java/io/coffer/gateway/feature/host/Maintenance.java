@@ -2,7 +2,6 @@ package io.coffer.gateway.feature.host;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Host;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeMaintenance;
@@ -45,7 +44,6 @@ public record Maintenance(MetadataService metadata, Protections protections, Ins
                     Reason.ONE_PROCESS,
                     "a single-node deployment needs no maintenance mode, because nothing is rebuilt while it is down: just stop it");
         }
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Stops for maintenance");
         if (nodes.stream().anyMatch(node -> node.state() == Node.State.LOST)) {
             throw new HostException(Reason.NODE_IS_LOST, name + " counts as lost already: start it first");
         }

@@ -3,7 +3,6 @@ package io.coffer.gateway.feature.host;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.GroupMoves;
 import io.coffer.common.cluster.GroupSize;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
@@ -34,16 +33,14 @@ public record Metaservers(MetadataService metadata, Protections protections) {
                 .map(Node::id)
                 .distinct()
                 .toList();
-        boolean hasMoves = metadata.hasReached(KnownVersions.RELEASE_0_3);
-        if (hasMoves && all.size() > GroupSize.FOR_TWO_LOSSES) {
+        if (all.size() > GroupSize.FOR_TWO_LOSSES) {
             return;
         }
-        List<NodeId> joining = hasMoves ? all : List.of(added.id());
         for (MetadataGroup group : map.groups().values()) {
-            if (!group.members().containsAll(joining)) {
+            if (!group.members().containsAll(all)) {
                 setMembers(
                         group,
-                        Stream.concat(group.members().stream(), joining.stream())
+                        Stream.concat(group.members().stream(), all.stream())
                                 .distinct()
                                 .toList());
             }
@@ -61,7 +58,7 @@ public record Metaservers(MetadataService metadata, Protections protections) {
 
     /** Takes a draining metaserver out of the groups that its drain would not leave. */
     void leaveGroups(Node node) throws RefusedException, RequestException {
-        boolean drains = node.state() == Node.State.UP && metadata.hasReached(KnownVersions.RELEASE_0_3);
+        boolean drains = node.state() == Node.State.UP;
         ClusterMap map = map();
         GroupMoves moves = new GroupMoves(map, _ -> Long.MAX_VALUE);
         for (MetadataGroup group : groupsOf(map, node)) {

@@ -1,7 +1,5 @@
 package io.coffer.gateway.feature.inspect;
 
-import java.util.Objects;
-
 /**
  * An S3 request that has been answered. Unknown texts are empty.
  *
@@ -28,9 +26,4 @@ public record RecentRequest(
         long sentBytes,
         double millis,
         boolean complete,
-        String claimed) {
-    /** A gateway of an earlier release sends no claim. */
-    public RecentRequest {
-        claimed = Objects.requireNonNullElse(claimed, "");
-    }
-}
+        String claimed) {}

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.inspect;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
@@ -29,7 +28,6 @@ public final class ScrapeToken {
 
     private static final Duration FIRST_PATIENCE = Duration.ofSeconds(8);
 
-    private final MetadataService metadata;
     private final NamedValue<String, RequestException> stored;
     private final Sealer sealer;
     private final InstantSource clock;
@@ -41,7 +39,6 @@ public final class ScrapeToken {
     private CompletableFuture<Boolean> reading = CompletableFuture.completedFuture(true);
 
     public ScrapeToken(MetadataService metadata, Sealer sealer, InstantSource clock) {
-        this.metadata = metadata;
         this.stored = NamedValue.ofText(metadata, ValueNames.METRICS_TOKEN);
         this.sealer = sealer;
         this.clock = clock;
@@ -53,7 +50,6 @@ public final class ScrapeToken {
 
     /** Revokes all earlier tokens, and returns the new one. The time keeps a generation from recurring after a restore of the metadata. */
     public String replace() throws RefusedException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_4, "New tokens for metrics");
         long next = generation(stored.update(old -> Long.toString(Math.max(generation(old) + 1, clock.millis())))
                 .value());
         oldestValid = next;

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.inventory;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.lifecycle.LifecycleRules;
@@ -85,12 +84,6 @@ public final class Inventories implements Measured {
 
     /** Adds or replaces an inventory, if the request's sender may. The first report of a new one is due at once. */
     public void put(Bucket bucket, InventoryConfiguration asked, Request request) throws RequestException {
-        boolean ofHolds = asked.fields().contains(InventoryConfiguration.Field.EVENT_HOLD_STATUS)
-                || asked.fields().contains(InventoryConfiguration.Field.EVENT_HOLD_DURATION);
-        if (ofHolds) {
-            parts.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Inventories of event holds");
-        }
-        parts.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Inventories");
         put(bucket, asked, destinations.accept(bucket, asked, request));
     }
 

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.price;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
@@ -17,11 +16,9 @@ import java.util.stream.Stream;
 
 /** The price lists of the cluster. Each applies until the next one begins, so a new list leaves earlier months alone. Thread-safe. */
 public final class StoredPrices {
-    private final MetadataService metadata;
     private final NamedValue<List<PriceList>, RequestException> value;
 
     public StoredPrices(MetadataService metadata) {
-        this.metadata = metadata;
         this.value =
                 new NamedValue<>(metadata, ValueNames.PRICES, List.of(), StoredPrices::decode, StoredPrices::encode);
     }
@@ -39,7 +36,6 @@ public final class StoredPrices {
 
     /** Adds a list, or replaces the one that begins in the same month. */
     public void put(PriceList list) throws RefusedException, RequestException {
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Prices");
         value.update(lists -> Stream.concat(without(lists, list.from()), Stream.of(list))
                 .sorted(Comparator.comparing(PriceList::from))
                 .toList());

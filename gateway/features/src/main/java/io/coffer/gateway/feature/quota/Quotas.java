@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.quota;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Query;
@@ -53,7 +52,7 @@ public final class Quotas {
         this.buckets = buckets;
     }
 
-    /** Replaces a holder's limits. They hold for every write when this returns. QUOTA_PROTECTED, VERSION_TOO_LOW. */
+    /** Replaces a holder's limits. They hold for every write when this returns. QUOTA_PROTECTED. */
     public void set(QuotaHolder holder, QuotaLimits limits) throws RefusedException, RequestException {
         enforce(metadata.submit(new QuotaCommand.SetQuota(holder, limits)).first());
     }
@@ -71,21 +70,16 @@ public final class Quotas {
 
     /** A holder's limits, which are all unlimited if it has no quota. */
     public QuotaLimits limits(QuotaHolder holder) throws RefusedException, RequestException {
-        return ask(new QuotaQuery.FindQuota(holder))
+        return metadata.query(new QuotaQuery.FindQuota(holder))
                 .first()
                 .map(Quota::limits)
                 .filter(limits -> !limits.isUnlimited())
                 .orElseGet(() -> QuotaLimits.none(QuotaLimits.Authority.ACCOUNT));
     }
 
-    /** Whether the cluster's version can store a limit on metadata entries. */
-    public boolean limitsEntries() throws RequestException {
-        return metadata.hasReached(KnownVersions.RELEASE_0_4);
-    }
-
     /** Finishes the change of a holder's quota that the move of an account has begun. */
     public void enforce(QuotaHolder holder) throws RefusedException, RequestException {
-        enforce(ask(new QuotaQuery.FindQuota(holder)).first());
+        enforce(metadata.query(new QuotaQuery.FindQuota(holder)).first());
     }
 
     /** Charges the holder's buckets and recalls its allowances, as far as that is still to do. Every step may be repeated. */
@@ -155,9 +149,6 @@ public final class Quotas {
 
     /** A holder's quota; empty if it has none. */
     public Optional<QuotaUse> find(QuotaHolder holder) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            return Optional.empty();
-        }
         return metadata.allowances().uses(new QuotaQuery.FindQuota(holder)).stream()
                 .filter(use -> !use.quota().limits().isUnlimited())
                 .findFirst();
@@ -171,7 +162,7 @@ public final class Quotas {
     /** The same for some holders, so that the groups of the others are not asked. A page may be empty before the last. */
     public Listed list(String tenant, long after, int limit, Predicate<QuotaHolder> wanted)
             throws RefusedException, RequestException {
-        QuotasReply page = ask(new QuotaQuery.ListQuotas(tenant, after, limit));
+        QuotasReply page = metadata.query(new QuotaQuery.ListQuotas(tenant, after, limit));
         List<QuotasReply.Counted> some = page.quotas().stream()
                 .filter(one -> wanted.test(one.quota().holder()))
                 .toList();
@@ -179,7 +170,7 @@ public final class Quotas {
     }
 
     QuotasReply page(long after) throws RefusedException, RequestException {
-        return ask(new QuotaQuery.ListQuotas("", after, Query.MAX_PAGE));
+        return metadata.query(new QuotaQuery.ListQuotas("", after, Query.MAX_PAGE));
     }
 
     /** Reads the use of quotas, and leaves out those that are being removed. */
@@ -187,9 +178,5 @@ public final class Quotas {
         return metadata.allowances().uses(quotas).stream()
                 .filter(use -> !use.quota().limits().isUnlimited())
                 .toList();
-    }
-
-    private QuotasReply ask(QuotaQuery query) throws RefusedException, RequestException {
-        return metadata.hasReached(KnownVersions.RELEASE_0_3) ? metadata.query(query) : new QuotasReply(List.of());
     }
 }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.rate;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.Changes;
@@ -87,9 +86,6 @@ public final class RateLimits {
 
     /** @param shared whether an answer suffices that another follower has just got */
     private void follow(boolean shared) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            return;
-        }
         following.lock();
         try {
             IdentityLog log = metadata.identityLog();

@@ -15,7 +15,6 @@ public final class RecoveryException extends Exception {
         OUTSIDE_WINDOW,
         NO_RECOVERY_WINDOW,
         BUCKET_NOT_DELETED,
-        BUCKET_WOULD_BE_PUBLIC,
         BUCKET_ALREADY_EXISTS,
         ROLLBACK_RUNNING
     }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.recovery;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
@@ -110,20 +109,8 @@ public final class RollbackPlanner {
     }
 
     /** Whether a deleted bucket must return with its public access blocked. */
-    public boolean blocksPublicAccess(RollbackOrder scope) throws RecoveryException, RequestException {
-        boolean blocks = suspects.mayPublish(past, scope.momentMicros());
-        if (blocks && !parts.metadata().hasReached(KnownVersions.RELEASE_0_5)) {
-            throw new RecoveryException(
-                    Reason.BUCKET_WOULD_BE_PUBLIC,
-                    "the bucket may return public through settings that were changed shortly before its deletion."
-                            + " Run 'coffer admin upgrade finish', so that it can return with public access blocked, or give --keep-public");
-        }
-        return blocks;
-    }
-
-    /** Whether the cluster's version lets restored objects have their earlier dates. */
-    public boolean canKeepDates() throws RequestException {
-        return parts.metadata().hasReached(KnownVersions.RELEASE_0_5);
+    public boolean blocksPublicAccess(RollbackOrder scope) throws RequestException {
+        return suspects.mayPublish(past, scope.momentMicros());
     }
 
     /** The stored form of the identity with whose rights the rollback runs; empty for a full operator. */

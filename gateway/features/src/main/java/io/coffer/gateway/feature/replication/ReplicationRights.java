@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication;
 
-import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectAttributes;
@@ -10,7 +9,6 @@ import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.gateway.access.work.Author;
 import io.coffer.gateway.access.work.Need;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.feature.replication.link.DestinationOwners;
@@ -131,7 +129,10 @@ record ReplicationRights(
                 .toList();
     }
 
-    /** The admin API records no author. Its only rule has the name of the destination and fixed options, which also identifies those of earlier releases. */
+    /**
+     * The admin API records no author, and neither did S3 before cluster version 7. An operator's only rule has the name of the destination and fixed
+     * options.
+     */
     private boolean isOfOperator() {
         return destination.kind() == ReplicationDestination.Kind.WRITE_BACK
                 || (author == null && haveFormOfOperator(destination.bucket(), destination.rules()));
@@ -142,25 +143,6 @@ record ReplicationRights(
                 .allMatch(rule -> rule.id().equals(to.toString())
                         && rule.selection().equals(ReplicationRule.Selection.ALL)
                         && rule.replicas().equals(ReplicationRule.Replicas.PLAIN));
-    }
-
-    /** Refuses a customer's rules that would pass for an operator's while no author can be recorded. A customer may send back the present ones. */
-    static void refuseFormOfOperator(RemoteBucket to, List<ReplicationRule> rules, List<ReplicationDestination> present)
-            throws RequestException {
-        if (haveFormOfOperator(to, rules)
-                && present.stream()
-                        .noneMatch(one -> one.bucket().equals(to)
-                                && haveFormOfOperator(to, one.rules())
-                                && filters(one.rules()).containsAll(filters(rules)))) {
-            throw new RequestException(
-                    RequestError.INVALID_REQUEST,
-                    "The ID '" + to
-                            + "' is reserved for an operator's rule until the upgrade is finished. Choose another ID.");
-        }
-    }
-
-    private static List<LifecycleFilter> filters(List<ReplicationRule> rules) {
-        return rules.stream().map(ReplicationRule::filter).toList();
     }
 
     private void require(List<Need> needs) throws RequestException {

@@ -1,7 +1,6 @@
 package io.coffer.gateway.feature.replication;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -403,10 +402,7 @@ final class ReplicationTurn {
                 progress = progress.with(progress.setAside().minus(key, id.sequence()));
             };
         }
-        // Before version 7, a failure would erase the record of the arrival. The change is outstanding without it too.
-        if (destination.isOwed(failed) || parts.site().metadata().hasReached(KnownVersions.RELEASE_0_4)) {
-            parts.site().objects().replicas().note(bucket, List.of(destination.failureOf(failed)), List.of());
-        }
+        parts.site().objects().replicas().note(bucket, List.of(destination.failureOf(failed)), List.of());
         SetAside.Failure failure = new SetAside.Failure(
                 key,
                 id.sequence(),

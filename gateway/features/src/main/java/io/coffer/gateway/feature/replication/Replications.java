@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -96,15 +95,7 @@ public final class Replications implements Measured {
     public void replace(
             Bucket bucket, String role, Map<RemoteBucket, List<ReplicationRule>> rules, Request sender, ActCheck check)
             throws RequestException {
-        Author author = Author.of(sender, site.metadata());
-        if (author == null) {
-            List<ReplicationDestination> present =
-                    of(site.metadata().again(bucket)).configured();
-            for (Map.Entry<RemoteBucket, List<ReplicationRule>> one : rules.entrySet()) {
-                ReplicationRights.refuseFormOfOperator(one.getKey(), one.getValue(), present);
-            }
-        }
-        change(bucket, role, author, rules, to -> !to.isPaired(), false, check);
+        change(bucket, role, Author.of(sender, site.metadata()), rules, to -> !to.isPaired(), false, check);
     }
 
     /**
@@ -167,7 +158,6 @@ public final class Replications implements Measured {
         if (wanted.isEmpty() && of(bucket).configured().isEmpty()) {
             return;
         }
-        site.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Replication rules");
         if (!wanted.isEmpty() && bucket.versioning() != Versioning.ENABLED) {
             throw new RequestException(
                     RequestError.INVALID_REQUEST,

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.TrialReport;
@@ -20,12 +19,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Decides when the destination of a rule is tried, and whether the result refuses the rule. Thread-safe; blocks. */
 record RuleTrials(OwnSite site) {
-    private static final Logger LOG = LoggerFactory.getLogger(RuleTrials.class);
 
     /** The rules of a destination can be changed while it is down. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -40,12 +36,7 @@ record RuleTrials(OwnSite site) {
                 || !(isNew || ofOperator || !before.warnings().isEmpty())) {
             return before;
         }
-        TrialReport found = isNew ? first(bucket, destination) : again(bucket, destination);
-        if (site.metadata().hasReached(KnownVersions.RELEASE_0_4)) {
-            return found;
-        }
-        found.warnings().forEach(one -> LOG.warn("the destination {}: {}", destination.bucket(), one));
-        return before;
+        return isNew ? first(bucket, destination) : again(bucket, destination);
     }
 
     private TrialReport first(Bucket bucket, ReplicationDestination destination) throws RequestException {

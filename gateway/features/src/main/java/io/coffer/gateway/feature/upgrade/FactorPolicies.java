@@ -57,10 +57,8 @@ public final class FactorPolicies {
     public static Found find(BucketService buckets, Identities identities) throws RefusedException, RequestException {
         FactorPolicies search = new FactorPolicies(buckets, identities);
         search.forEach(buckets.pages(null), search::ofBucket);
-        if (identities.entities().areOffered()) {
-            search.forEach(after -> identities.keys().list(null, null, after, Query.MAX_PAGE), search::ofKey);
-            search.forEach(after -> identities.tenants().accounts("", after, Query.MAX_PAGE), search::ofAccount);
-        }
+        search.forEach(after -> identities.keys().list(null, null, after, Query.MAX_PAGE), search::ofKey);
+        search.forEach(after -> identities.tenants().accounts("", after, Query.MAX_PAGE), search::ofAccount);
         return new Found(search.widened, search.narrowed, search.complete);
     }
 

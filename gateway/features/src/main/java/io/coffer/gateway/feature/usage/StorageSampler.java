@@ -1,7 +1,6 @@
 package io.coffer.gateway.feature.usage;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
@@ -94,7 +93,7 @@ public final class StorageSampler implements Measured {
     }
 
     public void sample(WorkAssignment.Source share) throws RefusedException, RequestException {
-        if (!share.get().test(0) || !metadata.hasReached(KnownVersions.RELEASE_0_3)) {
+        if (!share.get().test(0)) {
             objects = OptionalLong.empty();
             largest.update(Map.of());
             return;

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.usage;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Activity;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.job.Job;
@@ -131,14 +130,10 @@ public final class TrafficRecorder implements Meter.Source, Measured {
                 .awakeWhile(() -> !counts.isEmpty());
     }
 
-    /** Stores everything that was counted before the call. Counts from before cluster version 6 are dropped. */
+    /** Stores everything that was counted before the call. */
     public synchronized void deliver() throws RefusedException, RequestException {
         try {
             sendBatch();
-            if (!counts.isEmpty() && !metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-                List.copyOf(counts.keySet()).forEach(this::take);
-                return;
-            }
             // Oldest first, because an addition to an earlier hour changes the rows of all later ones.
             // The buckets of one account share the rows of their ancestors.
             List<Slot> slots = new ArrayList<>(counts.keySet());

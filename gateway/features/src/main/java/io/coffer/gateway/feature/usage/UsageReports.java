@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.usage;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.usage.Hours;
@@ -168,9 +167,6 @@ public final class UsageReports {
         }
         if (from >= to) {
             throw invalid("'from' must be before 'to'");
-        }
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw invalid("usage is recorded from cluster version 6; finish the upgrade first");
         }
         int end = Math.min(to, Hours.of(now) + 1);
         List<Integer> hours = new ArrayList<>();

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.usage;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
@@ -28,7 +27,7 @@ public final class UsageRetention implements Step {
 
     @Override
     public Progress run() throws RefusedException, RequestException {
-        if (!share.get().test(0) || !metadata.hasReached(KnownVersions.RELEASE_0_3)) {
+        if (!share.get().test(0)) {
             return Progress.DONE;
         }
         return metadata.submit(new UsageCommand.ExpireUsage()).next().hasRemaining() ? Progress.MORE : Progress.DONE;

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.verify;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
@@ -33,7 +32,6 @@ final class BucketWalk {
     private final String prefix;
     private final Visitor subjects;
     private final Allowance allowance;
-    private final Report report;
 
     /** Examines the versions and parts that have bytes. */
     interface Visitor {
@@ -42,14 +40,13 @@ final class BucketWalk {
         Unfinished check(Bucket bucket, Subject subject, Unfinished from) throws RequestException;
     }
 
-    BucketWalk(MetadataService metadata, String prefix, Visitor subjects, Allowance allowance, Report report) {
+    BucketWalk(MetadataService metadata, String prefix, Visitor subjects, Allowance allowance) {
         this.metadata = metadata;
         this.lister = new BucketLister(metadata);
         this.lookups = new Lookups(metadata);
         this.prefix = prefix;
         this.subjects = subjects;
         this.allowance = allowance;
-        this.report = report;
     }
 
     /** Goes on until the budget is spent. Returns null at the end of the bucket, and if the bucket was deleted. */
@@ -179,10 +176,6 @@ final class BucketWalk {
     }
 
     private List<Subject> parts(Bucket bucket, Subject last, UploadId upload) throws RequestException {
-        if (!metadata.hasReached(KnownVersions.ERASURE_CODES)) {
-            report.add(Report.Count.SKIPPED_UPLOADS, 1);
-            return List.of();
-        }
         try {
             PartsPage page = metadata.query(
                     bucket, last.key(), at -> new UploadQuery.ListParts(at, last.key(), upload, last.part(), LISTED));

@@ -51,7 +51,7 @@ public record Cursor(
     /**
      * A subject whose bytes before {@code offset} have been checked, with what was found in them.
      *
-     * @param tiered true if some of them are in a remote tier that could not be checked, and otherwise null, so that earlier releases understand the token
+     * @param tiered true if some of them are in a remote tier that could not be checked, and otherwise null
      */
     public record Unfinished(
             long offset,

@@ -1,7 +1,6 @@
 package io.coffer.gateway.feature.verify;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
@@ -45,7 +44,7 @@ final class Lookups {
     Bucket bucket(String name) throws RequestException {
         Optional<BucketId> deleted = Bucket.idInDeletedName(name);
         try {
-            Bucket found = deleted.isPresent() && metadata.hasReached(KnownVersions.RELEASE_0_4)
+            Bucket found = deleted.isPresent()
                     ? metadata.query(new BucketQuery.GetBucketById(deleted.get(), true))
                             .bucket()
                     : metadata.bucketOrView(name, "");

@@ -119,7 +119,7 @@ public final class LostVolumes {
         Allowance allowance = allowances.get();
         LostObjectSearch search = new LostObjectSearch(
                 new Lookups(metadata), new Disks(stores, maps.refresh()), totals.keySet(), allowance);
-        InBucket next = new BucketWalk(metadata, "", search, allowance, new Report()).walkAll(from.at());
+        InBucket next = new BucketWalk(metadata, "", search, allowance).walkAll(from.at());
         List<LostObject> found = search.found();
         found.forEach(object -> totals.computeIfPresent(object.volume(), (_, listing) -> listing.plus(object.state())));
         if (next == null) {

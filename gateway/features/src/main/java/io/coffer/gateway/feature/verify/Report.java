@@ -22,7 +22,7 @@ public final class Report {
         TIERED,
         /** Versions and parts that were deleted before they had a verdict. */
         VANISHED,
-        /** Uploads whose parts cannot be looked up before the cluster's upgrade is finished. */
+        /** Always zero. The stored states of verifications name it. */
         SKIPPED_UPLOADS,
         /** Bytes of versions and parts that were checked. */
         OBJECT_BYTES,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param upload null for a version
  * @param part the part's number; 0 for a version, and for the place before an upload's first part
  * @param size in bytes, or {@link #NO_BYTES}
- * @param removedMicros null unless it is a version that a recovery window keeps, so that earlier releases understand the token
+ * @param removedMicros null unless it is a version that a recovery window keeps
  */
 public record Subject(
         String key,

@@ -78,7 +78,7 @@ final class VerificationPage {
         SubjectCheck subjects =
                 new SubjectCheck(lookups, extents, remotes.page(run.start(), extents, report), allowance, report);
         DiskWalk diskWalk = new DiskWalk(lookups, own, metadata.idClock().millis(), report);
-        for (Cursor task = take(diskWalk, report); task != null; task = take(diskWalk, report)) {
+        for (Cursor task = take(diskWalk); task != null; task = take(diskWalk)) {
             InBucket inBucket = task.inBucket();
             if (inBucket != null) {
                 check(subjects, inBucket);
@@ -119,13 +119,13 @@ final class VerificationPage {
     }
 
     /** Returns null when the budget is spent or no work is left. */
-    private synchronized @Nullable Cursor take(DiskWalk diskWalk, Report report) throws RequestException {
+    private synchronized @Nullable Cursor take(DiskWalk diskWalk) throws RequestException {
         while (!allowance.isSpent()) {
             Cursor task = begun.isEmpty() ? listed.poll() : begun.poll();
             if (task != null || next == null) {
                 return task;
             }
-            next = list(next, diskWalk, report);
+            next = list(next, diskWalk);
             if (listed.isEmpty()) {
                 allowance.step();
             }
@@ -133,10 +133,10 @@ final class VerificationPage {
         return null;
     }
 
-    private @Nullable Cursor list(Cursor at, DiskWalk diskWalk, Report report) throws RequestException {
+    private @Nullable Cursor list(Cursor at, DiskWalk diskWalk) throws RequestException {
         OnDisk onDisk = at.onDisk();
         if (onDisk == null) {
-            InBucket rest = listObjects(Objects.requireNonNull(at.inBucket()), report);
+            InBucket rest = listObjects(Objects.requireNonNull(at.inBucket()));
             if (rest != null) {
                 return cursor(rest, null);
             }
@@ -147,7 +147,7 @@ final class VerificationPage {
         return following == null ? null : cursor(null, following);
     }
 
-    private @Nullable InBucket listObjects(InBucket at, Report report) throws RequestException {
+    private @Nullable InBucket listObjects(InBucket at) throws RequestException {
         Allowance entries = new Allowance(() -> 0, LISTING);
         BucketWalk.Visitor collect = (bucket, subject, progress) -> {
             entries.step();
@@ -159,7 +159,7 @@ final class VerificationPage {
             return null;
         };
         VerifyScope scope = run.start().scope();
-        BucketWalk walk = new BucketWalk(metadata, scope.prefix(), collect, entries, report);
+        BucketWalk walk = new BucketWalk(metadata, scope.prefix(), collect, entries);
         return scope.everything() ? walk.walkAll(at) : walk.walk(at);
     }
 

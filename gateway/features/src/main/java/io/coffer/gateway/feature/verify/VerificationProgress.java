@@ -68,13 +68,6 @@ record VerificationProgress(
                 truncated || keptObjects.size() < affected.size() || keptDisks.size() < byDisk.size());
     }
 
-    /** The gateways of earlier releases cannot read a state with a count that they do not know. */
-    VerificationProgress without(Report.Count count) {
-        Map<Report.Count, Long> known = new TreeMap<>(counts);
-        known.remove(count);
-        return new VerificationProgress(run, next, begun, known, objects, disks, truncated);
-    }
-
     private static Report.DiskFinding sum(Report.DiskFinding one, Report.DiskFinding more) {
         return new Report.DiskFinding(
                 one.kind(),

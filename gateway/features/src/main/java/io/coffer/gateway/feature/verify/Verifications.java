@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.verify;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
@@ -64,8 +63,6 @@ public final class Verifications {
 
     /** Starts a verification with a share for each gateway that is up. Returns false if another one is running. */
     public boolean start(Cursor start, int parallel, Duration within) throws RequestException, RefusedException {
-        int version = start.scope().readsTiers() ? KnownVersions.RELEASE_0_4 : KnownVersions.RELEASE_0_3;
-        metadata.requireVersion(version, "Background verifications");
         long revision = current.read().revision();
         if (status().filter(last -> last.state() == State.RUNNING).isPresent()) {
             return false;
@@ -150,9 +147,7 @@ public final class Verifications {
         if (before.finished()) {
             return before;
         }
-        VerificationProgress page = verifier.advance(run, share, before);
-        VerificationProgress after =
-                metadata.hasReached(KnownVersions.RELEASE_0_4) ? page : page.without(Report.Count.REMOTE_OBJECTS);
+        VerificationProgress after = verifier.advance(run, share, before);
         // An interrupt makes the disks look silent, which is no finding.
         boolean counts = !Thread.currentThread().isInterrupted()
                 && current.read().value().equals(Optional.of(run));

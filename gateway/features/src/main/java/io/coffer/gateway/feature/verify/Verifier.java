@@ -139,7 +139,7 @@ public final class Verifier {
         Disks disks = new Disks(stores, maps.refresh());
         Allowance allowance = new Allowance(ticker, budget);
         SubjectCheck subjects = subjects(cursor, disks, allowance, report);
-        BucketWalk bucketWalk = new BucketWalk(metadata, scope.prefix(), subjects, allowance, report);
+        BucketWalk bucketWalk = new BucketWalk(metadata, scope.prefix(), subjects, allowance);
         DiskWalk diskWalk = new DiskWalk(lookups, disks, metadata.idClock().millis(), report);
 
         InBucket inBucket = cursor.inBucket();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param bucket empty for all buckets and all disks
  * @param prefix the key prefix; empty for all keys
  * @param quick whether disks are only asked if they have a chunk, without reading it
- * @param readTiers true if remote objects are read in full, and otherwise null, so that earlier releases understand the token
+ * @param readTiers true if remote objects are read in full, and otherwise null
  */
 public record VerifyScope(
         String bucket,

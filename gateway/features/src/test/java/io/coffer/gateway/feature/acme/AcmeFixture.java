@@ -1,8 +1,5 @@
 package io.coffer.gateway.feature.acme;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -19,16 +16,10 @@ abstract class AcmeFixture {
     final InstantSource clock = () -> Instant.ofEpochMilli(now);
 
     @AutoClose
-    final MemoryMetadata group = new MemoryMetadata(() -> now);
+    final MemoryMetadata group = new MemoryMetadata(() -> now).upgraded();
 
     final MetadataService metadata =
             new MetadataService(group, clock, ThreadLocalRandom::current, Duration.ofSeconds(10));
     final Sealer sealer = new Sealer(new byte[32], new SecureRandom());
     final AcmeLedger ledger = new AcmeLedger(metadata);
-
-    void finishTheUpgrade() {
-        for (int version = group.version(GroupId.SYSTEM) + 1; version <= KnownVersions.RELEASE_0_3; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
-    }
 }

@@ -2,11 +2,9 @@ package io.coffer.gateway.feature.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
 import io.coffer.gateway.feature.health.Cause;
@@ -31,9 +29,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,7 +43,7 @@ class AlarmDeliveryTest {
     private final InstantSource clock = () -> Instant.ofEpochMilli(now);
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(() -> now);
+    private final MemoryMetadata group = new MemoryMetadata(() -> now).upgraded();
 
     private boolean isWebhook;
     private final Nodes nodes = new Nodes();
@@ -105,14 +101,6 @@ class AlarmDeliveryTest {
                 throw new IOException("Connection refused");
             }
             received.add(message);
-        }
-    }
-
-    @BeforeEach
-    void finishUpgrade(TestInfo test) {
-        if (!test.getDisplayName().startsWith("duringAnUpgrade")) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-            group.forgetCalls();
         }
     }
 
@@ -358,19 +346,6 @@ class AlarmDeliveryTest {
         pass(10);
 
         assertThat(titles()).containsExactly("[Lab] CRITICAL DISK_FULL: /disk on data-1");
-    }
-
-    @Test
-    void duringAnUpgradeAlarmsAreAnnouncedOnceAndStoredAfterwards() {
-        raise(DOWN);
-        pass(20);
-        assertThat(group.commands()).isEmpty();
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        pass(1);
-        first.delivery = first.start();
-        pass(20);
-
-        assertThat(titles()).containsExactly("[Lab] WARNING NODE_DOWN: data-1");
     }
 
     @Test

@@ -4,19 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.relay.Relay;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.peer.Peers;
-import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.io.IOException;
@@ -31,7 +28,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Nodes with one imitated component. {@code ClusterSettingsIT} has the real ones. */
@@ -45,7 +41,7 @@ final class ClusterSettingsTest {
     private static final Map<String, String> FIRST = Map.of("log.url", "one", "log.token", "hush-hush");
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(() -> 1_700_000_000_000L);
+    private final MemoryMetadata group = new MemoryMetadata(() -> 1_700_000_000_000L).upgraded();
 
     private final MetadataService metadata = new MetadataService(
             group, InstantSource.fixed(Instant.ofEpochMilli(1_700_000_000_000L)), Random::new, Duration.ofSeconds(5));
@@ -85,11 +81,6 @@ final class ClusterSettingsTest {
         return new TestNode(Optional.of(true), false, 0);
     }
 
-    @BeforeEach
-    void finishUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-    }
-
     @Test
     void theStoredTextKeepsItsFormat() {
         String text = "arn%3Aann\nlog.label\tplain\ta+b%0A%C3%BC\nlog.token\tsealed\tAQ%2B%3D\n";
@@ -117,12 +108,6 @@ final class ClusterSettingsTest {
 
         node.set(Map.of("log.timeout", "120s"));
         assertThat(node.settings.stored()).containsEntry("log.timeout", "120s");
-    }
-
-    @Test
-    void theBoundOnLocksWaitsForTheEndOfTheUpgrade() {
-        assertThatThrownBy(() -> open().set(Map.of(LockSettings.LONGEST_RETENTION, "400d")))
-                .hasMessageContaining("need version 8");
     }
 
     @Test

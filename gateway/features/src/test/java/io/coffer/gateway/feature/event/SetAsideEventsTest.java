@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.Subscription;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.access.share.TestShares;
@@ -67,7 +64,7 @@ class SetAsideEventsTest {
             Outbound.of(List.of(), List.of(IpRange.parse("127.0.0.1/32").orElseThrow()));
 
     @AutoClose
-    private final MemoryMetadata groups = new MemoryMetadata(time::millis);
+    private final MemoryMetadata groups = new MemoryMetadata(time::millis).upgraded();
 
     private final MetadataService metadata = new MetadataService(groups, clock, () -> random, Duration.ofSeconds(10));
     private final BucketCache cache = new BucketCache(metadata, clock);
@@ -114,8 +111,6 @@ class SetAsideEventsTest {
             }
         });
         hook.start();
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         groups.given().bucket("bucket", new AccountId("000000000001"));
         ByteBuffer rules =
                 EventRules.of(bucket(), List.of(new EventRules.Placed(0, RULE))).encode();

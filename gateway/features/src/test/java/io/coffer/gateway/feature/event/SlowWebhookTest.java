@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.Subscription;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
@@ -74,7 +71,7 @@ class SlowWebhookTest {
             Outbound.of(List.of(), List.of(IpRange.parse("127.0.0.1/32").orElseThrow()));
 
     @AutoClose
-    private final MemoryMetadata groups = new MemoryMetadata(time::millis);
+    private final MemoryMetadata groups = new MemoryMetadata(time::millis).upgraded();
 
     private final MetadataService metadata = new MetadataService(groups, clock, () -> random, Duration.ofSeconds(10));
     private final BucketCache cache = new BucketCache(metadata, clock);
@@ -118,8 +115,6 @@ class SlowWebhookTest {
                 var _ = threads.submit(() -> serve(socket));
             }
         });
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         for (String name : List.of("bucket", "other")) {
             groups.given().bucket(name, new AccountId("000000000001"));
             ByteBuffer rules = EventRules.of(groups.bucket(name), List.of(new EventRules.Placed(0, RULE)))

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.sun.net.httpserver.HttpServer;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.PooledBuffer;
@@ -16,8 +15,6 @@ import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.Subscription;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.access.share.TestShares;
@@ -75,7 +72,7 @@ class SplitEventsTest {
             Outbound.of(List.of(), List.of(IpRange.parse("127.0.0.1/32").orElseThrow()));
 
     @AutoClose
-    private final MemoryMetadata groups = new MemoryMetadata(time::millis);
+    private final MemoryMetadata groups = new MemoryMetadata(time::millis).upgraded();
 
     private final MetadataService metadata = new MetadataService(groups, clock, () -> random, Duration.ofSeconds(10));
     private final BucketCache cache = new BucketCache(metadata, clock);
@@ -98,8 +95,6 @@ class SplitEventsTest {
 
     @BeforeEach
     void createBucket() {
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        groups.tell(PARENT, new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         groups.given().bucket("bucket", new AccountId("000000000001"));
     }
 

@@ -3,7 +3,6 @@ package io.coffer.gateway.feature.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.AccountId;
@@ -20,8 +19,6 @@ import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.common.metadata.object.DeleteTarget;
@@ -91,7 +88,7 @@ final class QuotasSim {
         private final Thread thread = Thread.currentThread();
         private final Random random;
         private final ManualTime time = new ManualTime(1_800_000_000_000L);
-        private final MemoryMetadata groups = new MemoryMetadata(time);
+        private final MemoryMetadata groups = new MemoryMetadata(time).upgraded();
         private final MetadataService metadata;
         private final BucketService service;
         private final Quotas quotas;
@@ -114,10 +111,8 @@ final class QuotasSim {
             metadata = new MetadataService(groups, clock, () -> ids, Duration.ofSeconds(10));
             service = new BucketService(metadata, new BucketCache(metadata, clock));
             quotas = new Quotas(metadata, service);
-            groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
             for (int group = 1; group <= 3; group++) {
                 groups.given().group(new MetadataGroup(new GroupId(group), List.of()));
-                groups.tell(new GroupId(group), new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
             }
             TENANTS.forEach(name -> groups.tell(new IdentityCommand.PutTenant(new Tenant(name, "", true, 0), true)));
             for (AccountId id : ACCOUNTS) {

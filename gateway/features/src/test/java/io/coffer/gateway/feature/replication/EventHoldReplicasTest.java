@@ -38,7 +38,6 @@ class EventHoldReplicasTest {
     private final SimulatedSite b = new SimulatedSite("site1", time, Duration.ZERO, 2);
 
     EventHoldReplicasTest() throws RequestException {
-        a.finishUpgrade();
         a.replicateTo(List.of(b), 1);
         b.replicateTo(List.of(a), 2);
     }
@@ -86,7 +85,6 @@ class EventHoldReplicasTest {
 
     @Test
     void theDurationCountsFromTheArrivalOfTheReleaseAndOnlyOnce() throws Exception {
-        b.finishUpgrade();
         put(RetentionMode.COMPLIANCE, 30);
         send(a, b);
         assertThat(lock(b)).isEqualTo(lock(a));
@@ -108,7 +106,6 @@ class EventHoldReplicasTest {
 
     @Test
     void aSiteThatHasNotHeardOfTheReleaseDoesNotBringTheHoldBack() throws Exception {
-        b.finishUpgrade();
         put(RetentionMode.COMPLIANCE, 30);
         send(a, b);
         change(a, RetentionMode.COMPLIANCE, 0);
@@ -127,7 +124,6 @@ class EventHoldReplicasTest {
 
     @Test
     void aStricterModeArrivesWithTheRelease() throws Exception {
-        b.finishUpgrade();
         put(RetentionMode.GOVERNANCE, 30);
         send(a, b);
         change(a, RetentionMode.COMPLIANCE, 0);
@@ -138,7 +134,6 @@ class EventHoldReplicasTest {
 
     @Test
     void aBypassStaysAtItsSiteAndIsReported() throws Exception {
-        b.finishUpgrade();
         put(RetentionMode.GOVERNANCE, 30);
         send(a, b);
         change(a, RetentionMode.GOVERNANCE, 0);
@@ -153,29 +148,7 @@ class EventHoldReplicasTest {
     }
 
     @Test
-    void aHeldVersionFailsUntilTheDestinationHasFinishedItsUpgrade() throws Exception {
-        put(RetentionMode.COMPLIANCE, 30);
-        send(a, b);
-        assertThat(a.statuses().getFirst().failed()).singleElement().asString().contains("upgrade finish");
-        assertThat(b.versions()).isEmpty();
-
-        b.finishUpgrade();
-        send(a, b);
-        assertThat(a.statuses().getFirst().failed()).isEmpty();
-        assertThat(lock(b).isUnderEventHold()).isTrue();
-    }
-
-    @Test
-    void aReleasedVersionArrivesBeforeTheUpgradeIsFinished() throws Exception {
-        put(RetentionMode.COMPLIANCE, 30);
-        change(a, RetentionMode.COMPLIANCE, 0);
-        send(a, b);
-        assertThat(lock(b)).isEqualTo(new VersionLock(RetentionMode.COMPLIANCE, lock(a).untilMillis(), false));
-    }
-
-    @Test
     void aHeldVersionFailsAtAReleaseThatDoesNotConfirmHolds() throws Exception {
-        b.finishUpgrade();
         put(RetentionMode.COMPLIANCE, 30);
         Peer real = peer(b);
         a.takeTurn(

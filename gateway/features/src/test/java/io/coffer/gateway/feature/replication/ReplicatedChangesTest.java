@@ -19,8 +19,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The changes of one version among three sites. It is written in the east, and has arrived in the west. */
 class ReplicatedChangesTest {
@@ -39,10 +37,7 @@ class ReplicatedChangesTest {
 
     ReplicatedChangesTest() throws RequestException {}
 
-    private void start(boolean upgraded) throws Exception {
-        if (upgraded) {
-            List.of(east, west, north).forEach(SimulatedSite::finishUpgrade);
-        }
+    private void start() throws Exception {
         east.replicateTo(List.of(west, north), 1);
         west.replicateTo(List.of(east, north), 2);
         east.put("key", "content");
@@ -99,7 +94,7 @@ class ReplicatedChangesTest {
 
     @Test
     void aChangeOfTheReplicaLeavesTheOriginalDeleted() throws Exception {
-        start(true);
+        start();
         delete(east);
         west.change(version(west), new VersionChange.Tags(TAGS));
         send(west, east);
@@ -108,7 +103,7 @@ class ReplicatedChangesTest {
 
     @Test
     void aChangeOfTheOriginalLeavesTheReplicaDeletedButReachesASiteThatNeverHadIt() throws Exception {
-        start(true);
+        start();
         delete(west);
         east.change(version(east), new VersionChange.LegalHold(true));
         send(east, west);
@@ -120,7 +115,7 @@ class ReplicatedChangesTest {
     /** Release 0.3.0 notes such a failure with the present generation and the id of the former copy. */
     @Test
     void aResynchronisationThatHasFailedBeforeTheUpgradeStillSendsAChangedVersion() throws Exception {
-        start(false);
+        start();
         east.change(version(east), new VersionChange.Tags(TAGS));
         delete(west);
         east.resync(west);
@@ -129,23 +124,21 @@ class ReplicatedChangesTest {
                 .replicas()
                 .note(east.bucket(), List.of(toWest().failureOf(version(east), "former copy")), List.of());
 
-        east.finishUpgrade();
         failToSend(false);
         send(east, west);
 
         assertThat(west.versions().keySet()).isEqualTo(east.versions().keySet());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aChangeThatHasFailedLeavesTheReplicaDeletedUntilAResynchronisation(boolean upgraded) throws Exception {
-        start(upgraded);
+    @Test
+    void aChangeThatHasFailedLeavesTheReplicaDeletedUntilAResynchronisation() throws Exception {
+        start();
         east.change(version(east), new VersionChange.Tags(TAGS));
         failToSend(false);
         failToSend(false);
         assertThat(toWest().receipt(version(east)))
                 .extracting(Provenance.Receipt::failed)
-                .isEqualTo(upgraded);
+                .isEqualTo(true);
 
         delete(west);
         send(east, west);
@@ -159,7 +152,7 @@ class ReplicatedChangesTest {
 
     @Test
     void onlyAVersionWhoseAnswerWasLostIsSentAgain() throws Exception {
-        start(true);
+        start();
         east.put("unanswered", "content");
         failToSend(true);
         assertThat(west.versions()).hasSize(2);
@@ -174,7 +167,7 @@ class ReplicatedChangesTest {
 
     @Test
     void aChangeThatOvertakesItsVersionIsPassedOn() throws Exception {
-        start(true);
+        start();
         west.change(version(west), new VersionChange.Tags(TAGS));
         send(west, north);
         assertThat(north.versions()).isEmpty();

@@ -99,7 +99,6 @@ final class ReplicationSim {
                         "site" + i, time, Duration.ofMinutes(30L * random.nextInt(3)), random.nextLong()));
             }
             for (SimulatedSite site : sites) {
-                site.finishUpgrade();
                 site.replicateTo(others(site), 1 + sites.indexOf(site));
                 if (splits) {
                     List<String> keys = IntStream.range(0, KEYS)

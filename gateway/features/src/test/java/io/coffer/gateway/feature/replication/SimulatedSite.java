@@ -1,7 +1,6 @@
 package io.coffer.gateway.feature.replication;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.BufferPool;
@@ -14,8 +13,6 @@ import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ChangeLogsReply;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -95,7 +92,6 @@ import org.jspecify.annotations.Nullable;
 /** One cluster of {@link ReplicationSim}, with its metadata in memory and one bucket, whose objects fit into their rows. */
 final class SimulatedSite implements AutoCloseable {
     private static final AccountId OWNER = new AccountId("000000000001");
-    private static final GroupId GROUP = new GroupId(1);
     private final String name;
     private final InstantSource clock;
     private final MemoryMetadata groups;
@@ -117,11 +113,9 @@ final class SimulatedSite implements AutoCloseable {
     SimulatedSite(String name, ManualTime time, Duration clockError, long seed) throws RequestException {
         this.name = name;
         clock = () -> Instant.ofEpochMilli(time.millis()).plus(clockError);
-        groups = new MemoryMetadata(clock::millis);
+        groups = new MemoryMetadata(clock::millis).upgraded();
         Random random = new Random(seed);
         metadata = new MetadataService(groups, clock, () -> random, Duration.ofSeconds(10));
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        groups.tell(GROUP, new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         // Each site has other bucket ids, as the identities of real clusters differ.
         for (int i = name.charAt(name.length() - 1); i > '0'; i--) {
             groups.given().bucket("unused" + i, OWNER);
@@ -187,15 +181,6 @@ final class SimulatedSite implements AutoCloseable {
             live();
             return reply;
         });
-    }
-
-    void finishUpgrade() {
-        raiseTo(KnownVersions.RELEASE_0_4);
-    }
-
-    void raiseTo(int version) {
-        groups.tell(new ClusterCommand.RaiseClusterVersion(version));
-        groups.tell(GROUP, new RaiseGroupVersion(version));
     }
 
     private void live() {

@@ -3,7 +3,6 @@ package io.coffer.gateway.feature.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -52,8 +51,6 @@ class WindowReplicationTest {
     private final BucketId id = source.bucket().id();
 
     WindowReplicationTest() throws Exception {
-        source.raiseTo(KnownVersions.RELEASE_0_5);
-        destination.raiseTo(KnownVersions.RELEASE_0_5);
         windows.change(new WindowCommand.SetWindow(id, Duration.ofDays(1).toMillis()));
     }
 

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.encryption.FindSeals;
 import io.coffer.common.metadata.encryption.GroupRewrap;
@@ -62,7 +59,7 @@ class RewrapperTest {
     private final Random random = new Random(1);
 
     @AutoClose
-    private final MemoryMetadata groups = new MemoryMetadata(WallClock.SYSTEM);
+    private final MemoryMetadata groups = new MemoryMetadata(WallClock.SYSTEM).upgraded();
 
     private final SealedBucket bucket = new SealedBucket(groups);
     private final InstantSource clock = InstantSource.system();
@@ -167,8 +164,6 @@ class RewrapperTest {
 
     @Test
     void theKeptVersionsOfADeletedBucketAreWrappedAnewInTheirContexts() throws Exception {
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         BucketService buckets = new BucketService(metadata, new BucketCache(metadata, clock));
         Bucket sealed = new RecoveryWindows(metadata, buckets)
                 .change(new WindowCommand.SetWindow(
@@ -215,10 +210,6 @@ class RewrapperTest {
 
     @Test
     void noOldSealSurvivesInGroupsThatForkMeanwhile() throws Exception {
-        for (int version = 2; version <= KnownVersions.RELEASE_0_3; version++) {
-            groups.tell(new ClusterCommand.RaiseClusterVersion(version));
-            groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
-        }
         List<String> names = List.of("a", "b", "c", "d");
         for (String name : names) {
             bucket.put(name, seal(CONTEXT), in(CONTEXT));

@@ -1,10 +1,8 @@
 package io.coffer.gateway.feature.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.KeyOrder;
@@ -18,8 +16,6 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.change.ChangeQuery;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
@@ -79,7 +75,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -130,7 +125,7 @@ final class SearchSeededTest {
     private long now = 1_800_000_000_000L;
 
     @AutoClose
-    final MemoryMetadata groups = new MemoryMetadata(() -> now);
+    final MemoryMetadata groups = new MemoryMetadata(() -> now).upgraded();
 
     private final InstantSource clock = () -> Instant.ofEpochMilli(now);
     private final Random ids = new Random(1);
@@ -162,8 +157,6 @@ final class SearchSeededTest {
     @Tag(Suite.CI)
     void searchesAgreeWithTheModel(long seed) throws Exception {
         random = new SplittableRandom(seed);
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         groups.given().bucket(BUCKET, TestGroup.OWNER);
         if (seed % 2 == 0) {
             buckets.set(bucket(), new BucketSetting.Versions(Versioning.ENABLED));
@@ -202,18 +195,6 @@ final class SearchSeededTest {
             assertThat(rows(group, 0x30)).isEmpty();
             assertThat(rows(group, 0x31)).isEmpty();
         }
-    }
-
-    @Test
-    void searchesAndIndexesWaitForTheUpgrade() throws RequestException {
-        random = new SplittableRandom(1);
-        Bucket bucket = groups.given().bucket(BUCKET, TestGroup.OWNER);
-
-        assertThatThrownBy(() -> searches.switchOn(bucket, false)).hasMessageContaining("upgrade finish");
-        assertThatThrownBy(() -> searches.find(bucket, randomSearch(), "", 1, EVERYTHING))
-                .hasMessageContaining("upgrade finish");
-        searches.switchOff(bucket);
-        assertThat(searches.state(bucket)).isEqualTo(SearchIndexState.NONE);
     }
 
     private CompletableFuture<Reply> withTinyLimits(GroupId group, SearchQuery.FindObjects query) {

@@ -3,7 +3,6 @@ package io.coffer.gateway.feature.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
@@ -20,7 +19,6 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.common.metadata.object.ObjectAttributes;
@@ -133,7 +131,6 @@ final class UsageScaleTest {
     @Test
     void aMonthOfManyBucketsIsReportedCompletely() throws Exception {
         try (groups) {
-            metadata.submit(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
             List<Meter> meters = new ArrayList<>();
             for (int i = 0; i < BUCKETS; i++) {
                 meters.add(createBucket(i));

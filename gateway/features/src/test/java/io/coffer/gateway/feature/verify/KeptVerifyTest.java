@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.job.Step;
@@ -49,10 +48,6 @@ class KeptVerifyTest extends ShelvedObjects {
     private final BucketService buckets =
             new BucketService(metadata, new BucketCache(metadata, InstantSource.system()));
     private final RecoveryWindows windows = new RecoveryWindows(metadata, buckets);
-
-    KeptVerifyTest() {
-        super(KnownVersions.RELEASE_0_4);
-    }
 
     @BeforeEach
     void switchOn() throws Exception {

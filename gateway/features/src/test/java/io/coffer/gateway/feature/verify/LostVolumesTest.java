@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
@@ -37,10 +36,6 @@ class LostVolumesTest extends ShelvedObjects {
             random,
             new Verifier.Budget(Duration.ofHours(1), 1));
     private final LostVolumes volumes = verifier.lostVolumes();
-
-    LostVolumesTest() {
-        super(KnownVersions.RELEASE_0_3);
-    }
 
     private void register(Member member, String path, Disk.State state) {
         group.tell(new NodeCommand.RegisterDisk(new Disk(member.disk(), member.node(), path, state, 1, 1), 0));

@@ -25,8 +25,6 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
@@ -59,7 +57,7 @@ abstract class ShelvedObjects {
     static final GroupId GROUP = GroupId.ONLY_BUCKETS;
 
     @AutoClose
-    final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM);
+    final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM).upgraded();
 
     final Random random = new Random(7);
     final ShelvedChunks store = new ShelvedChunks();
@@ -75,11 +73,7 @@ abstract class ShelvedObjects {
     final Volume copies;
     final Volume coded;
 
-    ShelvedObjects(int clusterVersion) {
-        for (int version = 2; version <= clusterVersion; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-            group.tell(GROUP, new RaiseGroupVersion(version));
-        }
+    ShelvedObjects() {
         bucket = bucket(1, "bucket", Versioning.ENABLED);
         copies = volume(new ProtectionScheme.Replicated(3));
         coded = volume(new ProtectionScheme.ErasureCoded(2, 2));

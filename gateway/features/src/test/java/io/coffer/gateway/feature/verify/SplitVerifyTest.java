@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.GroupId;
@@ -41,10 +40,6 @@ class SplitVerifyTest extends ShelvedObjects {
             Ticker.SYSTEM,
             random,
             new Verifier.Budget(Duration.ofHours(1), 1000));
-
-    SplitVerifyTest() {
-        super(KnownVersions.RELEASE_0_3);
-    }
 
     private void once(Class<?> message, Runnable action) {
         group.intercept(

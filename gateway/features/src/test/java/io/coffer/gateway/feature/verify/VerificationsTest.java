@@ -3,7 +3,6 @@ package io.coffer.gateway.feature.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Step;
@@ -30,10 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every step runs on a new gateway, which has only the stored state. */
 class VerificationsTest extends ShelvedObjects {
     private int steps = 1;
-
-    VerificationsTest() {
-        super(KnownVersions.RELEASE_0_3);
-    }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 1000})

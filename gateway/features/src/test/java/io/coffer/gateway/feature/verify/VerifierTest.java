@@ -7,7 +7,6 @@ import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
@@ -43,9 +42,6 @@ import org.junit.jupiter.api.Test;
 
 /** Verdicts on replicated and coded objects. Every page is one step long, so that each test also goes through all kinds of cursor. */
 class VerifierTest extends ShelvedObjects {
-    VerifierTest() {
-        super(KnownVersions.ERASURE_CODES);
-    }
 
     private static final VerifyScope EVERYTHING = new VerifyScope("", "", false, null);
     private static final int TWO_ROWS = 2 * Striping.CELL_BYTES + 1001;

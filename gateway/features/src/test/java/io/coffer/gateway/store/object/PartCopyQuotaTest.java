@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.StoredChecksum;
@@ -35,10 +31,6 @@ import org.junit.jupiter.api.Test;
 final class PartCopyQuotaTest extends ObjectDataFixture {
     @Test
     void aPartCopyThatCannotFitIsRefusedBeforeItsSourceIsRead() throws Exception {
-        for (int version = 2; version <= KnownVersions.RELEASE_0_3; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-            group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
-        }
         AccountId owner = group.given()
                 .account(new Account(bucket().owner(), "1".repeat(64), "lab", "", false, true, 0))
                 .id();

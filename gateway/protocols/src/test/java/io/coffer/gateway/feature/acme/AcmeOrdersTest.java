@@ -116,7 +116,6 @@ final class AcmeOrdersTest extends AcmeFixture {
 
     @Test
     void failuresBackOffAcrossRestartsAndKeepTheAccountKey() throws Exception {
-        finishTheUpgrade();
         step(A);
         String key = ledger.read().account().key();
         List<Long> waits = new ArrayList<>();
@@ -135,7 +134,6 @@ final class AcmeOrdersTest extends AcmeFixture {
 
     @Test
     void retryAfterHoldsForItsNameAndForAnHourForTheOthersUntilAnOperatorRetries() throws Exception {
-        finishTheUpgrade();
         retryAfter = "86400";
         step(A, B);
         step(A, B);
@@ -151,7 +149,6 @@ final class AcmeOrdersTest extends AcmeFixture {
 
     @Test
     void anAuthorityInAForbiddenNetworkIsNotCalled() throws Exception {
-        finishTheUpgrade();
         outbound = Outbound.of(List.of(IpRange.parse("127.0.0.1").orElseThrow()), List.of());
         step(A);
         assertThat(requests).hasValue(0);
@@ -159,9 +156,7 @@ final class AcmeOrdersTest extends AcmeFixture {
     }
 
     @Test
-    void nothingIsStoredOrCalledWithoutSettingsOrDuringAnUpgrade() throws Exception {
-        assertThatThrownBy(() -> step(A)).hasMessageContaining("upgrade finish");
-        finishTheUpgrade();
+    void nothingIsStoredOrCalledWithoutSettings() throws Exception {
         step();
         assertThat(group.document("acme")).isEmpty();
         assertThat(requests).hasValue(0);
@@ -197,7 +192,6 @@ final class AcmeOrdersTest extends AcmeFixture {
     }
 
     private void issueAForADay() throws Exception {
-        finishTheUpgrade();
         step(A);
         long revision = new AcmeSecrets(metadata, sealer).putCertificate(A, new byte[1]);
         ledger.update(state -> state.change(

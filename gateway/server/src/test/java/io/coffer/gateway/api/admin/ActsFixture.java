@@ -2,11 +2,8 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.request.Request;
@@ -21,16 +18,10 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.BeforeEach;
 import tools.jackson.databind.JsonNode;
 
 /** Calls of the admin API and of S3, and the course that every protected act must take. */
 abstract class ActsFixture extends OperatorsFixture {
-
-    @BeforeEach
-    void raiseTheBucketGroup() {
-        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.OWN.newest()));
-    }
 
     /** Sends an S3 request as the root. It is a method, a target and perhaps a body. */
     FakeExchange s3(String request, String... headers) {

@@ -3,9 +3,6 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.rpc.TestAuthority;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.http.FakeExchange;
@@ -93,9 +90,6 @@ final class AdminAuditTest extends AdminFixture {
 
     @Test
     void documentsAndSwitchesAreRecorded() {
-        for (int version = group.version(GroupId.SYSTEM) + 1; version <= KnownVersions.RELEASE_0_2; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
         String policy = "{\"Statement\":[{\"Sid\":\"a\",\"Effect\":\"Allow\",\"Action\":\"s3:*\","
                 + "\"Resource\":[\"arn:aws:s3:::b//\",\"arn:aws:s3:::c@\"]}]}";
         ok("POST", "/v1/accounts/root/policies", "{\"name\":\"p\",\"document\":" + policy + "}");

@@ -6,7 +6,6 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.GroupLoad;
 import io.coffer.common.cluster.GroupMoves;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -18,7 +17,6 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.core.http.FakeExchange;
@@ -168,7 +166,6 @@ final class AdminClusterTest extends AdminFixture {
 
     @Test
     void aDiskIsGivenToAnotherNodeUnlessItsOwnIsUsingIt() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         group.given().node(new Node(node(1), "site/rack/one", ""));
         group.given().node(new Node(node(2), "site/rack/two", ""));
         group.given().disk(new Disk(disk(1), node(1), "/a", Disk.State.HEALTHY, 100, 50));
@@ -304,7 +301,6 @@ final class AdminClusterTest extends AdminFixture {
     }
 
     private void metaservers(int last) {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         for (int i = 5; i <= last; i++) {
             group.tell(new NodeCommand.RegisterNode(
                     new Node(node(i), Node.Role.METASERVER, "n" + i, "s/r/h" + i, "h:1", "h:2", Node.State.UP, false)));

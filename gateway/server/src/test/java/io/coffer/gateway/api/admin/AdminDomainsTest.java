@@ -3,11 +3,8 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.core.host.HostMatch;
@@ -42,12 +39,8 @@ final class AdminDomainsTest extends AdminFixture {
     }
 
     @BeforeEach
-    void makeABucketAndFinishTheUpgrade() {
+    void makeABucket() {
         group.given().bucket("site", ROOT);
-        refused(add(WWW), 409, "UpgradeUnfinished");
-        for (int version = group.version(GroupId.SYSTEM) + 1; version <= KnownVersions.RELEASE_0_2; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
     }
 
     private static String json(String... members) {

@@ -8,11 +8,15 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.relay.Relay;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.Gateway;
@@ -85,7 +89,7 @@ abstract class AdminFixture {
     static final String ROOT_SECRET = "root-secret";
 
     @AutoClose
-    final MemoryMetadata group = new MemoryMetadata(() -> this.now).upgraded();
+    final MemoryMetadata group = new MemoryMetadata(() -> this.now);
 
     long now = 1_700_000_000_000L;
     final InstantSource clock = () -> Instant.ofEpochMilli(now);
@@ -175,8 +179,23 @@ abstract class AdminFixture {
 
     @BeforeEach
     void makeRoot() throws Exception {
+        if (firstVersion() == KnownVersions.OWN.newest()) {
+            group.upgraded();
+        } else {
+            raiseTo(firstVersion());
+        }
         group.given().account(new Account(ROOT, "f".repeat(64), "root", "", true, true, 0));
         accounts.ensureRootKey(ROOT, "ROOT", ROOT_SECRET);
+    }
+
+    /** The cluster version at the start of each test. A class that needs old rows writes them at an older one, and then calls {@link MemoryMetadata#upgraded}. */
+    int firstVersion() {
+        return KnownVersions.OWN.newest();
+    }
+
+    void raiseTo(int version) {
+        group.tell(new ClusterCommand.RaiseClusterVersion(version));
+        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
     }
 
     /** It is called before the fields of a subclass are set. */

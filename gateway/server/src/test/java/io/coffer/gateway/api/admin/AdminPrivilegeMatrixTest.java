@@ -2,10 +2,8 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.Session;
@@ -58,7 +56,6 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
         List<Who> callers = withBrowsers(callers());
         String target = key("'account':'lab','user':'ann'").id();
         group.given().bucket("lab-data", idOf("lab"));
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         call(
                 "POST accounts/lab/users/ann/ssh-keys {'publicKey':'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIP2z7Xetty+CSSwqojVxqXcA2LVyhStM8rmObDE4AtQ1'}");
         group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE, "frozen"))

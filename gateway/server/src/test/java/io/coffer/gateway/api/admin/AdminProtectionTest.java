@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.TestValues;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.core.http.FakeExchange;
 import java.util.ArrayList;
@@ -38,13 +36,8 @@ final class AdminProtectionTest extends AdminFixture {
             NodeId node = new NodeId(new UUID(0, i));
             nodes.add(new Node(node, "s/r/" + i, "x:" + i));
             disks.add(new Disk(new DiskId(new UUID(1, i)), node, "/d", Disk.State.HEALTHY, 1L << 40, 1L << 40));
-            group.heard(node, KnownVersions.OWN);
         }
         group.given().map(ClusterMap.of(1, nodes, disks, List.of()));
-    }
-
-    private void upgrade() {
-        ok("POST", "/v1/upgrade/finish", "");
     }
 
     private static String json(String text) {
@@ -64,7 +57,6 @@ final class AdminProtectionTest extends AdminFixture {
             'across':'disk'                                                      | replica-3 replica-3 0 B disk
             """)
     void whatIsLeftOutIsFilledIn(String fields, String definition) {
-        upgrade();
         JsonNode made = ok("POST", POLICIES, json("{'name':'Cold'," + fields + "}"));
         assertThat(Stream.of("large", "small", "smallBelow", "across")
                         .map(name -> made.get(name).asString())
@@ -100,28 +92,13 @@ final class AdminProtectionTest extends AdminFixture {
             'name':'a','large':'ec-8+3','sites':'s'     | 409 | ClusterTooSmall | in site s, ec-8+3 needs 11 disks
             """)
     void aPolicyThatCannotBeKeptIsRefused(String fields, int status, String code, String message) {
-        upgrade();
         assertRefused(run("POST", POLICIES, json("{" + fields + "}")), status, code, message);
         assertThat(ok("GET", POLICIES, "").findValuesAsString("name")).containsExactly("replica-3");
     }
 
     @Test
-    void beforeTheUpgradeIsFinishedThereIsTheConfiguredPolicyAlone() {
-        assertRefused(run("POST", POLICIES, json("{'name':'a'}")), 409, "UpgradeUnfinished", "finish the upgrade");
-        assertRefused(
-                run("PUT", DEFAULT, json("{'policy':'replica-2'}")), 409, "UpgradeUnfinished", "finish the upgrade");
-        assertThat(ok("GET", DEFAULT, "").get("policy").asString()).isEqualTo("replica-3");
-        assertThat(ok("GET", POLICIES, "").findValuesAsString("name")).containsExactly("replica-3");
-    }
-
-    @Test
-    void aPolicyForSomeSitesNeedsTheirVersionAndKeepsThem() {
+    void aPolicyForSomeSitesKeepsThem() {
         String definition = json("{'name':'home','sites':' s '}");
-        for (int version = 2; version < KnownVersions.RELEASE_0_2; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
-        assertRefused(run("POST", POLICIES, definition), 409, "UpgradeUnfinished", "for some sites need version 5");
-        upgrade();
         assertThat(ok("POST", POLICIES, definition).get("sites").asString()).isEqualTo("s");
         assertThat(ok("GET", POLICIES + "/home/plan", "").get("rule").asString())
                 .endsWith("all in site s");
@@ -129,13 +106,8 @@ final class AdminProtectionTest extends AdminFixture {
     }
 
     @Test
-    void classesNeedTheirVersionAndAreShownOnlyWhereTheyAreUsed() {
+    void classesAreShownOnlyWhereTheyAreUsed() {
         String definition = json("{'name':'mixed','smallClass':' Flash'}");
-        for (int version = 2; version < KnownVersions.RELEASE_0_4; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
-        assertRefused(run("POST", POLICIES, definition), 409, "UpgradeUnfinished", "upgrade finish");
-        upgrade();
         assertThat(ok("GET", POLICIES, "").toString()).doesNotContain("Class");
         for (int i = 1; i <= 3; i++) {
             group.tell(new NodeCommand.SetDiskClass(new DiskId(new UUID(1, i)), new DiskClass("flash")));
@@ -155,7 +127,6 @@ final class AdminProtectionTest extends AdminFixture {
 
     @Test
     void defaultsAreSetShownAndTakenBack() {
-        upgrade();
         group.given().bucket("before", ROOT);
         ok("POST", POLICIES, json("{'name':'cold','large':'ec-4+2'}"));
         done(run("PUT", DEFAULT, json("{'policy':'Replica-2'}")));
@@ -196,14 +167,8 @@ final class AdminProtectionTest extends AdminFixture {
     }
 
     @Test
-    void aSchemeForEachSiteNeedsItsVersionAndItsSites() {
+    void aSchemeForEachSiteNeedsItsSites() {
         String definition = json("{'name':'both','large':'s:3,t:2:async'}");
-        for (int version = 2; version < KnownVersions.RELEASE_0_3; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
-        assertRefused(
-                run("POST", POLICIES, definition), 409, "UpgradeUnfinished", "schemes for each site need version 6");
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         assertRefused(run("POST", POLICIES, definition), 400, "InvalidArgument", "no dataserver is in site 't'");
         assertRefused(
                 run("GET", POLICIES + "/S3T2/plan", ""),

@@ -13,6 +13,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketQuery;
@@ -344,7 +345,7 @@ final class AdminServiceTest extends AdminFixture {
 
     @Test
     void anOperatorsKeyIsMadeEnabledOrGivenItsNewSecret() throws Exception {
-        accounts.setKeyEnabled("ROOT", false);
+        group.tell(new AccountCommand.SetAccessKeyEnabled("ROOT", false));
         accounts.ensureRootKey(ROOT, "ROOT", ROOT_SECRET);
         assertThat(storedKey("ROOT").enabled()).isTrue();
         accounts.ensureRootKey(ROOT, "ROOT", "another");

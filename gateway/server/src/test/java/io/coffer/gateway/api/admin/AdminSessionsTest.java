@@ -3,8 +3,6 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metadata.identity.User;
@@ -47,7 +45,6 @@ final class AdminSessionsTest extends TenantsFixture {
 
     @BeforeEach
     void makePeople() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         ann = user("lab", "ann", "none");
         call("PUT accounts/lab/users/ann/password {'password':'first-password'}");
         call("PUT accounts/lab/password {'password':'root-password'}");

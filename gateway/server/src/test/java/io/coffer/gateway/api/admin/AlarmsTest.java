@@ -6,7 +6,6 @@ import io.coffer.common.backup.job.BackupOrder;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -20,9 +19,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.HeldOrphans;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.rewrite.ListRevisits;
 import io.coffer.common.metadata.rewrite.Revisit;
 import io.coffer.common.metadata.tier.StorageClass;
@@ -82,14 +79,7 @@ final class AlarmsTest extends AdminFixture {
         nodes.add(new Node(GATEWAY, Node.Role.GATEWAY, "gateway", "s/r/h0", "h:1", "", Node.State.UP, false));
     }
 
-    private void finishTheUpgrade() {
-        if (group.version(GroupId.SYSTEM) < KnownVersions.OWN.newest()) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
-        }
-    }
-
     private JsonNode report() {
-        finishTheUpgrade();
         Volume volume = new Volume(
                 new VolumeId(1), 1, "replica-3", new ProtectionScheme.Replicated(3), Volume.State.OPEN, members);
         group.given()
@@ -312,9 +302,7 @@ final class AlarmsTest extends AdminFixture {
 
     @Test
     void aNewLockHasWaitedForAMinuteWhateverTheJobsDo() {
-        finishTheUpgrade();
         GroupId buckets = GroupId.ONLY_BUCKETS;
-        group.tell(buckets, new RaiseGroupVersion(KnownVersions.OWN.newest()));
         BucketId vault = group.given().bucket("vault", ROOT).id();
         group.tell(buckets, new TierCommand.QueueMoves(vault, List.of("k"), true));
         now += Duration.ofSeconds(50).toMillis();
@@ -333,7 +321,6 @@ final class AlarmsTest extends AdminFixture {
 
     @Test
     void aTierHasLostObjects() throws Exception {
-        finishTheUpgrade();
         StorageClass cold = tiers.define("COLD", "replica-3", null, false);
         tiers.change(cold, state -> state.withLosses(new TierState.Losses(2, 1)));
         assertThat(expect(AlarmKind.TIER_OBJECTS_UNREADABLE).get("problem").asString())
@@ -393,7 +380,6 @@ final class AlarmsTest extends AdminFixture {
         Instant end = clock.instant().plus(Duration.ofDays(15));
         CertificateInventory other = new CertificateInventory(metadata, domains, Optional::empty);
         other.include(() -> List.of(new KnownCertificate(KnownCertificate.Kind.TLS, "s3.example.com", end)));
-        finishTheUpgrade();
         other.report(GATEWAY);
         expect();
         now += Duration.ofDays(2).toMillis();
@@ -441,11 +427,5 @@ final class AlarmsTest extends AdminFixture {
         expect(AlarmKind.JOB_LATE, AlarmKind.JOB_LATE, AlarmKind.JOB_LATE);
         assertThat(ok("GET", "/v1/jobs/cross-check", "").get("lateSeconds").asLong())
                 .isEqualTo(7200);
-    }
-
-    @Test
-    void anUpgradeIsUnfinished() {
-        assertThat(ok("GET", "/v1/health", "").get("alarms").findValuesAsString("kind"))
-                .contains("UPGRADE_UNFINISHED");
     }
 }

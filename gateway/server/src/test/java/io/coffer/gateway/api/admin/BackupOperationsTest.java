@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.backup.job.BackupJob;
 import io.coffer.common.backup.job.BackupOrder;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -131,11 +129,6 @@ final class BackupOperationsTest extends AdminFixture {
 
     @Test
     void aScheduleKeepsItsAuthoritiesAndTakesNoTemporaryKeys() throws Exception {
-        refused(
-                run("PUT", "/v1/backup/schedule", HOURLY.replace("}", ",\"authorities\":\"pem\"}")),
-                409,
-                "UpgradeUnfinished");
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         ok("POST", "/v1/backup", "{\"location\":\"s3://b\",\"sessionToken\":\"token\"}");
         assertThat(job().order().sessionToken()).isEqualTo("token");
 

@@ -2,7 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.lifecycle.LifecycleCodec;
 import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.lifecycle.LifecycleRule;
@@ -10,7 +9,6 @@ import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.DocumentKind;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.gateway.Wiring;
 import io.coffer.gateway.access.key.KeyPurpose;
@@ -20,17 +18,11 @@ import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.metaserver.memory.Interceptor;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 final class BackupTargetTest extends TenantsFixture {
     private static final String RESTIC = "POST backup-targets {'bucket':'vault','program':'restic'";
-
-    @BeforeEach
-    void finishUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-    }
 
     @Test
     void theAdministratorOfATenantSetsItUpForAnAccountAndEachStepIsAudited() {
@@ -121,7 +113,7 @@ final class BackupTargetTest extends TenantsFixture {
         changesNothing(RESTIC + ",'account':'shop'}", 403, "its tenant is disabled");
         call("PATCH accounts/lab/profile {'switches':{'s3.access-mode':'write-only'}}");
         changesNothing(RESTIC + ",'account':'lab'}", 409, "s3.access-mode is write-only");
-        assertThat(call("POST backup-targets {'bucket':'drop','program':'rclone','account':'lab'}")
+        assertThat(call("POST backup-targets {'bucket':'drop','program':'rclone','account':'lab','quotaBytes':5000}")
                         .get("warnings"))
                 .map(JsonNode::asString)
                 .containsExactly("The key cannot download the backups, because of the setting s3.access-mode.");
@@ -129,12 +121,13 @@ final class BackupTargetTest extends TenantsFixture {
 
     @Test
     void aMistypedNameOfAnExistingBucketIsPointedOut() {
-        assertThat(call(RESTIC + ",'existing':true}").get("warnings"))
+        assertThat(call(RESTIC + ",'existing':true,'quotaBytes':5000}").get("warnings"))
                 .map(JsonNode::asString)
                 .singleElement()
                 .asString()
                 .startsWith("The bucket did not exist");
-        assertThat(call(RESTIC + ",'existing':true}").get("warnings")).isEmpty();
+        assertThat(call(RESTIC + ",'existing':true,'quotaBytes':5000}").get("warnings"))
+                .isEmpty();
     }
 
     @Test

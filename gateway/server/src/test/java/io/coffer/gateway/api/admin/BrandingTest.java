@@ -2,8 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.core.http.FakeExchange;
 import io.coffer.gateway.feature.branding.Logo;
 import java.nio.charset.StandardCharsets;
@@ -18,10 +16,6 @@ final class BrandingTest extends AdminFixture {
     private static final String SVG =
             "<svg xmlns='http://www.w3.org/2000/svg' xmlns:x='http://www.w3.org/1999/xlink'>%s</svg>";
 
-    private void finishTheUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-    }
-
     private FakeExchange put(String field, String value) {
         return run("PUT", "/v1/branding", JsonMapper.shared().writeValueAsString(Map.of(field, value)));
     }
@@ -31,10 +25,8 @@ final class BrandingTest extends AdminFixture {
     }
 
     @Test
-    void everybodySeesTheBrandingOnceTheUpgradeIsFinished() {
-        assertThat(put("name", "Tresor").text()).contains("upgrade finish");
+    void everybodySeesTheBranding() {
         assertThat(unsigned("GET", "/v1/branding").text()).doesNotContain("Tresor");
-        finishTheUpgrade();
         done(put("name", " Tresor "));
         assertThat(unsigned("GET", "/v1/branding").text()).contains("\"Tresor\"");
 
@@ -46,7 +38,6 @@ final class BrandingTest extends AdminFixture {
 
     @Test
     void badInputChangesNothing() {
-        finishTheUpgrade();
         done(put("name", "Tresor"));
         Stream.of("a\nb", "x".repeat(41)).forEach(name -> refused(put("name", name), 400, "InvalidArgument"));
         Stream.of("red", "#123", "#12345g").forEach(accent -> refused(put("accent", accent), 400, "InvalidArgument"));

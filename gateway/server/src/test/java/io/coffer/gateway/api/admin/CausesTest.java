@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -17,7 +16,6 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.value.NamedValue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +37,6 @@ final class CausesTest extends AdminFixture {
 
     @BeforeEach
     void describeTheCluster() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
         for (int host = 1; host <= 3; host++) {
             join(host, "r1");
             members.add(

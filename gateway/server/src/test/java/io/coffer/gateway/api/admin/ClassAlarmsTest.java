@@ -3,7 +3,6 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -18,7 +17,6 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.feature.history.MetricHistory;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
@@ -44,7 +42,6 @@ final class ClassAlarmsTest extends AdminFixture {
 
     @BeforeEach
     void describeTheCluster() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
         for (int host = 1; host <= 3; host++) {
             NodeId node = new NodeId(new UUID(1, host));
             group.given()

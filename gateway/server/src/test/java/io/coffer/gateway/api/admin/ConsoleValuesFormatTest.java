@@ -2,23 +2,16 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.feature.health.KnownCertificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The bytes of the named values for branding, and of {@code certificates/NODE}. */
 final class ConsoleValuesFormatTest extends AdminFixture {
-    @BeforeEach
-    void finishTheUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-    }
 
     @Test
     void theBranding() throws Exception {
@@ -29,7 +22,6 @@ final class ConsoleValuesFormatTest extends AdminFixture {
 
     @Test
     void theBrandingAndTheHostsOfATenant() throws Exception {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         ok("POST", "/v1/tenants", "{\"name\":\"mall\"}");
         done(run("PUT", "/v1/tenants/MALL/branding", "{\"name\":\"Vault\"}"));
         done(run("PUT", "/v1/tenants/MALL/branding/hosts", "{\"hosts\":\"b.example, A.example.\"}"));

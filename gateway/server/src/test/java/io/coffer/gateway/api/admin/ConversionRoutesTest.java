@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
@@ -25,7 +24,6 @@ final class ConversionRoutesTest extends TenantsFixture {
             NodeId node = new NodeId(new UUID(0, i));
             nodes.add(new Node(node, (i % 2 == 0 ? "bonn" : "oslo") + "/r/" + i, "x:" + i));
             disks.add(new Disk(new DiskId(new UUID(1, i)), node, "/d", Disk.State.HEALTHY, 1L << 40, 1L << 40));
-            group.heard(node, KnownVersions.OWN);
         }
         group.given().map(ClusterMap.of(1, nodes, disks, List.of()));
         group.given().bucket("data", idOf("lab"));
@@ -41,14 +39,7 @@ final class ConversionRoutesTest extends TenantsFixture {
     }
 
     @Test
-    void nothingIsConvertedBeforeTheUpgradeIsFinished() {
-        refused(convert("ec-4+2"), 409, "UpgradeUnfinished");
-        assertNothingIsConverted();
-    }
-
-    @Test
     void aPolicyMustExistAndFitTheCluster() {
-        call("POST upgrade/finish");
         refused(convert("cold"), 404, "NoSuchPolicy");
         refused(convert("ec-12+4"), 409, "ClusterTooSmall");
         assertNothingIsConverted();
@@ -56,7 +47,6 @@ final class ConversionRoutesTest extends TenantsFixture {
 
     @Test
     void aBucketStaysInTheSitesOfItsRegion() {
-        call("POST upgrade/finish");
         call("POST protection/policies {'name':'home','sites':'bonn'}");
         call("POST protection/policies {'name':'coded','large':'ec-4+2','sites':'bonn'}");
         call("POST protection/policies {'name':'abroad','sites':'oslo'}");
@@ -74,7 +64,6 @@ final class ConversionRoutesTest extends TenantsFixture {
 
     @Test
     void onlyOperatorsOfTheClusterChooseAWeakerScheme() {
-        call("POST upgrade/finish");
         Key operator = user("root", "olga", "operations");
 
         for (Key other : List.of(

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.cluster.MetadataGroup;
@@ -19,7 +18,6 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.core.http.FakeExchange;
 import java.time.Duration;
@@ -120,13 +118,8 @@ final class DrainRoutesTest extends AdminFixture {
         return ok("GET", "/v1/status", "").get("alarms").findValuesAsString("kind");
     }
 
-    private void finishTheUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
-    }
-
     @Test
     void aDiskIsEmptyOnlyWhenNoMoveNeedsItAndTheMetadataAreCopied() {
-        finishTheUpgrade();
         dataservers(4);
         volume(1, "replica-3", 1, 2, 3);
         report(1, 40 * GIB);
@@ -156,7 +149,6 @@ final class DrainRoutesTest extends AdminFixture {
 
     @Test
     void aDrainWithoutEnoughDomainsIsRefusedUnlessItIsForced() {
-        finishTheUpgrade();
         dataservers(3);
         disk(4, 3, 100);
         volume(1, "replica-3", 1, 2, 3);
@@ -183,7 +175,6 @@ final class DrainRoutesTest extends AdminFixture {
 
     @Test
     void aDrainWithoutEnoughSpaceIsRefused() {
-        finishTheUpgrade();
         dataservers(4);
         volume(1, "replica-3", 1, 2, 3);
         volume(2, "replica-3", 1, 2, 3);
@@ -241,15 +232,7 @@ final class DrainRoutesTest extends AdminFixture {
     }
 
     @Test
-    void diskDrainsAndMaintenanceWaitForTheUpgrade() {
-        dataservers(2);
-        conflict(post("disks/" + disk(1) + "/drain"), "UpgradeUnfinished", "version 6");
-        conflict(maintain(1, ""), "UpgradeUnfinished", "version 6");
-    }
-
-    @Test
     void maintenanceIsShownInPlaceOfAFailure() {
-        finishTheUpgrade();
         dataservers(3);
         volume(1, "replica-3", 1, 2, 3);
         assertThat(ok("POST", "/v1/nodes/n1/maintain", "{\"duration\":\"2h\"}")
@@ -274,7 +257,6 @@ final class DrainRoutesTest extends AdminFixture {
 
     @Test
     void maintenanceThatWouldStopReadsOrWritesIsRefused() {
-        finishTheUpgrade();
         dataservers(4);
         volume(1, "replica-3", 1, 2, 3);
         volume(2, "replica-1", 4);
@@ -295,7 +277,6 @@ final class DrainRoutesTest extends AdminFixture {
 
     @Test
     void aCodeMayLoseItsWriteQuorumWhileCopiesStandIn() {
-        finishTheUpgrade();
         dataservers(4);
         group.tell(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(
                 "coded", ProtectionScheme.parse("ec-2+1"), ProtectionScheme.parse("replica-2"), 1000, null)));
@@ -307,7 +288,6 @@ final class DrainRoutesTest extends AdminFixture {
 
     @Test
     void maintenanceKeepsTheMajorityOfTheMetadata() {
-        finishTheUpgrade();
         IntStream.rangeClosed(1, 3).forEach(number -> node(number, Node.Role.METASERVER));
         MetadataGroup system = new MetadataGroup(GroupId.SYSTEM, List.of(nodeId(1), nodeId(2), nodeId(3)));
         group.given().group(system.withBehind(List.of(nodeId(3))));
@@ -319,7 +299,6 @@ final class DrainRoutesTest extends AdminFixture {
 
     @Test
     void badRequestsForMaintenanceChangeNothing() {
-        finishTheUpgrade();
         dataservers(1);
         conflict(maintain(1, ""), "OneProcess", "single-node");
         dataservers(2);
@@ -337,7 +316,6 @@ final class DrainRoutesTest extends AdminFixture {
 
     /** Nodes 1 to 4 are in site uk, and 5 and 6 in site us. */
     private void twoSites(String scheme) {
-        finishTheUpgrade();
         for (int number = 1; number <= 6; number++) {
             String location = (number <= 4 ? "uk" : "us") + "/r/h" + number;
             group.given()
@@ -396,8 +374,6 @@ final class DrainRoutesTest extends AdminFixture {
     @Test
     void aChangeOfClassHasAPlanAndIsListedLikeADrain() {
         dataservers(4);
-        assertThat(setClass(1, "flash", "").text()).contains("upgrade finish");
-        finishTheUpgrade();
         volume(1, "replica-3", 1, 2, 3);
         report(1, 4000);
         assertThat(setClass(1, "flash", "?dryRun=true").text()).contains("\"members\":1", "\"movingBytes\":4000");
@@ -418,7 +394,6 @@ final class DrainRoutesTest extends AdminFixture {
 
     @Test
     void disksChangeTheirClassTogetherAndNarrowNoSpreadUnlessForced() {
-        finishTheUpgrade();
         dataservers(3);
         disk(4, 1, 60);
         disk(5, 2, 60);

@@ -2,10 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.browser.BrowserSessions;
@@ -34,10 +30,6 @@ abstract class FactorFixture extends TenantsFixture {
 
     @BeforeEach
     void enrolAnn() {
-        for (int version = KnownVersions.IDENTITIES; version <= KnownVersions.RELEASE_0_4; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(Math.max(version, KnownVersions.RELEASE_0_2)));
-            group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
-        }
         now += 60_000;
         ann = user("root", "ann", "full");
         grant("root", "ann", "{'Effect':'Allow','Action':'*','Resource':'*'}");

@@ -2,9 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.KeyUse;
 import java.time.Duration;
@@ -79,7 +76,6 @@ final class HardeningTest extends OperatorsFixture {
     @ParameterizedTest
     @CsvSource({"off", "1s"})
     void aWindowThatIsAboutToShrinkIsMissing(String length) {
-        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.OWN.newest()));
         group.given().bucket("scans", ROOT);
         call("PUT buckets/scans/window {'length':'14d'}");
         call("PUT buckets/scans/window {'length':'" + length + "'}");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.hardware.Condition;
 import io.coffer.common.hardware.Drive;
@@ -13,9 +12,7 @@ import io.coffer.common.hardware.DriveHealth;
 import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.hardware.Sensor;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -65,12 +62,6 @@ final class HardwareRoutesTest extends AdminFixture {
                         List.of()));
     }
 
-    private void finishTheUpgrade() {
-        if (group.version(GroupId.SYSTEM) < KnownVersions.OWN.newest()) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
-        }
-    }
-
     private static String locate(String disk) {
         return "/v1/disks/" + disk.replace("/", "%2F") + "/locate";
     }
@@ -96,7 +87,6 @@ final class HardwareRoutesTest extends AdminFixture {
 
     @Test
     void aSerialNumberIsNotTakenForAForgottenClass() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
         refused(run("PUT", "/v1/disks/Z1Z0/class?force=true", "{\"diskClass\":\"Z1Z0\"}"), 400, "InvalidArgument");
         assertThat(first("disks").get("diskClass").asString()).isEqualTo("default");
     }
@@ -133,7 +123,6 @@ final class HardwareRoutesTest extends AdminFixture {
 
     @Test
     void aDriveIsStillNamedAfterItsDiskAndItsNodeHaveDied() throws Exception {
-        finishTheUpgrade();
         health.hardware().recordDrives();
         report = HardwareReport.NONE.withDisks(Map.of(new DiskId(new UUID(1, 2)), new Drive("sdb", "other", "X", "")));
         map(Node.State.UP, Disk.State.FAILED);
@@ -148,15 +137,6 @@ final class HardwareRoutesTest extends AdminFixture {
         assertThat(List.of("model", "serial", "slot", "smart"))
                 .map(field -> disk.get(field).asString())
                 .containsExactly("ST4000", "Z1Z0", "bay 5", "UNKNOWN");
-    }
-
-    @Test
-    void beforeTheUpgradeIsFinishedDrivesAreShownButNotStored() throws Exception {
-        assertThat(group.version(GroupId.SYSTEM)).isLessThan(KnownVersions.RELEASE_0_3);
-        health.hardware().recordDrives();
-        assertThat(first("disks").get("serial").asString()).isEqualTo("Z1Z0");
-        map(Node.State.DOWN, Disk.State.HEALTHY);
-        assertThat(first("disks").get("serial").asString()).isEmpty();
     }
 
     @Test

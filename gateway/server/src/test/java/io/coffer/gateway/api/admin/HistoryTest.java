@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.core.error.RequestException;
@@ -46,9 +43,6 @@ final class HistoryTest extends AdminFixture {
     }
 
     private MetricHistory gateway() {
-        if (group.version(GroupId.SYSTEM) < KnownVersions.RELEASE_0_3) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        }
         return new MetricHistory(
                 metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), clock, new SecureRandom());
     }
@@ -157,15 +151,6 @@ final class HistoryTest extends AdminFixture {
         }
         assertThat(group.commands()).hasSize(4);
         assertThat(gateway.since(gateway.minute() - 70, 1)).hasSize(70);
-    }
-
-    @Test
-    void nothingIsStoredBeforeTheUpgradeIsFinished() throws Exception {
-        group.forgetCalls();
-        history.record(7);
-        work(history, 3, MINUTE);
-        assertThat(group.commands()).isEmpty();
-        assertThat(requests("")).containsExactly(3L);
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -14,7 +13,6 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.rpc.TestAuthority;
 import java.util.ArrayList;
@@ -69,7 +67,6 @@ final class HostRoutesTest extends AdminFixture {
                         disks,
                         List.of(new Volume(new VolumeId(1), 1, scheme, kind.scheme(), Volume.State.OPEN, members)),
                         List.of(new MetadataGroup(GroupId.SYSTEM, voters))));
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         authority = Optional.of(new TestAuthority().authority().certificate());
     }
 

@@ -17,8 +17,6 @@ import tools.jackson.databind.JsonNode;
 final class IdentityDetailsTest extends UsageFixture {
     @Test
     void tenantsAndAccountsHaveTheirSizesAndQuotas() throws Exception {
-        assertThat(rows("tenants?details=true", "accounts", "storedBytes")).containsExactly("campus 2 -", "mall 1 -");
-        upgrade();
         bucket("papers", "lab", 300);
         bucket("letters", "office", 40);
         bucket("goods", "shop", 5);
@@ -39,7 +37,6 @@ final class IdentityDetailsTest extends UsageFixture {
 
     @Test
     void aListReadsOnlyTheQuotasOfItsRowsAndOutlivesTheirGroups() throws Exception {
-        upgrade();
         bucket("papers", "lab", 300);
         bucket("goods", "shop", 5);
         sample();

@@ -2,8 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.core.http.FakeExchange;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -14,9 +12,6 @@ abstract class OperatorsFixture extends TenantsFixture {
 
     @BeforeEach
     void makeOperators() {
-        for (int version = KnownVersions.RELEASE_0_3; version <= KnownVersions.OWN.newest(); version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
         now += 60_000;
         ann = user("root", "ann", "full");
         bob = user("root", "bob", "full");

@@ -2,10 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,8 +90,6 @@ final class OwnBucketsTest extends TenantsFixture {
 
     @Test
     void theRoomIsTheLeastOfAllQuotasAndOnlyWritersLearnIt() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         group.given().object(group.bucket("inbox"), "a", 30);
         group.given().object(group.bucket("homes"), "a", 400);
         call("PUT buckets/inbox/quota {'bytes':100}");

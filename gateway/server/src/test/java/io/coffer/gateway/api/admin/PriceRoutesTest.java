@@ -2,8 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,19 +9,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The clock stands in November 2023. */
 final class PriceRoutesTest extends TenantsFixture {
-    private void finishTheUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-    }
-
-    @Test
-    void pricesWaitForTheUpgrade() {
-        assertThat(send("PUT prices/this {'currency':'EUR'}").text()).contains("upgrade finish");
-        assertThat(call("GET prices").get("items")).isEmpty();
-    }
 
     @Test
     void aMonthThatHasEndedChangesOnlyByForce() {
-        finishTheUpgrade();
         call("PUT prices/2023-11 {'currency':'EUR','storage':'1'}");
         now = Instant.parse("2023-12-01T00:00:00Z").toEpochMilli();
 
@@ -54,7 +42,6 @@ final class PriceRoutesTest extends TenantsFixture {
             this {'currency':'EUR','policies':{'ec-4+2':'1','EC-4+2':'2'}} | two prices
             """)
     void aFaultyListIsRefusedWithItsCause(String request, String cause) {
-        finishTheUpgrade();
         assertThat(send("PUT prices/" + request).text()).contains(cause);
         assertThat(call("GET prices").get("items")).isEmpty();
     }

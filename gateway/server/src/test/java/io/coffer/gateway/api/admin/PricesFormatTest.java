@@ -2,8 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.value.NamedValue;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -12,7 +10,6 @@ import tools.jackson.databind.JsonNode;
 final class PricesFormatTest extends TenantsFixture {
     @Test
     void eachListIsALine() throws Exception {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         JsonNode later = call("PUT prices/2024-01 {'currency':'krw','unit':'tb'}");
         JsonNode earlier = call("""
                 PUT prices/2023-11 {'currency':'EUR','storage':'0.020','reads':'.00000001','writes':'2','lists':'3',

@@ -3,14 +3,11 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.Quota;
@@ -32,8 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class QuotaRoutesTest extends TenantsFixture {
     @BeforeEach
     void fillABucket() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         group.given().object(group.given().bucket("lab-data", idOf("lab")), "k", 90);
     }
 
@@ -56,56 +51,11 @@ final class QuotaRoutesTest extends TenantsFixture {
         }
     }
 
-    private void finishUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
-    }
-
-    @Test
-    void aQuotaOfAnEarlierVersionCountsEntriesButLimitsThemOnlyOnRequest() throws Exception {
-        call("PATCH accounts/lab/quota {'bytes':10240,'unset':'entries'}");
-        finishUpgrade();
-        finishUpgrade();
-
-        assertThat(call("PUT accounts/lab/quota {'bytes':20480}").toString())
-                .contains("\"automaticEntries\":false,\"usedEntries\":1");
-        QuotaHolder lab = new QuotaHolder.OfAccount(idOf("lab"));
-        assertThat(quotas.limits(lab).inForce().entries()).isEqualTo(QuotaLimits.UNLIMITED);
-        assertThat(call("PATCH accounts/lab/quota {'entries':0}").get("entries").asLong())
-                .isEqualTo(1020);
-        assertThat(quotas.find(lab).orElseThrow().quota().free().entries()).isEqualTo(1019);
-    }
-
-    @Test
-    void fromVersion8ALimitOnBytesAloneAllowsAMillionEntries() throws Exception {
-        finishUpgrade();
-        call("PUT accounts/lab/quota {'bytes':10240}");
-        call("PUT buckets/lab-data/quota {'bytes':10240,'entries':5}");
-        assertThat(entries("GET accounts/lab/quota")).isEqualTo(1010);
-
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_5));
-
-        QuotaHolder lab = new QuotaHolder.OfAccount(idOf("lab"));
-        assertThat(quotas.find(lab).orElseThrow().quota().free().entries()).isEqualTo(999_999);
-        assertThat(entries("GET buckets/lab-data/quota")).isEqualTo(5);
-        assertThat(entries("PUT tenants/campus/quota {'bytes':102400}")).isEqualTo(1_000_000);
-        assertThat(entries("PATCH buckets/lab-data/quota {'entries':0}")).isEqualTo(1_000_000);
-        assertThat(entries("PATCH accounts/lab/quota {'bytes':2048000000}")).isEqualTo(2_001_000);
-        assertThat(entries("PATCH accounts/lab/quota {'objects':200}")).isEqualTo(1400);
-        assertThat(call("GET accounts/lab/quota").get("automaticEntries").asBoolean())
-                .isTrue();
-    }
-
-    private long entries(String request) {
-        return call(request).get("entries").asLong();
-    }
-
     @Test
     void aNewQuotaHasALimitOnEntriesThatFollowsItsOthers() {
-        finishUpgrade();
 
         assertThat(call("PUT accounts/lab/quota {'bytes':10240}").get("entries").asLong())
-                .isEqualTo(1010);
+                .isEqualTo(1_000_000);
         assertThat(call("PATCH accounts/lab/quota {'objects':200}")
                         .get("entries")
                         .asLong())
@@ -142,8 +92,7 @@ final class QuotaRoutesTest extends TenantsFixture {
                 begun.id(), metadata.allowances().recall(begun), GroupId.ONLY_BUCKETS, Quantity.ZERO));
         quotaSurvey.run(_ -> true);
 
-        assertThat(quotas.find(lab).orElseThrow().quota().free())
-                .isEqualTo(new Quantity(10, 99, QuotaLimits.UNLIMITED));
+        assertThat(quotas.find(lab).orElseThrow().quota().free()).isEqualTo(new Quantity(10, 99, 1199));
     }
 
     @Test
@@ -180,7 +129,6 @@ final class QuotaRoutesTest extends TenantsFixture {
 
     @Test
     void theAlarmNamesTheLimitThatIsNearlyReached() throws Exception {
-        finishUpgrade();
         call("PUT accounts/lab/quota {'bytes':10240,'entries':2,'softPercent':50}");
         quotaSurvey.run(_ -> true);
 

@@ -2,8 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.rate.RateLimit;
 import io.coffer.gateway.feature.rate.RateLimits;
 import java.util.List;
@@ -15,7 +13,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RateLimitRoutesTest extends TenantsFixture {
     @BeforeEach
     void makeABucket() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         group.given().bucket("lab-data", idOf("lab"));
     }
 

@@ -4,11 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
@@ -34,15 +30,7 @@ final class RemoteBucketsTest extends AdminFixture {
         other = accounts.createAccount("other", "", "").id();
         group.given().bucket("ones", one);
         group.given().bucket("others", other);
-        raiseTo(KnownVersions.RELEASE_0_3);
         define("west", "https://s3.west.test");
-    }
-
-    private void raiseTo(int version) {
-        group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        for (GroupId id : group.map().bucketGroups()) {
-            group.tell(id, new RaiseGroupVersion(version));
-        }
     }
 
     private void define(String name, String endpoint) throws Exception {
@@ -71,9 +59,6 @@ final class RemoteBucketsTest extends AdminFixture {
     void theRulesOfAnEarlierReleaseKeepTheirDestinationAlsoWhenTheyEnd() throws Exception {
         replicate("ones", COPY);
         replicate("others", COPY);
-        refused(run("PUT", "/v1/remotes/west/buckets/copy", "{\"accounts\":\"one\"}"), 409, "UpgradeUnfinished");
-        assertThat(ok("GET", "/v1/remote-buckets", "").get("items")).isEmpty();
-        raiseTo(KnownVersions.RELEASE_0_4);
 
         replications.remove(group.bucket("ones"), COPY);
 
@@ -89,7 +74,6 @@ final class RemoteBucketsTest extends AdminFixture {
 
     @Test
     void aClaimHoldsUnderEveryNameOfTheBucket() throws Exception {
-        raiseTo(KnownVersions.RELEASE_0_4);
         define("again", "http://S3.West.test.:80");
         define("east", "https://s3.west.test:9000");
         owners.claim(one, COPY);
@@ -106,7 +90,6 @@ final class RemoteBucketsTest extends AdminFixture {
 
     @Test
     void ofTwoSimultaneousClaimsOneSucceeds() throws Exception {
-        raiseTo(KnownVersions.RELEASE_0_4);
         owners.prepare();
         AtomicBoolean overtaken = new AtomicBoolean();
 
@@ -124,7 +107,6 @@ final class RemoteBucketsTest extends AdminFixture {
     @Test
     void anOperatorAssignsAndFreesABucket() throws Exception {
         replicate("ones", COPY);
-        raiseTo(KnownVersions.RELEASE_0_4);
         String route = "/v1/remotes/west/buckets/copy";
         refused(run("PUT", route, "{\"accounts\":\"*\"}"), 400, "InvalidArgument");
         refused(run("PUT", "/v1/remotes/pair/buckets/copy", "{\"accounts\":\"one\"}"), 400, "InvalidArgument");

@@ -3,7 +3,6 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -17,8 +16,6 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
@@ -79,10 +76,6 @@ class RepairOperationsTest extends AdminFixture {
 
     @Test
     void redundancyIsNotWholeWhileAStandInWaits() {
-        for (int version = 2; version <= KnownVersions.ERASURE_CODES; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-            group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
-        }
         assertThat(ok("GET", "/v1/repair", "").get("redundancy").asString()).isEqualTo("WHOLE");
         assertThat(ok("GET", "/v1/status", "").get("redundancy").asString()).isEqualTo("WHOLE");
 

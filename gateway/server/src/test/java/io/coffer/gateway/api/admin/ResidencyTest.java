@@ -3,17 +3,13 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Sites;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.common.metadata.value.NamedValue;
@@ -31,7 +27,6 @@ final class ResidencyTest extends AdminFixture {
 
     @BeforeEach
     void create() throws Exception {
-        raiseTo(KnownVersions.RELEASE_0_3);
         ProtectionScheme one = new ProtectionScheme.Replicated(1);
         for (String sites : List.of("bonn", "bonn,oslo")) {
             group.tell(new ProtectionCommand.CreatePolicy(
@@ -44,13 +39,6 @@ final class ResidencyTest extends AdminFixture {
         convert("near", "bonn");
         remotes.put(remotes.sealed(
                 new Remote("west", "https://s3.west.test", "eu-1", false, "", List.of("*"), 0, "KEY", ""), "s"));
-    }
-
-    private void raiseTo(int version) {
-        group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        for (GroupId id : group.map().bucketGroups()) {
-            group.tell(id, new RaiseGroupVersion(version));
-        }
     }
 
     private void convert(String bucket, String policy) throws Exception {
@@ -88,7 +76,6 @@ final class ResidencyTest extends AdminFixture {
 
     @Test
     void aRuleOutOfTheSitesNeedsTheAllowanceOfItsBucketAndDestination() throws Exception {
-        raiseTo(KnownVersions.RELEASE_0_4);
         replicate("records", "near", "");
         replicate("anywhere", "records", "");
         for (String to : List.of("anywhere", "west/records", "pair/records")) {
@@ -115,12 +102,9 @@ final class ResidencyTest extends AdminFixture {
 
     @Test
     void anEarlierRuleGoesOnWithAnAlarmButCannotGrow() throws Exception {
+        convert("records", "replica-3");
         replicate("records", "anywhere", "2026/");
-        refused(
-                run("POST", "/v1/residency/allow", "{\"sites\":\"bonn\",\"destination\":\"west\"}"),
-                409,
-                "UpgradeUnfinished");
-        raiseTo(KnownVersions.RELEASE_0_4);
+        convert("records", "bonn-oslo");
 
         assertThat(alarm()).endsWith(": records to anywhere.");
         assertThat(ok("GET", "/v1/residency", "").get("items"))
@@ -135,7 +119,6 @@ final class ResidencyTest extends AdminFixture {
 
     @Test
     void aConversionOfEitherBucketRaisesTheAlarm() throws Exception {
-        raiseTo(KnownVersions.RELEASE_0_4);
         replicate("records", "near", "");
         convert("near", "replica-3");
         assertThat(alarm()).contains("records to near");
@@ -148,7 +131,6 @@ final class ResidencyTest extends AdminFixture {
 
     @Test
     void anAllowanceForSitesCoversTheirBucketsAtOneRemote() throws Exception {
-        raiseTo(KnownVersions.RELEASE_0_4);
         change("allow", "{'sites':'oslo, bonn','destination':'pair'}");
         change("allow", "{'bucket':'near','destination':'west/near'}");
 
@@ -164,7 +146,6 @@ final class ResidencyTest extends AdminFixture {
 
     @Test
     void aMistakenAllowanceIsRefused() {
-        raiseTo(KnownVersions.RELEASE_0_4);
         for (String document : List.of(
                 "{'destination':'west'}",
                 "{'destination':'west','sites':'bonn','bucket':'near'}",

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -17,7 +16,6 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -143,7 +141,6 @@ final class RestartRoutesTest extends AdminFixture {
     /** Returns the scheme of its temporary copies. */
     private ProtectionScheme useCodeThatNeedsEveryHost() {
         scheme = "ec-2+1";
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
         ProtectionScheme copies = ProtectionScheme.parse("replica-2");
         group.tell(new ProtectionCommand.CreatePolicy(
                 new ProtectionPolicy("coded", ProtectionScheme.parse(scheme), copies, 1000, null)));

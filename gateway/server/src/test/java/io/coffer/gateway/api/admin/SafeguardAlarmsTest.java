@@ -2,9 +2,7 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.access.safeguard.Act;
@@ -21,7 +19,6 @@ final class SafeguardAlarmsTest extends AdminFixture {
 
     @BeforeEach
     void switchOn() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         ok("PATCH", "/v1/safeguards", "{\"alarms\":true}");
     }
 

@@ -3,8 +3,6 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.core.http.FakeExchange;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.feature.inspect.ScrapeToken;
@@ -41,8 +39,6 @@ final class ScrapeTokenTest extends AdminFixture {
     void aNewTokenRevokesTheOldOneAtEveryGatewayAndWorksWithoutMetadata() {
         ScrapeToken other = new ScrapeToken(metadata, sealer.sealer(), clock);
         String old = token("{}");
-        refused(run("POST", "/v1/scrape-config", "{\"newToken\": true}"), 409, "UpgradeUnfinished");
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
 
         String next = token("{\"newToken\": true}");
 

@@ -3,11 +3,8 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.address.SharedAddresses;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ClusterId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.rpc.CertificateAuthority;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -23,18 +20,10 @@ final class SharedAddressRoutesTest extends AdminFixture {
                         .certificate());
     }
 
-    private void finishTheUpgrade() {
-        for (int version = group.version(GroupId.SYSTEM) + 1; version <= KnownVersions.RELEASE_0_4; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
-    }
-
     @Test
-    void onlyAnUpgradedClusterTakesAValidName() {
+    void onlyAClusterTakesAValidName() {
         assertThat(run("PUT", "/v1/shared-name", NAME).text()).contains("single node");
         becomeACluster();
-        assertThat(run("PUT", "/v1/shared-name", NAME).text()).contains("upgrade finish");
-        finishTheUpgrade();
         refused(run("PUT", "/v1/shared-name", "{\"name\":\"a b\"}"), 400, "InvalidArgument");
         refused(run("PUT", "/v1/shared-addresses/nonsense", "{}"), 400, "InvalidArgument");
         refused(run("DELETE", "/v1/shared-addresses/192.0.2.100", ""), 404, "NoSuchSharedAddress");
@@ -48,7 +37,6 @@ final class SharedAddressRoutesTest extends AdminFixture {
     @Test
     void anAddressWithoutAHolderRaisesAnAlarmUntilItIsRemoved() {
         becomeACluster();
-        finishTheUpgrade();
         group.given()
                 .document(
                         ValueNames.SHARED_ADDRESSES,

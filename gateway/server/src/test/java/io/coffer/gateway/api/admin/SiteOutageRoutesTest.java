@@ -3,17 +3,14 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.SiteOutage;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.store.placement.UsableSpace;
 import java.util.Arrays;
@@ -32,7 +29,6 @@ final class SiteOutageRoutesTest extends AdminFixture {
 
     @BeforeEach
     void twoSites() {
-        raiseTo(KnownVersions.RELEASE_0_3);
         for (int host = 1; host <= 5; host++) {
             String location = (host <= 3 ? "uk" : "us") + "/r/h" + host;
             Member member = member(host);
@@ -51,12 +47,6 @@ final class SiteOutageRoutesTest extends AdminFixture {
         volume(1, "uk:3,us:2@uk,us", 1, 2, 3, 4, 5);
     }
 
-    private void raiseTo(int wanted) {
-        for (int version = group.version(GroupId.SYSTEM) + 1; version <= wanted; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
-    }
-
     private void volume(int id, String kind, int... hosts) {
         List<Member> members =
                 Arrays.stream(hosts).mapToObj(SiteOutageRoutesTest::member).toList();
@@ -70,7 +60,6 @@ final class SiteOutageRoutesTest extends AdminFixture {
     }
 
     private void create(String onSiteLoss) {
-        raiseTo(KnownVersions.RELEASE_0_4);
         ok("POST", POLICIES, policy("uk:3,us:2", onSiteLoss));
     }
 
@@ -81,9 +70,7 @@ final class SiteOutageRoutesTest extends AdminFixture {
     }
 
     @Test
-    void theChoiceNeedsSitesAndTheFinishedUpgrade() {
-        refused(run("POST", POLICIES, policy("uk:3,us:2", "continue")), 409, "UpgradeUnfinished");
-        raiseTo(KnownVersions.RELEASE_0_4);
+    void theChoiceNeedsSites() {
         assertThat(run("POST", POLICIES, policy("replica-3", "continue")).text())
                 .contains("needs a scheme for each site");
         assertThat(run("POST", POLICIES, policy("uk:3,us:2", "yes")).text()).contains("write continue or stop");

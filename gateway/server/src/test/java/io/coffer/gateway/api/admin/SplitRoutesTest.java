@@ -11,8 +11,6 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectCondition;
 import io.coffer.common.metadata.split.Fork;
@@ -48,21 +46,23 @@ final class SplitRoutesTest extends TenantsFixture {
     private final Node metaserver = new Node(
             new NodeId(new UUID(0, 1)), Node.Role.METASERVER, "meta", "s/r/h", "h:1", "h:2", Node.State.UP, false);
 
+    @Override
+    int firstVersion() {
+        return KnownVersions.RELEASE_0_3;
+    }
+
+    /** The bucket is older than the record of renames. */
     @BeforeEach
     void storeObjects() {
         Bucket bucket = group.given().bucket("data", idOf("lab"));
         List.of("a", "b", "x").forEach(key -> group.given().object(bucket, key, 10));
+        group.upgraded();
     }
 
     private void makeCluster() {
         group.given().node(metaserver);
         group.given().group(new MetadataGroup(GroupId.SYSTEM, List.of(metaserver.id())));
         group.given().group(new MetadataGroup(FIRST, List.of(metaserver.id())));
-    }
-
-    private void makeUpgradedCluster() {
-        makeCluster();
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
     }
 
     private FakeExchange split(String key) {
@@ -89,7 +89,7 @@ final class SplitRoutesTest extends TenantsFixture {
 
     @Test
     void anOrderedCutIsShownAtEachStage() {
-        makeUpgradedCluster();
+        makeCluster();
         assertThat(groups()).containsExactly("0|?|NONE", "1|1|NONE");
 
         done(split("m"));
@@ -115,7 +115,7 @@ final class SplitRoutesTest extends TenantsFixture {
 
     @Test
     void anOrderFollowsASplitThatOvertakesIt() {
-        makeUpgradedCluster();
+        makeCluster();
         group.intercept(Interceptor.before(_ -> group.splits().cut("data", "b"))
                 .times(1)
                 .when(call -> call.message() instanceof SplitCommand.BeginCut));
@@ -127,7 +127,7 @@ final class SplitRoutesTest extends TenantsFixture {
 
     @Test
     void aMoveOfAMemberIsNamedAsAnObstacle() {
-        makeUpgradedCluster();
+        makeCluster();
         group.given()
                 .group(group.map()
                         .groups()
@@ -141,7 +141,7 @@ final class SplitRoutesTest extends TenantsFixture {
 
     @Test
     void extentsThatWaitToBeCodedAreNamedAsAnObstacle() {
-        makeUpgradedCluster();
+        makeCluster();
         Interceptor waiting = (_, _) -> CompletableFuture.completedFuture(new StandInsReply(List.of(), 1, 100));
         group.intercept(waiting.when(call -> call.message() instanceof ListStandIns));
 
@@ -152,7 +152,7 @@ final class SplitRoutesTest extends TenantsFixture {
 
     @Test
     void aGroupThatDoesNotAnswerHidesNoOther() {
-        makeUpgradedCluster();
+        makeCluster();
         group.splits().cut("data", "m");
         group.intercept(Interceptor.unavailable().when(call -> call.group().equals(FIRST)));
 
@@ -162,7 +162,7 @@ final class SplitRoutesTest extends TenantsFixture {
 
     @Test
     void aGroupShowsThePresentLoadOfAllItsPartitions() {
-        makeUpgradedCluster();
+        makeCluster();
         Partition partition = group.bucket("data").partitions().getFirst();
         Interceptor pages = (call, _) -> CompletableFuture.completedFuture(new PartitionsPage(
                 List.of(new PartitionsPage.Load(new BucketId(1), partition, 0, 0, 7, RenameUse.NONE)),
@@ -175,7 +175,7 @@ final class SplitRoutesTest extends TenantsFixture {
 
     @Test
     void manySlowGroupsAreAskedSideBySideButNotAllAtOnce() {
-        makeUpgradedCluster();
+        makeCluster();
         SplitState state = group.ask(FIRST, new SplitQuery.GetSplitState());
         IntStream.range(100, 700)
                 .forEach(id -> group.given().group(new MetadataGroup(new GroupId(id), List.of(metaserver.id()))));
@@ -200,7 +200,7 @@ final class SplitRoutesTest extends TenantsFixture {
 
     @Test
     void aBucketThatIsKeptWholeIsNotCut() {
-        makeUpgradedCluster();
+        makeCluster();
 
         done(send("PUT buckets/data/keep-whole"));
         assertThat(call("GET buckets/data/partitions").get("keptWhole").asBoolean())
@@ -217,15 +217,9 @@ final class SplitRoutesTest extends TenantsFixture {
                 .asString();
     }
 
-    private void finishUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        group.tell(FIRST, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
-    }
-
     @Test
     void theOwnerSeesThatRenamesPreventCutsAndAgreesToThem() {
-        makeUpgradedCluster();
-        finishUpgrade();
+        makeCluster();
         Bucket bucket = group.given().bucket("new", idOf("lab"));
         group.given().object(bucket, "a", 1);
         use(key("'account':'lab'"));
@@ -256,14 +250,12 @@ final class SplitRoutesTest extends TenantsFixture {
     }
 
     @Test
-    void theConsentForAnOldBucketNeedsTheFinishedUpgradeButAnOrderDoesNot() {
+    void anOldBucketIsCutOnlyByAnOrderOrWithConsent() {
         assertThat(automaticCuts("data")).isEqualTo("OFF_SINGLE_NODE");
-        makeUpgradedCluster();
-        call("DELETE buckets/data/keep-whole");
+        makeCluster();
         assertThat(automaticCuts("data")).isEqualTo("OFF_OLD_BUCKET");
         done(split("m"));
 
-        finishUpgrade();
         group.intercept(Interceptor.unavailable().when(call -> call.group().equals(FIRST)));
         assertThat(automaticCuts("data")).isEqualTo("UNKNOWN");
         call("DELETE buckets/data/keep-whole");
@@ -272,8 +264,7 @@ final class SplitRoutesTest extends TenantsFixture {
 
     @Test
     void anOutgrownBucketRaisesAnAlarmUntilItMayBeCut() throws Exception {
-        makeUpgradedCluster();
-        finishUpgrade();
+        makeCluster();
         OutgrownGroups.in(metadata)
                 .update(_ -> new OutgrownGroups(List.of(
                         new OutgrownGroups.Entry(FIRST, group.bucket("data").id(), OutgrownGroups.Limit.SIZE),
@@ -301,20 +292,14 @@ final class SplitRoutesTest extends TenantsFixture {
     }
 
     @Test
-    void neitherASingleNodeNorAnUnfinishedUpgradeSplits() {
+    void aSingleNodeDoesNotSplit() {
         refused(split("m"), 409, "OneProcess");
         refused(send("PUT buckets/data/keep-whole"), 409, "OneProcess");
-
-        makeCluster();
-        refused(split("m"), 409, "UpgradeUnfinished");
-        refused(send("PUT buckets/data/keep-whole"), 409, "UpgradeUnfinished");
-        assertThat(partitions("groupId", "rows")).containsExactly("1|?");
-        assertThat(group.calls(SplitQuery.class)).isEmpty();
     }
 
     @Test
     void aCutKeyIsAnyTextThatAnObjectCouldHave() {
-        makeUpgradedCluster();
+        makeCluster();
         for (String key : List.of("", "é".repeat(513), "\\ud800")) {
             refused(split(key), 400, "InvalidArgument");
         }
@@ -326,7 +311,7 @@ final class SplitRoutesTest extends TenantsFixture {
 
     @Test
     void aBackupWaitsForAPausedGroup() throws Exception {
-        makeUpgradedCluster();
+        makeCluster();
         Fork fork = group.splits().pauseForCut("data", "m");
         group.intercept(Interceptor.before(_ -> group.splits().finish(fork))
                 .onceAfter(1)

@@ -2,9 +2,7 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.usage.BucketSize;
 import io.coffer.common.metadata.usage.Hours;
@@ -29,7 +27,6 @@ final class StatementsAndExportsTest extends TenantsFixture {
 
     @BeforeEach
     void setPrices() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         at("2024-02-01T00:00:00Z");
         call("""
                 PUT prices/2024-02 {'currency':'EUR','storage':'0.02','policies':{'ec-4+2':'0.01'},

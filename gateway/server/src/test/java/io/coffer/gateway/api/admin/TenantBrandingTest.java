@@ -2,8 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.BrandedHosts;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -16,7 +14,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** The branding that a tenant's people and the visitors of its host names see. */
 final class TenantBrandingTest extends TenantsFixture {
     private void brandTheMall() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         call("PUT branding {'name':'Provider','accent':'#111111'}");
         call("PUT tenants/mall/branding {'name':'Vault'}");
         call("PUT tenants/mall/branding/hosts {'hosts':'console.mall.example'}");
@@ -33,13 +30,6 @@ final class TenantBrandingTest extends TenantsFixture {
     private String ownBranding(Key key) {
         use(key);
         return call("GET session").get("branding").toString();
-    }
-
-    @Test
-    void nothingIsStoredBeforeTheUpgradeIsFinished() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        refused(send("PUT tenants/mall/branding {'name':'Vault'}"), 409, "UpgradeUnfinished");
-        refused(send("PUT tenants/mall/branding/hosts {'hosts':'console.mall.example'}"), 409, "UpgradeUnfinished");
     }
 
     @Test

@@ -2,9 +2,7 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.core.http.FakeExchange;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +20,6 @@ abstract class TenantsFixture extends AdminFixture {
 
     @BeforeEach
     void makeTenants() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_2));
         call("POST tenants {'name':'campus'}");
         call("POST tenants {'name':'mall'}");
         call("POST accounts {'name':'lab','tenant':'campus'}");

@@ -3,13 +3,11 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.usage.Hours;
 import io.coffer.gateway.core.error.RequestException;
@@ -40,11 +38,6 @@ abstract class UsageFixture extends TenantsFixture {
             "replica-3",
             clock,
             _ -> {});
-
-    void upgrade() throws RequestException {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        assertThat(impatient.hasReached(KnownVersions.RELEASE_0_3)).isTrue();
-    }
 
     TrafficRecorder recorder(InstantSource own) {
         return new TrafficRecorder(impatient, own, random.nextLong());

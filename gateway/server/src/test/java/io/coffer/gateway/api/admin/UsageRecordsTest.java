@@ -44,15 +44,8 @@ final class UsageRecordsTest extends UsageFixture {
     }
 
     @Test
-    void anUntouchedBucketIsBilledFromTheUpgradeWithoutFurtherWrites() throws Exception {
-        Bucket old = bucket("old", "lab", 10);
-        group.forgetCalls();
-        download(recorder, old, 5);
-        sample();
-        expire();
-        assertThat(group.commands()).isEmpty();
-        assertThat(send("GET usage/report").text()).contains("finish the upgrade");
-        upgrade();
+    void anUntouchedBucketIsBilledFromTheFirstSampleWithoutFurtherWrites() throws Exception {
+        bucket("old", "lab", 10);
         sample();
         group.forgetCalls();
         now += 60 * DAY;
@@ -66,7 +59,6 @@ final class UsageRecordsTest extends UsageFixture {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void aSplitDuringASampleChangesNoSize(int groupsRead) throws Exception {
-        upgrade();
         Bucket split = bucket("split", "lab", 10);
         group.given().object(split, "a", 200);
         group.given().object(split, "z", 3000);
@@ -85,7 +77,6 @@ final class UsageRecordsTest extends UsageFixture {
 
     @Test
     void eachClassHasItsColumnAndRequestsWithoutABucketCountForTheAccount() throws Exception {
-        upgrade();
         Meter meter = recorder.of(idOf("lab"), null);
         Map.of(RequestClass.READ, 1, RequestClass.WRITE, 2, RequestClass.LIST, 3, RequestClass.DELETE, 4)
                 .forEach((kind, times) -> Collections.nCopies(times, kind).forEach(meter::request));
@@ -99,7 +90,6 @@ final class UsageRecordsTest extends UsageFixture {
 
     @Test
     void newHoldersOfNamesDoNotSeeTheUsageOfDeletedOnes() throws Exception {
-        upgrade();
         Bucket first = bucket("wares", "shop", 1);
         delete(first);
         call("DELETE accounts/shop");
@@ -131,7 +121,6 @@ final class UsageRecordsTest extends UsageFixture {
     @Test
     @Tag(Suite.CI)
     void callersSeeOnlyTheirOwnPartAndThePastStaysWithTheOldTenant() throws Exception {
-        upgrade();
         Bucket moving = bucket("lab-data", "lab", 1);
         download(recorder, moving, 1);
         download(recorder, bucket("wares", "shop", 1), 2);
@@ -152,7 +141,6 @@ final class UsageRecordsTest extends UsageFixture {
 
     @Test
     void wrongNamesAreRefusedButUnusedAndDeletedSubjectsAreNot() throws Exception {
-        upgrade();
         bucket("unused", "lab", 1);
         for (String route : List.of("report", "series", "report.csv", "series.csv")) {
             String get = "GET usage/" + route;
@@ -177,7 +165,6 @@ final class UsageRecordsTest extends UsageFixture {
 
     @Test
     void namesOutsideTheCallersReachLookUnknown() throws Exception {
-        upgrade();
         download(recorder, bucket("wares", "shop", 1), 7);
         for (Key key : List.of(key("'account':'lab'"), user("office", "tom", "TENANT_ADMIN"))) {
             use(key);
@@ -196,7 +183,6 @@ final class UsageRecordsTest extends UsageFixture {
 
     @Test
     void samplesReportsAndRankingsCoverEveryPage() throws Exception {
-        upgrade();
         AccountId lab = idOf("lab");
         group.given().bucket("never-used", lab);
         for (int i = 1; i <= 1002; i++) {
@@ -224,7 +210,6 @@ final class UsageRecordsTest extends UsageFixture {
 
     @Test
     void byteHoursMayExceedALong() throws Exception {
-        upgrade();
         group.tell(new UsageCommand.RecordSizes(
                 now,
                 "p",
@@ -235,7 +220,6 @@ final class UsageRecordsTest extends UsageFixture {
 
     @Test
     void oneWrongClockMovesNoTrafficAndDeletesNothing() throws Exception {
-        upgrade();
         Bucket bucket = bucket("lab-data", "lab", 1);
         for (long error : List.of(-90 * DAY, -HOUR, HOUR, 900 * DAY)) {
             download(recorder(InstantSource.offset(clock, Duration.ofMillis(error))), bucket, 1);
@@ -250,7 +234,6 @@ final class UsageRecordsTest extends UsageFixture {
 
     @Test
     void aLongOutageLosesNothingInBoundedMemory() throws Exception {
-        upgrade();
         AccountId lab = idOf("lab");
         Meter meter = recorder.of(lab, null);
         group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE)));
@@ -270,7 +253,6 @@ final class UsageRecordsTest extends UsageFixture {
 
     @Test
     void countsDuringDeliveriesAreExact() throws Exception {
-        upgrade();
         Meter meter = recorder.of(idOf("lab"), null);
         List<Thread> threads = Stream.generate(() -> Thread.ofPlatform()
                         .start(() -> IntStream.range(0, 200_000).forEach(_ -> meter.sent(1))))
@@ -285,7 +267,6 @@ final class UsageRecordsTest extends UsageFixture {
 
     @Test
     void badParametersAreNamed() throws Exception {
-        upgrade();
         Map.of(
                         "report?from=2022-09-30",
                         "before 2022-10-01T00:00:00Z",

@@ -107,7 +107,6 @@ final class UsageSeededTest extends UsageFixture {
     @ParameterizedTest
     @MethodSource("seeds")
     void reportsAndSeriesAgreeWithTheEvents(long seed) throws Exception {
-        upgrade();
         SplittableRandom dice = new SplittableRandom(seed);
         for (int i = 0; i < 5; i++) {
             buckets.add(new ModelBucket("bucket-" + i, ACCOUNTS.get(i % 3)));

@@ -2,12 +2,10 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
@@ -90,7 +88,6 @@ class VerifyOperationsTest extends AdminFixture {
 
     @Test
     void oneBackgroundVerificationRunsAtATime() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         refused(run("POST", "/v1/verification", "{\"parallel\":17}"), 400, "InvalidArgument");
         refused(run("POST", "/v1/verification", "{\"days\":0}"), 400, "InvalidArgument");
         refused(run("POST", "/v1/verification", "{\"bucket\":\"nothing\"}"), 404, "NoSuchBucket");

@@ -282,7 +282,18 @@ final class WindowAlarmsTest extends WindowFixture {
                         .replaceAll("\\d{13,}", "T")
                         .replace('"', '\''))
                 .isEqualTo(
-                        "[{'bucket':1,'raisedMillis':T,'acknowledgedMicros':0,'losses':{'beforeMicros':T,'lastMicros':T,'objects':10,'bytes':100,'actors':['the access key ROOT (account root)']},'shortening':null}]");
+                        "[{'bucket':1,'raisedMillis':T,'acknowledgedMicros':0,'losses':{'beforeMicros':T,'lastMicros':T,'objects':10,'bytes':100,'actors':['the access key ROOT (account root)'],'customer':'campus:'},'shortening':null}]");
+    }
+
+    @Test
+    void anIncidentWithoutACustomerFromAnEarlierVersionIsStillAnAlarm() throws Exception {
+        NamedValue.ofText(metadata, ValueNames.WINDOW_INCIDENTS)
+                .update(_ ->
+                        "[{'bucket':1,'raisedMillis':%d,'acknowledgedMicros':0,'losses':{'beforeMicros':%d,'lastMicros':%d,'objects':10,'bytes':100,'actors':['the access key OLD']},'shortening':null}]"
+                                .formatted(now, now * 1000, now * 1000)
+                                .replace('\'', '"'));
+
+        assertThat(call("GET health").toString()).contains("the access key OLD");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.swift;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.identity.AccessKeys;
@@ -276,7 +277,7 @@ class SwiftTest extends SwiftFixture {
         reader.expect(403, "PUT", "/new", "");
         reader.expect(403, "GET", "", "");
 
-        store.gateway.accounts().setKeyEnabled(key.key().accessKey(), false);
+        store.metadata.tell(new AccountCommand.SetAccessKeyEnabled(key.key().accessKey(), false));
         store.pass(Duration.ofSeconds(2));
         reader.expect(401, "GET", "/box/o", "");
         new Sender("", "")

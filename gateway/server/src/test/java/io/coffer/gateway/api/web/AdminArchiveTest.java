@@ -3,10 +3,8 @@ package io.coffer.gateway.api.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.core.http.FakeExchange;
 import io.coffer.metaserver.memory.Interceptor;
 import java.io.ByteArrayInputStream;
@@ -198,7 +196,6 @@ final class AdminArchiveTest extends DeliveryFixture {
     }
 
     private void makeView() throws Exception {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         aSecondPasses();
         call("PUT buckets/media/window {'length':'1d'}");
         aSecondPasses();

@@ -3,11 +3,9 @@ package io.coffer.gateway.api.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.account.Account;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.access.auth.AuthSettings;
@@ -133,7 +131,6 @@ abstract class DeliveryFixture {
     void makeBucket() throws Exception {
         AccountId root = new AccountId("000000000001");
         group.given().account(new Account(root, "f".repeat(64), "root", "", true, true, 0));
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_2));
         first.accounts().ensureRootKey(root, ROOT.id(), ROOT.secret());
         asRoot("POST tenants {'name':'campus'}");
         String id = asRoot("POST accounts {'name':'lab','tenant':'campus'}")

@@ -2,8 +2,6 @@ package io.coffer.gateway.api.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.core.http.FakeExchange;
 import io.coffer.gateway.core.http.server.HttpServer;
 import java.net.InetAddress;
@@ -97,7 +95,6 @@ final class LinksAtS3Test extends DeliveryFixture {
 
     @Test
     void aListingIsOpenOnlyWhereItsCreatorMayList() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         aSecondPasses();
         Key reader = user("reader", """
                 {'Effect':'Allow','Action':['s3:GetObject','s3:ListBucket'],'Resource':'*'},
@@ -125,7 +122,6 @@ final class LinksAtS3Test extends DeliveryFixture {
 
     @Test
     void aListingHasTheBrandingOfItsHostUnlessItsFilesAreAnotherTenants() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         aSecondPasses();
         String folder = linkAtS3("'prefix':'a/','listing':true");
         assertThat(open(folder).text()).doesNotContain("<header");
@@ -152,8 +148,6 @@ final class LinksAtS3Test extends DeliveryFixture {
         put("a/sub/<two>.txt", "two");
         put("ab/three.txt", "three");
         String create = "POST buckets/media/delivery/links {'prefix':'a/','listing':true}";
-        says(admin(lab, create), 409, "UpgradeUnfinished");
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         aSecondPasses();
         String folder = linkAtS3("'prefix':'a/','listing':true");
 

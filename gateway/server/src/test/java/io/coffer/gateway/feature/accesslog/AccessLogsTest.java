@@ -3,14 +3,10 @@ package io.coffer.gateway.feature.accesslog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
@@ -400,8 +396,6 @@ class AccessLogsTest {
 
     @Test
     void linesThatDoNotFitTheQuotaOfTheTargetAreDropped() throws Exception {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        store.metadata.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         MetadataService metadata = new MetadataService(store.metadata, InstantSource.system(), Random::new, INTERVAL);
         new Quotas(metadata, new BucketService(metadata, new BucketCache(metadata, InstantSource.system())))
                 .set(
@@ -444,7 +438,6 @@ class AccessLogsTest {
 
     @Test
     void linesWaitForTheirRightsAndFollowATakeover() {
-        store.finishUpgrade();
         owner.newUser("ann").ok("PUT", "/data?logging", status("logs", ""));
         deliver();
         int before = lines().size();
@@ -471,7 +464,6 @@ class AccessLogsTest {
 
     @Test
     void theWaitingLinesOfADepartedAuthorAreDroppedWithItsLog() {
-        store.finishUpgrade();
         owner.newUser("ann").ok("PUT", "/data?logging", status("logs", ""));
         owner.manage("DELETE", "accounts/-/users/ann?force=true", Map.of());
         owner.ok("PUT", "/data/secret", "");

@@ -51,7 +51,6 @@ class EventRightsTest {
 
     @BeforeEach
     void createBucket() throws Exception {
-        store.finishUpgrade();
         owner.ok("PUT", "/data", "");
         Wiring.find(store.gateway, BucketEvents.class)
                 .targets()

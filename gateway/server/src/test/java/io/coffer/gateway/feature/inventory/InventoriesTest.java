@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.SnapshotQuery;
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.MemoryGateways;
@@ -68,13 +64,8 @@ class InventoriesTest {
 
     @BeforeEach
     void createBuckets() {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         owner.ok("PUT", "/data", "");
         owner.ok("PUT", "/reports", "");
-        GroupId group = store.metadata.bucket("reports").partitions().getFirst().group();
-        for (int version = store.metadata.version(group) + 1; version <= KnownVersions.RELEASE_0_4; version++) {
-            store.metadata.tell(group, new RaiseGroupVersion(version));
-        }
     }
 
     /** Each page of the listing becomes a data file. */

@@ -47,7 +47,6 @@ abstract class RecoveryFixture {
     void makeBucket() throws Exception {
         gateways.metadata.given().account(root);
         gateways.gateway.accounts().ensureRootKey(root.id(), "ROOT", "root-secret");
-        gateways.finishUpgrade();
         createData();
     }
 

@@ -1,10 +1,8 @@
 package io.coffer.gateway.feature.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.MemoryGateways.Client;
 import io.coffer.gateway.core.switches.Switch;
 import java.time.Duration;
@@ -79,14 +77,6 @@ final class WindowsAndViewsTest extends RecoveryFixture {
         lab.ok("DELETE", "/fresh/a", "");
         assertThat(values(call(lab, "GET buckets/fresh/window"), "lengthSeconds", "keptBytes"))
                 .containsExactly("7776000", "3");
-    }
-
-    @Test
-    void theDefaultWindowNeedsAFinishedUpgrade() {
-        try (MemoryGateways old = new MemoryGateways()) {
-            old.newAccount("lab").ok("PUT", "/data", "");
-            assertThatThrownBy(() -> old.set("data", Switch.WINDOW_DAYS, 1)).hasMessageContaining("upgrade finish");
-        }
     }
 
     @Test

@@ -3,10 +3,7 @@ package io.coffer.gateway.feature.replication;
 import static io.coffer.gateway.MemoryGateways.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Role;
@@ -55,12 +52,6 @@ class ReplicationRightsTest {
 
     @BeforeEach
     void createBuckets() {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        for (int version = store.metadata.version(GroupId.ONLY_BUCKETS) + 1;
-                version <= KnownVersions.RELEASE_0_3;
-                version++) {
-            store.metadata.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
-        }
         for (String bucket : List.of("/source", "/copy")) {
             owner.ok("PUT", bucket, "");
             owner.ok(
@@ -70,8 +61,12 @@ class ReplicationRightsTest {
         }
     }
 
+    /** Stores a customer's rule as release 0.3.0 did. */
+    private void storeWithoutAuthor(ReplicationRule rule) throws Exception {
+        replications.set(store.metadata.bucket("source"), new RemoteBucket("", "copy"), List.of(rule), null);
+    }
+
     private MemoryGateways.Client ruleOf(String user) {
-        store.finishUpgrade();
         MemoryGateways.Client author = owner.newUser(user);
         author.ok("PUT", "/source?replication", RULE);
         return author;
@@ -201,10 +196,8 @@ class ReplicationRightsTest {
 
     @Test
     void aRuleOfAnEarlierVersionStopsOnlyForADenialOfEveryAuthor() throws Exception {
-        owner.newUser("ann").ok("PUT", "/source?replication", RULE);
+        storeWithoutAuthor(ReplicationRule.ofAll("all", ""));
         assertThat(status().destination().author()).isEmpty();
-        store.finishUpgrade();
-        owner.manage("DELETE", "accounts/-/users/ann?force=true", Map.of());
         for (String others : List.of(
                 "'Principal':'*','Condition':{'Bool':{'aws:SecureTransport':'false'}}",
                 "'Principal':'*','Condition':{'NotIpAddress':{'aws:SourceIp':'10.0.0.0/8'}}",
@@ -233,28 +226,19 @@ class ReplicationRightsTest {
     @Test
     void aCustomersRuleWithTheNameOfItsDestinationIsNotTakenForAnOperators() throws Exception {
         owner.ok("PUT", "/source?replication", RULE.replace("<Rule>", "<Rule><ID>copy</ID>"));
-        store.finishUpgrade();
         write();
         store.set("source", Switch.ACCESS_MODE, Choices.AccessMode.WRITE_ONLY);
         assertWaits("write-only");
     }
 
     @Test
-    void aCustomerCanSendBackAnOperatorsRuleButCannotWidenOrImitateIt() throws Exception {
+    void anOperatorsRuleThatACustomerSendsBackBecomesTheCustomers() throws Exception {
         replications.set(
                 store.metadata.bucket("source"),
                 new RemoteBucket("", "copy"),
                 List.of(ReplicationRule.ofAll("copy", "reports/")),
                 null);
         String rule = owner.ok("GET", "/source?replication", "").text();
-        owner.ok("PUT", "/source?replication", rule);
-        assertThat(owner.send("PUT", "/source?replication", rule.replace("reports/", "r"))
-                        .text())
-                .contains("reserved for an operator");
-        owner.ok("DELETE", "/source?replication", "");
-        assertThat(owner.send("PUT", "/source?replication", rule).text()).contains("reserved for an operator");
-
-        store.finishUpgrade();
         owner.ok("PUT", "/source?replication", rule);
         owner.ok("PUT", "/source/reports/1", "x");
         store.set("source", Switch.ACCESS_MODE, Choices.AccessMode.WRITE_ONLY);
@@ -264,7 +248,6 @@ class ReplicationRightsTest {
 
     @Test
     void aVersionUnderAKeyWaitsWhileItsAuthorMayNotDecrypt() throws Exception {
-        store.finishUpgrade();
         String criteria = "<SourceSelectionCriteria><SseKmsEncryptedObjects><Status>Enabled</Status>"
                 + "</SseKmsEncryptedObjects></SourceSelectionCriteria>";
         owner.newUser("ann")
@@ -325,7 +308,6 @@ class ReplicationRightsTest {
 
     @Test
     void theRuleOfARoleOutlastsItsSessionButNotItsPolicy() throws Exception {
-        store.finishUpgrade();
         String trust =
                 policy("{'Effect':'Allow','Action':'sts:AssumeRole','Principal':{'AWS':'" + owner.account.id() + "'}}");
         owner.manage("POST", "accounts/-/roles", Map.of("name", "copier", "trustPolicy", trust));

@@ -67,7 +67,6 @@ class ReplicationSlotsTest {
     }
 
     private Bucket replicatedBucket() {
-        store.finishUpgrade();
         MemoryGateways.Client owner = store.newAccount("owner");
         for (String bucket : List.of("/source", "/copy")) {
             owner.ok("PUT", bucket, "");

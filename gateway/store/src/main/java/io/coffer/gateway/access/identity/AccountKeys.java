@@ -172,10 +172,6 @@ public final class AccountKeys {
         metadata.submit(new AccountCommand.DeleteAccount(account));
     }
 
-    public void setKeyEnabled(String accessKey, boolean enabled) throws RefusedException, RequestException {
-        metadata.submit(new AccountCommand.SetAccessKeyEnabled(accessKey, enabled));
-    }
-
     public void deleteKey(String accessKey) throws RefusedException, RequestException {
         metadata.submit(new AccountCommand.DeleteAccessKey(accessKey));
     }

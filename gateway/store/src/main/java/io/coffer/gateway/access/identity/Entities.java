@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.identity;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -66,11 +65,6 @@ public final class Entities {
 
     public static EntityKind kindOf(Class<? extends Entity> type) {
         return Objects.requireNonNull(KINDS.get(type));
-    }
-
-    /** Whether the cluster has reached the version that has entities. */
-    public boolean areOffered() throws RequestException {
-        return store.metadata().hasReached(KnownVersions.IDENTITIES);
     }
 
     /** By its name in any letter case. */

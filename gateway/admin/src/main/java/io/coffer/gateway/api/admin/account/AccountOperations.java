@@ -186,7 +186,7 @@ final class AccountOperations {
         Account account = dispensable(request, "deleted");
         suspensions.requireDeletable(account.id(), request.scope());
         eraseEmptyBuckets(account);
-        if (request.switchedOn("force") && identities.entities().areOffered()) {
+        if (request.switchedOn("force")) {
             requireNoBuckets(account);
             request.protect(Act.FORCE_DELETE_ACCOUNT, "account " + account.name(), account.id());
             request.check().keepAlarms();

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.admin.account;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.quota.QuotaHolder;
@@ -50,7 +49,6 @@ record Holdings(AdminParts parts, Quotas quotas, UsageReports usage) {
             throws AdminException, RequestException {
         if (!request.switchedOn("details")
                 || rows.isEmpty()
-                || !parts.metadata().hasReached(KnownVersions.RELEASE_0_3)
                 || Scope.isDenied(request.caller(), "GetUsageReport")
                 || Scope.isDenied(request.caller(), "ListQuotas")) {
             return _ -> Holding.UNKNOWN;

@@ -7,7 +7,6 @@ import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.backup.job.BackupOrder;
 import io.coffer.common.backup.job.BackupSchedule;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
@@ -142,8 +141,7 @@ final class BackupOperations {
     /** @param verify the id of a backup to verify, or empty */
     StoredBackups askWriter(String verify) throws AdminException, RefusedException, RequestException, BackupException {
         return peers.ask(writerOf(schedule().order(), map()), StoredBackups.TOPIC, verify, StoredBackups.class)
-                .orElseThrow(() -> new BackupException(
-                        "the metaserver that writes the backups does not answer, or runs an older release"));
+                .orElseThrow(() -> new BackupException("the metaserver that writes the backups does not answer"));
     }
 
     StoredBackups.StoredBackup verify(AdminRequest request)
@@ -227,12 +225,6 @@ final class BackupOperations {
     private BackupOrder order(AdminRequest request, boolean takeOver) throws AdminException, RequestException {
         String sessionToken = request.optional("sessionToken");
         String authorities = request.optional("authorities");
-        // A metaserver of an earlier release would drop both when it rewrites the agenda.
-        if (!sessionToken.isEmpty() || !authorities.isEmpty()) {
-            metadata.requireVersion(
-                    KnownVersions.RELEASE_0_3,
-                    "Backups with temporary keys (AWS_SESSION_TOKEN) or their own certificate authority (AWS_CA_BUNDLE, --ca-file)");
-        }
         return new BackupOrder(
                 request.required("location"),
                 request.optional("key"),

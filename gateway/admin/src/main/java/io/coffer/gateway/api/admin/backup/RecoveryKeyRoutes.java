@@ -7,7 +7,6 @@ import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.disk.DiskBackups;
 import io.coffer.common.backup.disk.RecoveryKey;
 import io.coffer.common.backup.disk.RecoveryKeys;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -95,6 +94,5 @@ public record RecoveryKeyRoutes(AdminParts parts, DiskBackups backups, BooleanSu
                     "OneProcess",
                     "a single node keeps its metadata on its data disks, and needs no recovery key: 'coffer admin backup schedule' keeps backups in another location");
         }
-        parts.metadata().requireVersion(KnownVersions.RELEASE_0_5, "Recovery keys");
     }
 }

@@ -15,10 +15,8 @@ import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.verify.VerifyRoutes;
 import io.coffer.gateway.feature.health.ClusterHealth;
-import io.coffer.gateway.feature.upgrade.StoppingRules;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.peer.Peers;
-import io.coffer.gateway.store.tier.Tiers;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +48,7 @@ public final class ClusterRoutes {
             Verifier verifier,
             BackupJobs backupJobs,
             Peers peers,
-            ClusterHealth health,
-            Tiers tiers) {
+            ClusterHealth health) {
         DiskOperations disks = new DiskOperations(parts.metadata(), parts.disks(), health.hardware());
         ClusterOperations cluster = new ClusterOperations(parts, disks, health, own.readiness(), own.version());
         return Stream.of(
@@ -63,11 +60,7 @@ public final class ClusterRoutes {
                         BackupRoutes.of(parts, backupJobs, peers),
                         jobs(new JobOperations(parts)),
                         new RestartOperations(parts).routes(),
-                        upgrades(new UpgradeOperations(
-                                parts,
-                                own.copied(),
-                                health,
-                                new StoppingRules(parts.metadata(), parts.buckets(), tiers))))
+                        upgrades(new UpgradeOperations(parts.metadata(), own.copied(), health)))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.admin.cluster;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobReport;
@@ -48,8 +47,7 @@ final class JobOperations {
 
             boolean pausable,
 
-            @Meaning(
-                    "IDLE, RUNNING, PAUSED, FAILING, INACTIVE if no process reports it, or UNKNOWN before cluster version 6.")
+            @Meaning("IDLE, RUNNING, PAUSED, FAILING, or INACTIVE if no process reports it.")
             String state,
 
             @Meaning("The nodes that do its work now.") List<String> owners,
@@ -132,7 +130,6 @@ final class JobOperations {
             if (request.caller().operator() != OperatorRole.FULL) {
                 throw AdminException.denied("locked versions would stay in remote tiers, so this takes the role FULL");
             }
-            metadata.requireVersion(KnownVersions.RELEASE_0_5, "Pauses of " + kind.label());
             request.protect(Act.CHANGE_TIER, "the job " + kind.label() + ", whose pause leaves locked versions there");
         }
         store.setPaused(kind, true);
@@ -151,11 +148,10 @@ final class JobOperations {
     }
 
     private List<ListedJob> describe(List<JobKind> kinds) throws RefusedException, RequestException {
-        String unreported = store.isAvailable() ? "INACTIVE" : "UNKNOWN";
         Collection<String> paused = store.paused();
         List<NodeReport> reports = reports();
         return kinds.stream()
-                .map(kind -> describe(kind, reports, paused.contains(kind.label()), unreported))
+                .map(kind -> describe(kind, reports, paused.contains(kind.label())))
                 .toList();
     }
 
@@ -170,7 +166,7 @@ final class JobOperations {
                 .toList();
     }
 
-    private static ListedJob describe(JobKind kind, List<NodeReport> reports, boolean paused, String unreported) {
+    private static ListedJob describe(JobKind kind, List<NodeReport> reports, boolean paused) {
         List<NodeStatus> all = reports.stream()
                 .flatMap(one -> one.report().of(kind).stream()
                         .map(status -> new NodeStatus(one.node(), one.report().millis(), status)))
@@ -189,7 +185,7 @@ final class JobOperations {
                 kind.description(),
                 kind.ownership().name(),
                 kind.isPausable(),
-                state.map(Enum::name).orElse(unreported),
+                state.map(Enum::name).orElse("INACTIVE"),
                 all.stream()
                         .filter(one -> owns(one.status()))
                         .map(NodeStatus::node)

@@ -6,7 +6,6 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobStore;
 import io.coffer.common.metadata.Refusal;
@@ -123,7 +122,6 @@ final class RebalanceOperations {
 
     private RebalanceStatus prefer(String label) throws RefusedException, RequestException {
         RebalancePreference preference = parse(label);
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Preferences for rebalancing");
         preference.store(metadata);
         return preview(label).status();
     }
@@ -138,12 +136,9 @@ final class RebalanceOperations {
     private RebalancePreview preview(String label) throws RefusedException, RequestException {
         RebalancePreference preference = label.isEmpty() ? RebalancePreference.read(metadata) : parse(label);
         ClusterMap newest = metadata.query(new ClusterQuery.GetClusterMap()).map();
-        boolean byBytes = metadata.hasReached(KnownVersions.RELEASE_0_3);
-        MemberSizes sizes = byBytes
-                ? new MemberSizes(RepairSurvey.ask(newest, parts.disks()).answers().values().stream()
-                        .flatMap(List::stream)
-                        .toList())
-                : MemberSizes.UNKNOWN;
+        MemberSizes sizes = new MemberSizes(RepairSurvey.ask(newest, parts.disks()).answers().values().stream()
+                .flatMap(List::stream)
+                .toList());
         Advised advised = plans.get(preference, () -> {
             RebalancePlan fresh = RebalancePlanner.plan(newest, sizes, preference);
             return new Advised(newest, fresh, advice(newest, sizes, fresh));
@@ -153,13 +148,8 @@ final class RebalanceOperations {
         boolean paused = new JobStore<>(metadata).paused().contains(JobKind.REBALANCE.label());
         String advice = paused ? "No further move begins until 'coffer admin job resume rebalance'." : advised.advice();
         RebalanceStatus status = new RebalanceStatus(
-                paused
-                        ? "PAUSED"
-                        : byBytes || !plan.moves().isEmpty() ? plan.state().name() : RebalancePlan.State.LIMITED.name(),
-                byBytes
-                        ? advice
-                        : "rebalancing by bytes needs cluster version " + KnownVersions.RELEASE_0_3
-                                + ": run 'coffer admin upgrade finish' first",
+                paused ? "PAUSED" : plan.state().name(),
+                advice,
                 preference.label(),
                 percent(plan.imbalance()),
                 percent(plan.plannedImbalance()),

@@ -10,35 +10,27 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.health.ClusterHealth;
-import io.coffer.gateway.feature.upgrade.FactorPolicies;
-import io.coffer.gateway.feature.upgrade.StoppingRules;
 import io.coffer.gateway.feature.upgrade.UpgradeReadiness;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Upgrades in the admin interface: what would stand in the way of one, how far it is, and its end. Thread-safe. */
 final class UpgradeOperations {
 
-    private final AdminParts parts;
     private final MetadataService metadata;
     private final BooleanSupplier copied;
     private final ClusterHealth health;
-    private final StoppingRules rules;
 
     /** @param copied whether every directory of a store of one process has a copy of the metadata */
-    UpgradeOperations(AdminParts parts, BooleanSupplier copied, ClusterHealth health, StoppingRules rules) {
-        this.rules = rules;
-        this.parts = parts;
-        this.metadata = parts.metadata();
+    UpgradeOperations(MetadataService metadata, BooleanSupplier copied, ClusterHealth health) {
+        this.metadata = metadata;
         this.copied = copied;
         this.health = health;
     }
@@ -72,27 +64,7 @@ final class UpgradeOperations {
             @Meaning("A sentence for each obstacle.") List<String> obstacles,
 
             @Meaning("Remarks that do not block the upgrade.")
-            List<String> warnings,
-
-            @Meaning(
-                    "The lifecycle rules that stop moving locked versions to a remote tier when the upgrade is finished.")
-            List<String> stoppingRules,
-
-            @Meaning(
-                    "The policies whose tests of aws:MultiFactorAuthPresent change their meaning; null from cluster version 7.")
-            @Nullable
-            Changed factorPolicies) {}
-
-    /** The policies whose meaning changed in release 0.4.0. */
-    record Changed(
-            @Meaning("The policies under which a session without a one-time code gains access.")
-            List<String> widened,
-
-            @Meaning("The policies under which it loses access.")
-            List<String> narrowed,
-
-            @Meaning("Whether all policies could be read in time.")
-            boolean complete) {}
+            List<String> warnings) {}
 
     UpgradeStatus status(AdminRequest request) throws RefusedException, RequestException {
         return status();
@@ -107,7 +79,7 @@ final class UpgradeOperations {
                 .filter(node -> map.nodes().containsKey(node.getKey()))
                 .mapToInt(node -> node.getValue().newest())
                 .reduce(cluster.version(), Math::max);
-        boolean finished = newest == cluster.version() && !cluster.nodes().isEmpty();
+        boolean finished = newest == cluster.version();
         return new UpgradeStatus(
                 cluster.version(),
                 newest,
@@ -153,17 +125,7 @@ final class UpgradeOperations {
 
     UpgradeCheck check(AdminRequest request) throws RefusedException, RequestException {
         UpgradeReadiness readiness = UpgradeReadiness.of(map(), metadata, health, copied);
-        return new UpgradeCheck(
-                readiness.obstacles().isEmpty(),
-                readiness.obstacles(),
-                readiness.warnings(),
-                rules.find(),
-                metadata.hasReached(KnownVersions.RELEASE_0_4) ? null : changedPolicies());
-    }
-
-    private Changed changedPolicies() throws RefusedException, RequestException {
-        FactorPolicies.Found found = FactorPolicies.find(parts.buckets(), parts.identities());
-        return new Changed(found.widened(), found.narrowed(), found.complete());
+        return new UpgradeCheck(readiness.obstacles().isEmpty(), readiness.obstacles(), readiness.warnings());
     }
 
     private ClusterMap map() throws RefusedException, RequestException {

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.admin.delivery;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.seal.Sealer;
@@ -39,7 +38,6 @@ final class LinkBooks {
 
     /** Changes the book as it is stored by then, and drops the links that have ended. */
     void change(Bucket bucket, Change change) throws RequestException {
-        parts.metadata().requireVersion(KnownVersions.RELEASE_0_2, "Links");
         parts.buckets().change(bucket, DocumentKind.DELIVERY, before -> {
             LinkBook after =
                     change.of(before == null ? LinkBook.EMPTY : live(LinkBook.open(sealer, bucket.id(), before)));

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.admin.delivery;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.access.browser.ClientAddresses;
@@ -228,7 +227,6 @@ final class LinkOperations {
         if (!call.lists(prefix)) {
             throw Callers.lacking("s3:ListBucket with the folder as the prefix");
         }
-        parts.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Links with a listing");
     }
 
     /** A prefix always means a folder, so a link for {@code a} never opens {@code ab/}. */

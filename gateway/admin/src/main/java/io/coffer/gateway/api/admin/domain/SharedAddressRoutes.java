@@ -7,7 +7,6 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 import io.coffer.common.address.SharedAddress;
 import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.value.NamedValue;
@@ -159,7 +158,6 @@ public final class SharedAddressRoutes {
         if (!inCluster.getAsBoolean()) {
             throw AdminException.invalid("a shared address or name needs a cluster, and this is a single node");
         }
-        parts.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Shared addresses");
         try {
             return describe(stored.update(change).value());
         } catch (IllegalArgumentException e) {

@@ -5,7 +5,6 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskClass;
@@ -75,7 +74,6 @@ final class DiskClassOperations {
         boolean force = request.switchedOn("force");
         String typed = request.required("diskClass");
         DiskClass target = parse(typed);
-        metadata.requireVersion(KnownVersions.RELEASE_0_4, "Disk classes");
         ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
         if (!map.diskClasses().contains(target) && names.isSerialNumber(map, typed)) {
             throw AdminException.invalid(

@@ -4,10 +4,8 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Host;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
-import io.coffer.common.cluster.VersionObstacles;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.hardware.Condition;
 import io.coffer.common.hardware.Drive;
@@ -222,14 +220,6 @@ public final class DiskOperations {
         ClusterMap map = map();
         DiskId disk = names.failedDisk(map, request.path("disk")).id();
         String named = request.required("node");
-        // Before the node is looked up: a dataserver that could adopt nothing is not on the map yet.
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new AdminException(
-                    409,
-                    "UpgradeUnfinished",
-                    "adoption needs version " + KnownVersions.RELEASE_0_3 + " of the cluster: run "
-                            + VersionObstacles.FINISH_WITHOUT_AWAY + ", then start the new dataserver again");
-        }
         NodeId node = HardwareNames.node(map, named).id();
         metadata.submit(new NodeCommand.ReassignDisk(disk, node));
     }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.admin.inspect;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -18,7 +17,6 @@ import io.coffer.gateway.feature.inspect.AuditSearch;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.inspect.RecentRequest;
 import io.coffer.gateway.feature.inspect.RecentRequests;
-import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.peer.Omission;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
@@ -37,13 +35,11 @@ final class InspectionOperations {
     private final Inspection inspection;
     private final AdminScopeCheck reach;
     private final InstantSource clock;
-    private final MetadataService metadata;
 
     InspectionOperations(AdminParts parts, AdminScopeCheck reach, Inspection inspection) {
         this.inspection = inspection;
         this.reach = reach;
         this.clock = parts.clock();
-        this.metadata = parts.metadata();
     }
 
     record AuditPage(
@@ -66,9 +62,6 @@ final class InspectionOperations {
         long since = Times.past("since", request.parameter("since"), now).orElse(0);
         Set<Series> series =
                 choice(request, "series", Series.class).map(EnumSet::of).orElse(EnumSet.allOf(Series.class));
-        if (series.size() > 1 && !allNodesKnowDeletions()) {
-            series.remove(Series.DELETIONS);
-        }
         String tenant = "";
         if (request.scope() != Scope.CLUSTER) {
             Tenant own = reach.tenant(request, request.caller().account().tenant());
@@ -125,14 +118,5 @@ final class InspectionOperations {
             throw AdminException.invalid("'" + name + "' must be one of " + String.join(", ", names));
         }
         return given.isEmpty() ? Optional.empty() : Optional.of(choices[names.indexOf(given)]);
-    }
-
-    /** A node of an older release refuses a whole search that names this series. A search must also work without the metadata. */
-    private boolean allNodesKnowDeletions() {
-        try {
-            return metadata.hasReached(KnownVersions.RELEASE_0_4);
-        } catch (RequestException e) {
-            return true;
-        }
     }
 }

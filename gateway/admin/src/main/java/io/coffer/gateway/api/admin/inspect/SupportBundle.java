@@ -204,8 +204,6 @@ final class SupportBundle {
         if (omission.reason() == Omission.Reason.DOWN) {
             return "it is down";
         }
-        return omission.reason() == Omission.Reason.NOT_CONNECTED
-                ? "it is not connected, or runs an older release"
-                : "it did not answer";
+        return omission.reason() == Omission.Reason.NOT_CONNECTED ? "it is not connected" : "it did not answer";
     }
 }

@@ -6,7 +6,6 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.identity.AccessKeys;
-import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.key.KeyFinding;
 import io.coffer.gateway.access.key.OwnedKey;
@@ -33,7 +32,6 @@ final class KeyLists {
     private static final Duration OLD_AFTER = Duration.ofDays(365);
 
     private final Identities identities;
-    private final AccountKeys earlier;
     private final NamedKeys named;
     private final NamedEntities entities;
     private final AdminScopeCheck reach;
@@ -41,7 +39,6 @@ final class KeyLists {
 
     KeyLists(AdminParts parts, AdminScopeCheck reach) {
         this.identities = parts.identities();
-        this.earlier = parts.accounts();
         this.named = new NamedKeys(parts, reach);
         this.entities = new NamedEntities(parts, reach);
         this.reach = reach;
@@ -51,19 +48,6 @@ final class KeyLists {
     Page<KeyJson.ListedKey> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String user = request.parameter("user");
         boolean ofUsers = request.switchedOn("users");
-        if (user.isEmpty() && named.areOfEarlierRelease(request)) {
-            String account = request.parameter("account");
-            return whole(named.withOwners(
-                    request,
-                    earlier
-                            .keys(
-                                    account.isEmpty()
-                                            ? null
-                                            : reach.account(request, account).id())
-                            .stream()
-                            .map(key -> new AccessKeys.Listed(key, null))
-                            .toList()));
-        }
         Page<OwnedKey> page = page(request, user, ofUsers, request.parameter("after"));
         if (request.asksForPage() || ofUsers || !user.isEmpty()) {
             return new Page<>(page.items().stream().map(KeyJson.ListedKey::of).toList(), page.next());

@@ -4,7 +4,6 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.gateway.access.identity.AccessKeys;
-import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.key.KeyPurpose;
 import io.coffer.gateway.access.key.OwnedKey;
 import io.coffer.gateway.api.admin.identity.NamedEntities;
@@ -28,7 +27,6 @@ final class KeyOperations {
     private static final String CREATE = "iam:CreateAccessKey";
 
     private final AccessKeys keys;
-    private final AccountKeys earlier;
     private final NamedKeys named;
     private final NamedEntities entities;
     private final AdminScopeCheck reach;
@@ -37,7 +35,6 @@ final class KeyOperations {
 
     KeyOperations(AdminParts parts, AdminScopeCheck reach) {
         this.keys = parts.identities().keys();
-        this.earlier = parts.accounts();
         this.named = new NamedKeys(parts, reach);
         this.entities = new NamedEntities(parts, reach);
         this.reach = reach;
@@ -63,20 +60,12 @@ final class KeyOperations {
                 policy(request, account),
                 expires(request),
                 true);
-        boolean plain =
-                user.isEmpty() && wanted.name().isEmpty() && wanted.policy().isEmpty() && wanted.expiresMillis() == 0;
         notePolicy(request, wanted.policy());
-        KeyJson.CreatedKey made;
-        if (plain && named.areOfEarlierRelease(request)) {
-            AccountKeys.NewKey key = earlier.createKey(account.id(), wanted.description());
-            made = new KeyJson.CreatedKey(key.accessKey(), key.secretKey(), null, null);
-        } else {
-            String purpose = request.has("purpose") ? request.required("purpose") : null;
-            String warning = purpose == null
-                    ? null
-                    : KeyBuckets.read(request, account, metadata).warning();
-            made = created(keys.create(request.caller(), account.id(), user, wanted), purpose, warning);
-        }
+        String purpose = request.has("purpose") ? request.required("purpose") : null;
+        String warning = purpose == null
+                ? null
+                : KeyBuckets.read(request, account, metadata).warning();
+        KeyJson.CreatedKey made = created(keys.create(request.caller(), account.id(), user, wanted), purpose, warning);
         request.note("accessKey", made.accessKey());
         return made;
     }
@@ -141,21 +130,13 @@ final class KeyOperations {
 
     private void setEnabled(AdminRequest request, OwnedKey owned, boolean enabled)
             throws RefusedException, RequestException {
-        if (named.areOfEarlierRelease(request)) {
-            earlier.setKeyEnabled(owned.key().accessKey(), enabled);
-        } else {
-            keys.change(request.caller(), owned.key(), key -> key.withEnabled(enabled));
-        }
+        keys.change(request.caller(), owned.key(), key -> key.withEnabled(enabled));
     }
 
     void delete(AdminRequest request) throws AdminException, RefusedException, RequestException {
         OwnedKey owned = key(request);
         refuseOwn(request, owned, "deleted");
-        if (named.areOfEarlierRelease(request)) {
-            earlier.deleteKey(owned.key().accessKey());
-        } else {
-            keys.delete(request.caller(), owned.key());
-        }
+        keys.delete(request.caller(), owned.key());
     }
 
     private OwnedKey key(AdminRequest request) throws AdminException, RefusedException, RequestException {

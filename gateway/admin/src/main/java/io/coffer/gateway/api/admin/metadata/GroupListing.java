@@ -33,8 +33,7 @@ public record GroupListing(MetadataService metadata) {
             @Meaning("Members that are still joining or lag far behind.")
             List<String> behind,
 
-            @Meaning("The approximate size of one member; 0 before cluster version 6.")
-            long sizeBytes,
+            @Meaning("The approximate size of one member.") long sizeBytes,
 
             @Meaning("Commands and queries, averaged over about a day.")
             long requestsPerSecond,

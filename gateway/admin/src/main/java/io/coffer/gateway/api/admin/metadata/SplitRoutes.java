@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.admin.metadata;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -125,7 +124,7 @@ public final class SplitRoutes {
                                 "AllowBucketCuts",
                                 "DELETE buckets/{bucket}/keep-whole",
                                 CHOOSING,
-                                "Allows cuts of a bucket. From cluster version 7 this is the consent to automatic cuts, although they make renames and compositions non-atomic.")
+                                "Allows cuts of a bucket. This is the consent to automatic cuts, although they make renames and compositions non-atomic.")
                         .does(routes::allowCuts));
     }
 
@@ -231,9 +230,7 @@ public final class SplitRoutes {
 
     private void allowCuts(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Bucket bucket = splittable(request);
-        if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            buckets.put(bucket, DocumentKind.CUTS_ALLOWED, ByteBuffer.allocate(0));
-        }
+        buckets.put(bucket, DocumentKind.CUTS_ALLOWED, ByteBuffer.allocate(0));
         buckets.remove(bucket, DocumentKind.KEEP_WHOLE);
     }
 
@@ -243,7 +240,6 @@ public final class SplitRoutes {
             throw new AdminException(
                     409, "OneProcess", "a single-node deployment has one group for all buckets, and never splits it");
         }
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Splits of groups");
         return bucket;
     }
 

@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.admin.metadata;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -30,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class SplitSurvey {
     private final GroupSurvey survey;
     private final ClusterMap map;
-    private final boolean isOffered;
     private final Map<GroupId, SplitState> states;
     private final Map<GroupId, StandInsReply> standIns;
 
@@ -58,9 +56,8 @@ final class SplitSurvey {
 
     SplitSurvey(MetadataService metadata, ClusterMap map, Collection<GroupId> groups) throws RequestException {
         this.map = map;
-        isOffered = metadata.hasReached(KnownVersions.RELEASE_0_3);
         survey = metadata.survey();
-        states = survey.ask(isOffered ? groups : List.of(), _ -> new SplitQuery.GetSplitState());
+        states = survey.ask(groups, _ -> new SplitQuery.GetSplitState());
         standIns = survey.ask(serving(state -> state.cut() != null), _ -> new ListStandIns(null, 0));
     }
 
@@ -72,7 +69,7 @@ final class SplitSurvey {
     }
 
     Split splitOf(GroupId group) {
-        if (!isOffered || group.isSystem()) {
+        if (group.isSystem()) {
             return Split.NONE;
         }
         SplitState state = states.get(group);
@@ -145,8 +142,7 @@ final class SplitSurvey {
 
     /** The actual leaders of those groups that answer. */
     Map<GroupId, NodeId> leaders() throws RequestException {
-        Set<GroupId> answering =
-                new HashSet<>(isOffered ? Set.of(GroupId.SYSTEM) : map.groups().keySet());
+        Set<GroupId> answering = new HashSet<>(Set.of(GroupId.SYSTEM));
         answering.removeAll(survey.silent(answering));
         answering.addAll(states.keySet());
 

@@ -7,7 +7,6 @@ import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.store.peer.Omission;
 import java.util.List;
-import java.util.Objects;
 
 /** Lists and tests the destinations of alarm messages. Thread-safe. */
 record DestinationOperations(AlarmDelivery delivery) {
@@ -52,7 +51,7 @@ record DestinationOperations(AlarmDelivery delivery) {
                         one.destination(),
                         one.address(),
                         Times.textOrNever(one.sentMillis()),
-                        one.failure().isEmpty() ? Objects.requireNonNullElse(one.warning(), "") : one.failure()))
+                        one.failure().isEmpty() ? one.warning() : one.failure()))
                 .toList();
     }
 }

@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 
 /** The backup on the data disks, in the admin API. */
 public record DiskBackupReport(
-        @Meaning(
-                "UNAVAILABLE on a single node and before cluster version 8. STARTING until the first backup with the present key is complete.")
+        @Meaning("UNAVAILABLE on a single node. STARTING until the first backup with the present key is complete.")
         DiskBackupHealth.State state,
 
         @Meaning("REPLACING while a new key waits to be confirmed.")

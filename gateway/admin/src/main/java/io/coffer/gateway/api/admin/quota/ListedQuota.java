@@ -31,8 +31,7 @@ record ListedQuota(
         @Meaning("Whether that limit follows from the limits on objects and bytes.")
         boolean automaticEntries,
 
-        @Meaning(
-                "All versions, delete markers, uploads in progress and their surplus parts; 0 before cluster version 7.")
+        @Meaning("All versions, delete markers, uploads in progress and their surplus parts.")
         long usedEntries,
 
         @Meaning("The limit on buckets; null for none.") @Nullable

@@ -152,11 +152,10 @@ public final class QuotaRoutes {
         LimitPatch patch = new LimitPatch(request);
         boolean setsSoftLevel = request.count(SOFT.name()) > 0;
         long none = QuotaLimits.UNLIMITED;
-        long noEntries = quotas.limitsEntries() ? none : QuotaLimits.UNSTATED;
         quotas.change(holder, old -> {
             long entries = request.has(ENTRIES.name())
                     ? entries(request)
-                    : patch.value(ENTRIES, noEntries).orElse(old.stored().entries());
+                    : patch.value(ENTRIES, none).orElse(old.stored().entries());
             QuotaLimits limits = new QuotaLimits(
                     new Quantity(
                             patch.value(BYTES, none).orElse(old.stored().bytes()),

@@ -36,7 +36,6 @@ final class RecoveryErrors {
             case OUTSIDE_WINDOW -> new AdminException(409, "OutsideWindow", why);
             case NO_RECOVERY_WINDOW -> new AdminException(409, "NoRecoveryWindow", why);
             case BUCKET_NOT_DELETED -> new AdminException(409, "BucketNotDeleted", why);
-            case BUCKET_WOULD_BE_PUBLIC -> new AdminException(409, "BucketWouldBePublic", why);
             case BUCKET_ALREADY_EXISTS -> new AdminException(409, "BucketAlreadyExists", why);
             case ROLLBACK_RUNNING -> new AdminException(409, "RollbackRunning", why);
         };

@@ -161,7 +161,7 @@ final class RollbackOperations {
                 planner.author(),
                 !rules.isEmpty(),
                 scope.undeletes(),
-                planner.canKeepDates() && !request.flag("newDates"),
+                !request.flag("newDates"),
                 blocks);
         return new Checked(planner, past, order, rules);
     }

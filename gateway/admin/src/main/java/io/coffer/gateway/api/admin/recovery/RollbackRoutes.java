@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class RollbackRoutes {
     private static final Access ROLLING_BACK = Access.FULL.orOwn("admin:RollBackBucket");
 
-    static final String KEEPS_DATES =
-            "Whether restored objects have their earlier dates. False with newDates, and until the upgrade to 0.5.0 is finished.";
+    static final String KEEPS_DATES = "Whether restored objects have their earlier dates. False with newDates.";
 
     record PlannedChange(
             String key,

@@ -112,7 +112,8 @@ public final class DestinationRoutes {
                                 + "; stop that first");
             }
         }
-        if (owners.prepare() && remotes.claims().presentOwnersOf(place).isEmpty()) {
+        owners.prepare();
+        if (remotes.claims().presentOwnersOf(place).isEmpty()) {
             throw new AdminException(
                     404,
                     "NoSuchRemoteBucket",

@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.admin.setup;
 
 import io.coffer.common.backup.BackupException;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -149,8 +148,7 @@ public record BackupTargetRoutes(
         ProgramLines.Endpoint endpoint = endpoint(request, region);
         Duration given =
                 Duration.ofMillis(defaults.window(caller.account().id()).lengthMillis());
-        boolean sets =
-                steps.isOpen(caller, SET_WINDOW, bucket) && parts.metadata().hasReached(KnownVersions.RELEASE_0_4);
+        boolean sets = steps.isOpen(caller, SET_WINDOW, bucket);
         return new TargetOptions(
                 usual(given).toSeconds(),
                 given.toSeconds(),
@@ -174,9 +172,6 @@ public record BackupTargetRoutes(
         KeyPurpose program = KeyPurposes.read(request, "program", KeyPurpose.PROGRAMS);
         Duration longestLock =
                 changes(request).longestLock(targets.areBounded() ? KnownTargets.USUAL_LONGEST_LOCK : Duration.ZERO);
-        if (request.has("longestLock")) {
-            parts.metadata().requireVersion(KnownVersions.RELEASE_0_5, "The bounds of backup targets");
-        }
         boolean locks = program == KeyPurpose.VEEAM;
         String name = KeyPurposes.checkedBucket(request.required("bucket"));
         long quota = request.amount("quotaBytes", -1);
@@ -233,9 +228,7 @@ public record BackupTargetRoutes(
                 steps.call(request, SET_QUOTA, bucket, Map.of("bytes", quota));
                 done.add("the quota is set");
             }
-            if (targets.areOffered()) {
-                bucket = remember(request, program, bucket, longestLock);
-            }
+            bucket = remember(request, program, bucket, longestLock);
             return withKey(request, owner, program, bucket, seconds, warnings);
         } catch (AdminException e) {
             throw halfway(e, done);
@@ -352,7 +345,6 @@ public record BackupTargetRoutes(
                 && (!targets.areBounded() || longest.isZero() || !steps.isOpen(request.caller(), SET_WINDOW, name))) {
             return Duration.ZERO;
         }
-        parts.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Recovery windows");
         Duration given = Duration.ofMillis(
                 (bucket == null ? defaults.window(owner.accountId()) : bucket.window()).lengthMillis());
         Duration window = Times.duration("window", request.optional("window"), usual(given));

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.admin.setup;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
@@ -153,7 +152,6 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
     }
 
     private void bound(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        parts.metadata().requireVersion(KnownVersions.RELEASE_0_5, "The bounds of backup targets");
         targets.boundNewOnes();
         String after = "";
         do {

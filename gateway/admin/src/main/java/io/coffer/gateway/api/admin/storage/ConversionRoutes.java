@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.admin.storage;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.metadata.RefusedException;
@@ -95,7 +94,6 @@ final class ConversionRoutes {
     private ListedConversion convert(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String typed = request.required("policy");
         Bucket bucket = named.visible(request);
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Conversions");
         ClusterMap map = protections.currentMap();
         ProtectionPolicy policy = ProtectionOperations.find(map, typed);
         policies.requirePossible(map, policy);

@@ -17,7 +17,6 @@ import io.coffer.gateway.feature.durability.ProtectionPlan;
 import io.coffer.gateway.feature.durability.ProtectionPlan.Outlook;
 import io.coffer.gateway.feature.durability.SiteLoss;
 import io.coffer.gateway.feature.health.RepairSurvey;
-import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -33,13 +32,10 @@ final class PlanOperations {
     /** A model is not more exact than two digits. */
     private static final MathContext MODEL_DIGITS = new MathContext(2);
 
-    private final MetadataService metadata;
     private final Protections protections;
     private final Function<NodeId, Optional<List<DiskStatus>>> disks;
 
-    PlanOperations(
-            MetadataService metadata, Protections protections, Function<NodeId, Optional<List<DiskStatus>>> disks) {
-        this.metadata = metadata;
+    PlanOperations(Protections protections, Function<NodeId, Optional<List<DiskStatus>>> disks) {
         this.disks = disks;
         this.protections = protections;
     }
@@ -99,7 +95,7 @@ final class PlanOperations {
     Plan ofDefinition(AdminRequest request) throws AdminException, RequestException {
         ClusterMap map = protections.currentMap();
         ProtectionPolicy policy = PolicyDefinition.read(request, "planned", protections.configured());
-        PolicyDefinition.requireClassesExist(metadata, map, policy);
+        PolicyDefinition.requireClassesExist(map, policy);
         PolicyDefinition.requireSitesExist(map, policy);
         return document(map, policy);
     }

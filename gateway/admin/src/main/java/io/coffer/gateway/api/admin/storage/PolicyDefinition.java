@@ -3,7 +3,6 @@ package io.coffer.gateway.api.admin.storage;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
@@ -13,8 +12,6 @@ import io.coffer.common.id.DiskClass;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
-import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -121,11 +118,7 @@ final class PolicyDefinition {
                 : null;
     }
 
-    static void requireClassesExist(MetadataService metadata, ClusterMap map, ProtectionPolicy policy)
-            throws AdminException, RequestException {
-        if (namesClass(policy)) {
-            metadata.requireVersion(KnownVersions.RELEASE_0_4, "Policies with disk classes");
-        }
+    static void requireClassesExist(ClusterMap map, ProtectionPolicy policy) throws AdminException {
         List<String> present = map.diskClasses().stream().map(DiskClass::name).toList();
         for (DiskClass wanted : List.of(policy.largeClass(), policy.smallClass())) {
             if (!present.contains(wanted.name()) && !present.isEmpty()) {

@@ -2,7 +2,6 @@ package io.coffer.gateway.api.admin.storage;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.PolicyNames;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.id.AccountId;
@@ -97,19 +96,10 @@ final class ProtectionOperations {
     ListedProtection create(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String name = name(request.required("name"), PolicyNames::ofNewPolicy);
         ProtectionPolicy policy = PolicyDefinition.read(request, name, protections.configured());
-        requireOffered();
         ClusterMap map = protections.currentMap();
         if (!map.policies().containsKey(name)) {
-            if (policy.continuesOnSiteLoss()) {
-                metadata.requireVersion(KnownVersions.RELEASE_0_4, "Policies that continue without a site");
-            } else if (!PolicyDefinition.perSite(policy).isEmpty()) {
-                metadata.requireVersion(KnownVersions.RELEASE_0_3, "Policies with schemes for each site");
-            } else if (!policy.sites().isAny()) {
-                metadata.requireVersion(KnownVersions.RELEASE_0_2, "Policies for some sites");
-            }
-
             PolicyDefinition.requireSitesExist(map, policy);
-            PolicyDefinition.requireClassesExist(metadata, map, policy);
+            PolicyDefinition.requireClassesExist(map, policy);
         }
         requirePossible(map, policy);
         metadata.submit(new ProtectionCommand.CreatePolicy(policy));
@@ -157,7 +147,6 @@ final class ProtectionOperations {
     void setDefault(AdminRequest request) throws AdminException, RefusedException, RequestException {
         AccountId account = account(request, request.optional("account"));
         String typed = request.required("policy");
-        requireOffered();
         ClusterMap map = protections.currentMap();
         ProtectionPolicy policy = find(map, typed);
         requirePossible(map, policy);
@@ -190,10 +179,6 @@ final class ProtectionOperations {
         } catch (IllegalArgumentException e) {
             throw AdminException.invalid(String.valueOf(e.getMessage()));
         }
-    }
-
-    private void requireOffered() throws RequestException {
-        metadata.requireVersion(KnownVersions.ERASURE_CODES, "Protection policies");
     }
 
     void requirePossible(ClusterMap map, ProtectionPolicy policy) throws AdminException {

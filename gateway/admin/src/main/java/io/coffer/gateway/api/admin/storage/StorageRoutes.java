@@ -42,7 +42,7 @@ public final class StorageRoutes {
                         List.of(new OwnPermissions(parts, delivery, all).route()),
                         protection(
                                 new ProtectionOperations(parts, reach, tiers),
-                                new PlanOperations(parts.metadata(), parts.protections(), parts.disks())),
+                                new PlanOperations(parts.protections(), parts.disks())),
                         keyStore(new MasterKeyOperations(reach, keys, rewraps)))
                 .flatMap(List::stream)
                 .toList();

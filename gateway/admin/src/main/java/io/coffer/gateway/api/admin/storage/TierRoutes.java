@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.admin.storage;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
@@ -245,7 +244,6 @@ public final class TierRoutes {
                         || !request.optional("remoteClass").isEmpty())) {
             throw AdminException.invalid("only a remote tier can be an archive, have a remote class or be taken over");
         }
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Storage classes");
         StorageClass.Tier tier = isRemote ? place(request) : null;
         ProtectionPolicy policy =
                 isRemote ? null : ProtectionOperations.find(protections.currentMap(), request.required("policy"));
@@ -295,7 +293,6 @@ public final class TierRoutes {
                 throw AdminException.invalid("the objects of the remote class " + remoteClass
                         + " cannot be read at once; give --archive too, or choose a class such as GLACIER_IR");
             }
-            metadata.requireVersion(KnownVersions.RELEASE_0_4, "Remote archives");
         }
         if (remotes.find(parts[0]).isEmpty()) {
             throw AdminException.noSuchRemote(parts[0]);

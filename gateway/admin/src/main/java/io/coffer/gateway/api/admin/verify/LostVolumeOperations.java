@@ -6,8 +6,6 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.cluster.VersionObstacles;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeLoss;
 import io.coffer.common.id.VersionId;
@@ -142,7 +140,6 @@ final class LostVolumeOperations {
     }
 
     private LostObjects objects(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        requireUpgrade();
         String token = request.optional("after");
         LostVolumes.Page page = token.isEmpty()
                 ? volumes.first()
@@ -156,7 +153,6 @@ final class LostVolumeOperations {
         if (!named.matches("[1-9][0-9]{0,17}")) {
             throw new AdminException(404, "NoSuchVolume", "there is no volume '" + named + "'");
         }
-        requireUpgrade();
         try {
             VolumeId id = new VolumeId(Long.parseLong(named));
             VolumeListing listing = volumes.requireLost(
@@ -172,16 +168,6 @@ final class LostVolumeOperations {
                     listing.readable());
         } catch (GiveUpRefusal e) {
             throw new AdminException(409, e.code(), String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void requireUpgrade() throws AdminException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new AdminException(
-                    409,
-                    "UpgradeUnfinished",
-                    "lost volumes can be listed and given up from cluster version " + KnownVersions.RELEASE_0_3
-                            + ": run " + VersionObstacles.FINISH_WITHOUT_AWAY);
         }
     }
 }

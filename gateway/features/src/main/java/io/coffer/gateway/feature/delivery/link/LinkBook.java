@@ -33,7 +33,7 @@ public record LinkBook(Map<String, SigningKey> keys, Map<String, ListedLink> lin
     private static final Logger LOG = LoggerFactory.getLogger(LinkBook.class);
     private static final int FIRST_VERSION = 1;
 
-    /** Written only if a link has a listing, because gateways before cluster version 6 cannot read it. */
+    /** Written only if a link has a listing. */
     private static final int WITH_LISTINGS = 2;
 
     public LinkBook {

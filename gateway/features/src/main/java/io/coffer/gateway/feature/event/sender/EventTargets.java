@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.event.sender;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
@@ -74,13 +73,6 @@ public final class EventTargets {
             throw new IllegalArgumentException(
                     "an account can only have webhooks; an operator adds brokers for the cluster");
         }
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Event targets");
-        if (given.hasOwnTimeout() || secrets.hasCertificate()) {
-            metadata.requireVersion(KnownVersions.RELEASE_0_4, "Targets with a timeout or a client certificate");
-        }
-        if (given.setsAside()) {
-            metadata.requireVersion(KnownVersions.RELEASE_0_4, "Targets that set events aside");
-        }
         ByteBuffer sealed = sealer.seal(id.consumer(), JSON.writeValueAsBytes(secrets));
         EventTarget target = new EventTarget(
                 id,
@@ -152,14 +144,12 @@ public final class EventTargets {
         value(id.account()).update(targets -> without(targets, id));
     }
 
-    /** Stores a warning for the lists of targets, unless the target has been set again. Before version 7 of the cluster, it does nothing. */
+    /** Stores a warning for the lists of targets, unless the target has been set again. */
     void noteWarning(EventTarget target, String warning) throws RefusedException, RequestException {
-        if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            value(target.id().account())
-                    .update(targets -> targets.stream()
-                            .map(one -> one.sealed().equals(target.sealed()) ? one.withWarning(warning) : one)
-                            .toList());
-        }
+        value(target.id().account())
+                .update(targets -> targets.stream()
+                        .map(one -> one.sealed().equals(target.sealed()) ? one.withWarning(warning) : one)
+                        .toList());
     }
 
     TargetSecrets secretsOf(EventTarget target) throws IOException {

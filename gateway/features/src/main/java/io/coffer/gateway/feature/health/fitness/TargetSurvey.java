@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.health.fitness;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
@@ -57,9 +56,6 @@ public final class TargetSurvey {
     }
 
     public void pass() throws RefusedException, RequestException {
-        if (!fitness.metadata().hasReached(KnownVersions.RELEASE_0_5)) {
-            return;
-        }
         List<TargetFitness.State> all = new ArrayList<>();
         long buckets = 0;
         for (String after = ""; after != null; ) {

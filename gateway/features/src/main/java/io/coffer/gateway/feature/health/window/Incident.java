@@ -31,9 +31,9 @@ public record Incident(
     /**
      * @param beforeMicros the moment before the first of them
      * @param actors descriptions of the main ones, in the order in which they began
-     * @param customer the tenant or the account whose bucket it is; null before cluster version 8
+     * @param customer the tenant or the account whose bucket it is; null in an incident from before cluster version 8
      * @param vitalKey one of the objects whose loss alone is unusual; usually null
-     * @param resumedMicros the last acknowledgement after which they went on; usually null, and always before cluster version 8
+     * @param resumedMicros the last acknowledgement after which they went on; usually null
      */
     public record Losses(
             long beforeMicros,

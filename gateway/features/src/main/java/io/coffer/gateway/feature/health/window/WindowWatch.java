@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.health.window;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.job.Job;
@@ -288,7 +287,7 @@ public final class WindowWatch implements Step {
                         sum.losses(),
                         sum.lostBytes(),
                         actors,
-                        metadata.hasReached(KnownVersions.RELEASE_0_5) ? buckets.customerOf(bucket) : null,
+                        buckets.customerOf(bucket),
                         ofConfig ? KnownTarget.RESTIC_CONFIG : null,
                         null));
     }

@@ -19,8 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param versioned whether the old bucket has or had versioning
  * @param askedMillis the time from which an operator wants a new pass
- * @param notesWrites whether every gateway notes each write-back before it begins, as all do from cluster version 7 on
- * @param trial the findings at the start; null if there were none, and before cluster version 7
+ * @param notesWrites whether each write-back was noted before it began; false in an adoption from before cluster version 7
+ * @param trial the findings at the start; null if there were none, and in an adoption from before cluster version 7
  */
 public record Adoption(
         String remote,

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication.adopt;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -130,7 +129,6 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
      */
     public void start(Bucket bucket, RemoteBucket source, boolean writeBack) throws IOException, RequestException {
         BucketService buckets = site.subscriptions().buckets();
-        site.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Adoptions of stores");
         require(of(bucket).isEmpty(), "The bucket is already adopting a store.");
         require(
                 site.objects().versions().list(bucket, "", "", 0, 1).isEmpty(),
@@ -173,9 +171,8 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
                                         + ". Allow that, or give --one-way. "
                                 : "The source " + source + " cannot be used. ")
                         + trial.inWords());
-        boolean isVersion7 = site.metadata().hasReached(KnownVersions.RELEASE_0_4);
         trial.report().warnings().forEach(one -> LOG.warn("the old store {}: {}", source, one));
-        TrialReport report = isVersion7 ? trial.report() : TrialReport.NONE;
+        TrialReport report = trial.report();
         Adoption adoption = new Adoption(
                 source.remote(),
                 source.bucket(),
@@ -183,7 +180,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
                 Adoption.Stage.ADOPTING,
                 now,
                 now,
-                isVersion7,
+                true,
                 report.equals(TrialReport.NONE) ? null : report);
         site.owners().claim(bucket.owner(), source);
         if (versioned && bucket.versioning() != Versioning.ENABLED) {

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication.adopt;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
@@ -41,9 +40,6 @@ record Proof(OldBucket old, OldListing.Listed listed) {
         }
         if (head != null && seen != null && (isWrittenBack(head) || isExplainedWithoutNotes(head))) {
             return SUPERSEDED;
-        }
-        if (!old.site().metadata().hasReached(KnownVersions.RELEASE_0_4)) {
-            return unlessListed("The version was left out. It is adopted after 'coffer admin upgrade finish'.");
         }
         old.adopt(listed, head, true);
         Long now = old.seen(listed.entry());

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication.link;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -27,7 +26,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * Keeps apart the accounts that share a remote, whose key reaches the buckets of them all. From cluster version 7, a bucket there belongs to the first
+ * Keeps apart the accounts that share a remote, whose key reaches the buckets of them all. A bucket there belongs to the first
  * account that uses it, until an operator decides otherwise. Thread-safe; blocks.
  */
 public record DestinationOwners(OwnSite site) {
@@ -61,7 +60,11 @@ public record DestinationOwners(OwnSite site) {
 
     /** Throws if an account may not take a bucket without an operator, because its objects could be those of somebody else. */
     public void requireUnused(AccountId account, RemoteBucket place) throws RemoteException, RequestException {
-        if (!isOwnable(place) || !prepare() || claims().ownersOf(place).contains(account.value())) {
+        if (!isOwnable(place)) {
+            return;
+        }
+        prepare();
+        if (claims().ownersOf(place).contains(account.value())) {
             return;
         }
         RemoteClient client = site.remotes().client(place.remote());
@@ -75,23 +78,25 @@ public record DestinationOwners(OwnSite site) {
      * succeeds.
      */
     public void claim(AccountId account, RemoteBucket place) throws RemoteException, RequestException {
-        if (isOwnable(place)
-                && prepare()
-                && !claims().change(place, owners -> owners.isEmpty() ? List.of(account.value()) : owners)
-                        .contains(account.value())) {
+        if (!isOwnable(place)) {
+            return;
+        }
+        prepare();
+        if (!claims().change(place, owners -> owners.isEmpty() ? List.of(account.value()) : owners)
+                .contains(account.value())) {
             throw taken();
         }
     }
 
     /** @param accounts the ids of the only owners from now on; none to free the bucket */
     public void assign(RemoteBucket place, List<String> accounts) throws RequestException {
-        site.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Owners of destinations");
         prepare();
         claims().change(place, _ -> accounts);
     }
 
     public List<RemoteClaim> all() throws RequestException {
-        return prepare() ? claims().all() : List.of();
+        prepare();
+        return claims().all();
     }
 
     /** Whether the bucket belongs to an account other than the root account. */
@@ -129,13 +134,10 @@ public record DestinationOwners(OwnSite site) {
     }
 
     /**
-     * Returns whether the cluster version has claims. The first call at that version gives each destination to all accounts that replicate to it, so it must
-     * precede the removal of a rule.
+     * The first call in a store gives each destination to all accounts that replicate to it, because rules from before cluster version 7 have no claims.
+     * It must precede the removal of a rule.
      */
-    public boolean prepare() throws RequestException {
-        if (!site.metadata().hasReached(KnownVersions.RELEASE_0_4)) {
-            return false;
-        }
+    public void prepare() throws RequestException {
         if (!claims().areComplete()) {
             Map<String, List<Use>> byName = uses().stream()
                     .collect(Collectors.groupingBy(use -> use.place().bucket().toLowerCase(Locale.ROOT)));
@@ -144,7 +146,6 @@ public record DestinationOwners(OwnSite site) {
             }
             claims().noteComplete();
         }
-        return true;
     }
 
     /** A bucket gets all its accounts in one step, so that no rule is refused meanwhile, and a repetition changes nothing. */

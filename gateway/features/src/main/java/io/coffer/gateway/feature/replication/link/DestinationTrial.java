@@ -93,7 +93,7 @@ public record DestinationTrial(OwnSite site, Bucket bucket, ReplicationDestinati
                         .addAllTrialActions(actions)
                         .build());
         if (!answer.getTried()) {
-            trial.notChecked("the permissions of the key", "the other Coffer is older than release 0.4.0");
+            trial.notChecked("the permissions of the key", "the other Coffer needs an upgrade to release 0.5.0");
         }
         actions.stream().filter(answer.getDeniedList()::contains).forEach(trial::denied);
         if (sample != null && writes.stream().anyMatch(answer.getDeniedList()::contains)) {

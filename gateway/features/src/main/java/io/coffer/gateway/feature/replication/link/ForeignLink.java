@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication.link;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -79,17 +78,13 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
                 : new ForeignLink(site, bucket, withoutTags(destination), there).transfer(present, pace);
     }
 
-    /**
-     * A rule may be older than the trial that finds a store without tags. Such a store may hang up before it has the body, so it is asked. Before cluster
-     * version 7, the status could not tell that the tags are left out.
-     */
+    /** A rule may be older than the trial that finds a store without tags. Such a store may hang up before it has the body, so it is asked. */
     private boolean isForLackOfTags(ObjectVersion version, RemoteException failure) throws RequestException {
         return (failure.isUnsupported() || failure.status() == 0)
                 && !Thread.currentThread().isInterrupted()
                 && !destination.trial().tagless()
                 && (!version.attributes().tags().isEmpty()
                         || version.provenance().stamps().tags() != 0)
-                && site.metadata().hasReached(KnownVersions.RELEASE_0_4)
                 && new WriteTrial(new Trial(there.client(), there.name(), prefixOf(version))).lacksTags();
     }
 

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication.link;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.Query;
@@ -117,16 +116,11 @@ public record ReplicaReceiver(OwnSite site, boolean ofPair) {
                         .with(new Provenance.Stamps(stamps.tags(), stamps.hold(), grants ? stamps.acl() : 0)));
     }
 
-    /**
-     * Until the cluster's upgrade is finished, a restored version arrives with the date of its id. A restoration renews the age of a version, so only
-     * a sender that may delete it does that to one of the bucket's own.
-     */
+    /** A restoration renews the age of a version, so only a sender that may delete it does that to one of the bucket's own. */
     private @Nullable Restoration restoration(Bucket bucket, ObjectVersion given, @Nullable Request sender)
             throws RequestException {
         Restoration told = given.provenance().restoration();
-        return told == null
-                        || !site.metadata().hasReached(KnownVersions.RELEASE_0_5)
-                        || !new HiddenReplicas(site, bucket, sender, ofPair).mayRestore(given)
+        return told == null || !new HiddenReplicas(site, bucket, sender, ofPair).mayRestore(given)
                 ? null
                 : new Restoration(told.micros(), told.dateMillis(), told.sharesSecond(), false);
     }
@@ -249,7 +243,6 @@ public record ReplicaReceiver(OwnSite site, boolean ofPair) {
 
     /** Describes a bucket, with a page of its versions if the question asks for them. The sender sees only the keys that it may replicate. */
     public byte[] describe(Bucket bucket, ByteBuffer body, @Nullable Request sender) throws RequestException {
-        site.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Replicas");
         ReplicaQuestion question;
         try {
             question = Messages.parse(ReplicaQuestion.parser(), body);

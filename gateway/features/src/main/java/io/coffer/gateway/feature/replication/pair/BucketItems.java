@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication.pair;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
@@ -146,9 +145,6 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
 
     /** Returns the reason for a refusal, which must not hold up the other settings; empty for none. */
     private String setWindow(Bucket bucket, long millis) throws RefusedException, RequestException {
-        if (!parts.metadata().hasReached(KnownVersions.RELEASE_0_4)) {
-            return "its recovery window needs 'coffer admin upgrade finish' at the receiving site";
-        }
         if (millis
                 > Math.max(
                         parts.locks().settings().longestWindow().toMillis(),
@@ -228,7 +224,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
                 "encryption", new BucketSetting.Encrypted(setting(fields, "encryption", BucketEncryption.class)));
     }
 
-    /** A default retention travels as two fields of this form, so that a site of an earlier release can read the first. */
+    /** A default retention travels as two fields of this form. */
     record Period(RetentionMode mode, int days, int years) {
         static @Nullable Period ofRetention(ObjectLock.@Nullable DefaultRetention of) {
             return of == null || of.days() + of.years() == 0 ? null : new Period(of.mode(), of.days(), of.years());

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication.pair;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
@@ -53,8 +52,7 @@ record DeviceItems(MetadataService metadata, Devices devices) implements ItemKin
     @Override
     public List<String> ids() throws RefusedException, RequestException {
         List<String> ids = new ArrayList<>();
-        for (Account account :
-                metadata.hasReached(KnownVersions.RELEASE_0_4) ? AccountItems.all(metadata) : List.<Account>of()) {
+        for (Account account : AccountItems.all(metadata)) {
             List<String> holders = new ArrayList<>(EntityItems.list(metadata, account.id(), EntityKind.USER, ""));
             holders.add(account.id().value());
             for (String holder : holders) {

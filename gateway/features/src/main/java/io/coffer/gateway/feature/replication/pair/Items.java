@@ -49,8 +49,7 @@ final class Items {
         order = List.copyOf(kinds.keySet());
     }
 
-    /** Whether a site needs cluster version 7 to know the item. */
-    static boolean isOfSafeguards(String name) {
+    private static boolean isOfSafeguards(String name) {
         return name.equals(RuleItems.NAME) || name.startsWith(DeviceItems.KIND + ':');
     }
 
@@ -67,31 +66,24 @@ final class Items {
         return names;
     }
 
-    List<String> names(boolean withSafeguards) throws RefusedException, RequestException {
-        return names().stream()
-                .filter(name -> withSafeguards || !isOfSafeguards(name))
-                .toList();
+    /** The names that can clash in a new pairing. */
+    List<String> namesWithoutSafeguards() throws RefusedException, RequestException {
+        return names().stream().filter(name -> !isOfSafeguards(name)).toList();
     }
 
-    PairCalls.@Nullable Claim claim(boolean withOperators) throws PairException, RefusedException, RequestException {
-        if (!rules.isOffered()) {
-            return null;
-        }
+    PairCalls.Claim claim(boolean withOperators) throws PairException, RefusedException, RequestException {
         SafeguardRule rule = rules.vouched().read().value();
         return new PairCalls.Claim(rule, withOperators && PairGuard.binds(rule) ? operators() : List.of());
     }
 
-    PairCalls.@Nullable Protection protection(boolean unpaired)
-            throws PairException, RefusedException, RequestException {
-        return !rules.isOffered()
-                ? null
-                : new PairCalls.Protection(
-                        rules.safeguards().rule(),
-                        unpaired
-                                && !(operators().isEmpty()
-                                        && Objects.requireNonNull(kinds.get(EntityKind.PROVIDER.word()))
-                                                .ids()
-                                                .isEmpty()));
+    PairCalls.Protection protection(boolean unpaired) throws PairException, RefusedException, RequestException {
+        return new PairCalls.Protection(
+                rules.safeguards().rule(),
+                unpaired
+                        && !(operators().isEmpty()
+                                && Objects.requireNonNull(kinds.get(EntityKind.PROVIDER.word()))
+                                        .ids()
+                                        .isEmpty()));
     }
 
     private List<Item> operators() throws PairException, RefusedException, RequestException {
@@ -110,13 +102,12 @@ final class Items {
     List<String> namesOf(String subject) throws RefusedException, RequestException {
         String id = subject.substring(1);
         boolean ofRoot = subject.charAt(0) == Subjects.ACCOUNT;
-        if ((ofRoot || (subject.charAt(0) == Subjects.ENTITY && DeviceItems.isOfUser(id))) && rules.isOffered()) {
+        if (ofRoot || (subject.charAt(0) == Subjects.ENTITY && DeviceItems.isOfUser(id))) {
             return List.of(
                     (ofRoot ? AccountItems.KIND : EntityKind.USER.word()) + ':' + id, DeviceItems.KIND + ':' + id);
         }
         return switch (subject.charAt(0)) {
             case Subjects.KEY -> List.of(KeyItems.KIND + ':' + id);
-            case Subjects.ACCOUNT -> List.of(AccountItems.KIND + ':' + id);
             case Subjects.TENANT -> List.of(TenantItems.KIND + ':' + id);
             case Subjects.NAMED_BUCKET -> List.of(BucketItems.KIND + ':' + id);
             case Subjects.SAFEGUARDS -> List.of(RuleItems.NAME);

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication.pair;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.Account;
@@ -84,7 +83,6 @@ final class LocalSite {
     }
 
     PairMember self() throws RefusedException, RequestException {
-        parts.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Pairs of sites");
         Account root = root(parts.metadata());
         return new PairMember(
                 String.valueOf(

@@ -115,7 +115,7 @@ public final class PairAnswers {
                         LocalSite.epoch(stored),
                         site.merger(pairing).accept(theirs, new PairGuard(parts, items, self, question)));
             case PairCalls.COMPARE -> differences(theirs);
-            case PairCalls.NAMES -> new PairCalls.Texts(items.names(question.claim() != null));
+            case PairCalls.NAMES -> new PairCalls.Texts(items.names());
             case PairCalls.LEAVE -> {
                 new PairGuard(parts, items, self, question).admitLeaving();
                 setup.leave();

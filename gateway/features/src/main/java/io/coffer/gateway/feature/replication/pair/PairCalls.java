@@ -29,9 +29,20 @@ final class PairCalls {
     static final String NAMES = "names";
     static final String LEAVE = "leave";
 
+    static final String OUTDATED = "the cluster %s needs release 0.5.0 or later, with its upgrade finished";
+
     /** Sends a call to the other site. */
     interface Line {
         <A> A call(String name, Question question, Class<A> answer) throws RemoteException, RequestException;
+
+        /** Fails if the other site tells no safeguards, because it would drop the rule and the devices. */
+        default Hello greet(Question greeting) throws RemoteException, RequestException {
+            Hello hello = call(HELLO, greeting, Hello.class);
+            if (hello.protection() == null) {
+                throw new RemoteException(OUTDATED.formatted(hello.site().cluster()));
+            }
+            return hello;
+        }
     }
 
     /** @param pairing its id; empty before there is one */
@@ -53,7 +64,7 @@ final class PairCalls {
     }
 
     /**
-     * Tells under which safeguards the sender has made its changes. A site before cluster version 7 sends none.
+     * Tells under which safeguards the sender has made its changes.
      *
      * @param operators its {@link OperatorItems}, if the receiver may need them
      */
@@ -74,14 +85,8 @@ final class PairCalls {
      * @param pairing empty if the site is not paired
      * @param peer the id of the cluster that it is paired with
      * @param epoch changes when its metadata are restored
-     * @param protection null before cluster version 7
      */
-    record Hello(
-            PairMember site,
-            String pairing,
-            String peer,
-            long epoch,
-            @Nullable Protection protection) {}
+    record Hello(PairMember site, String pairing, String peer, long epoch, Protection protection) {}
 
     /** @param epoch as in {@link Hello} */
     record Outcomes(long epoch, List<Merger.Outcome> outcomes) {}

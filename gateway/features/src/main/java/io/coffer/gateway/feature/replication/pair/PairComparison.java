@@ -23,7 +23,7 @@ record PairComparison(Parts parts, Items items, LocalSite site) {
             throws PairException, RefusedException, RemoteException, RequestException {
         List<String> clashes = new ArrayList<>();
         forAll(
-                items.names(false),
+                items.namesWithoutSafeguards(),
                 batch -> clashes.addAll(line.call(
                                 PairCalls.CHECK,
                                 new PairCalls.Question(self, "", batch, merges, null, null, null),
@@ -46,8 +46,8 @@ record PairComparison(Parts parts, Items items, LocalSite site) {
         Pairing pairing = site.stored.read().value().orElseThrow(() -> new PairException("this cluster is not paired"));
         PairMember self = site.self();
         PairCalls.Question greeting = new PairCalls.Question(self, pairing.id(), List.of()).with(items.claim(false));
-        List<String> names = items.names(
-                line.call(PairCalls.HELLO, greeting, PairCalls.Hello.class).protection() != null);
+        line.greet(greeting);
+        List<String> names = items.names();
         List<PairProgress.Problem> differences = new ArrayList<>();
         forAll(names, batch -> {
             List<String> found = line.call(

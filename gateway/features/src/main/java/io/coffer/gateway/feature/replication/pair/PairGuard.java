@@ -11,7 +11,6 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.bucket.BucketService;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -33,13 +32,16 @@ final class PairGuard {
     private final Map<String, Item> theirOperators = new HashMap<>();
     private @Nullable Set<String> ourOperators;
 
-    PairGuard(Pairs.Parts parts, Items items, PairMember self, PairCalls.Question question) throws RequestException {
+    PairGuard(Pairs.Parts parts, Items items, PairMember self, PairCalls.Question question)
+            throws PairException, RequestException {
         this.parts = parts;
         pairing = question.pairing();
         operators = new OperatorItems(parts.metadata(), items, new AccountId(self.root()));
         rule = parts.safeguards().rule();
-        PairCalls.Claim claim =
-                Objects.requireNonNullElse(question.claim(), new PairCalls.Claim(SafeguardRule.OFF, List.of()));
+        PairCalls.Claim claim = question.claim();
+        if (claim == null) {
+            throw new PairException(PairCalls.OUTDATED.formatted(question.from().cluster()));
+        }
         vouched = claim.rule();
         claim.operators().stream()
                 .map(item -> self.adopt(item, question.from()))
@@ -61,14 +63,10 @@ final class PairGuard {
     static void requireAcceptable(PairCalls.Hello receiver, PairCalls.Hello sender) throws PairException {
         PairCalls.Protection asked = receiver.protection();
         PairCalls.Protection given = sender.protection();
-        if (asked != null
-                && binds(asked.rule())
-                && (given == null || (given.hasOperators() && given.rule().isWeakerThan(asked.rule())))) {
+        if (binds(asked.rule()) && given.hasOperators() && given.rule().isWeakerThan(asked.rule())) {
             throw new PairException(
-                    "the cluster " + sender.site().cluster() + " has weaker safeguards. "
-                            + (given == null
-                                    ? "Upgrade it first"
-                                    : "Set the same ones there, or remove its operators, its identity providers, and its root's device and further keys"));
+                    "the cluster " + sender.site().cluster()
+                            + " has weaker safeguards. Set the same ones there, or remove its operators, its identity providers, and its root's device and further keys");
         }
     }
 

@@ -53,7 +53,6 @@ final class PairSender {
     private long retriedMillis;
     private boolean advanced;
     private boolean reachable;
-    private boolean peerLacksSafeguards;
     private String error = "";
     private volatile PairProgress progress;
     private volatile String stopped = "";
@@ -91,13 +90,8 @@ final class PairSender {
         try {
             // Versions rise only while the other site answers, so that changes during a cut count as concurrent.
             if (!reachable || isOlder(greetedMillis, GREET_EVERY)) {
-                PairCalls.Hello hello = line.call(
-                        PairCalls.HELLO, new PairCalls.Question(self, pairing.id(), List.of()), PairCalls.Hello.class);
-                noteEpoch(hello.epoch());
-                if (peerLacksSafeguards && hello.protection() != null) {
-                    merger.names().stream().filter(Items::isOfSafeguards).forEach(fresh::add);
-                }
-                peerLacksSafeguards = hello.protection() == null;
+                noteEpoch(line.greet(new PairCalls.Question(self, pairing.id(), List.of()))
+                        .epoch());
             }
             send();
             vouch();
@@ -174,14 +168,7 @@ final class PairSender {
         long epoch = peerEpoch;
         List<Item> offered = new ArrayList<>();
         for (Item item : observed.items()) {
-            if (peerLacksSafeguards && Items.isOfSafeguards(item.name())) {
-                if (RuleItems.of(item.fields()).alarms()) {
-                    failed.put(
-                            item.name(),
-                            new PairProgress.Problem(
-                                    item.name(), "the other site is unprotected until its upgrade is finished"));
-                }
-            } else if (!vouching.withholds(item)) {
+            if (!vouching.withholds(item)) {
                 offered.add(item);
             }
         }

@@ -39,11 +39,8 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
                 RemoteClient admin = parts.remotes().open(terms.admin())) {
             PairCalls.Line line = PairCalls.over(admin, parts.secrets());
             PairCalls.Question greeting = new PairCalls.Question(self, "", List.of());
-            PairCalls.Hello peer =
-                    PairCalls.over(client, parts.secrets()).call(PairCalls.HELLO, greeting, PairCalls.Hello.class);
-            if (!line.call(PairCalls.HELLO, greeting, PairCalls.Hello.class)
-                    .site()
-                    .equals(peer.site())) {
+            PairCalls.Hello peer = PairCalls.over(client, parts.secrets()).greet(greeting);
+            if (!line.greet(greeting).site().equals(peer.site())) {
                 throw new PairException(
                         terms.peer().endpoint() + " and " + terms.admin().endpoint() + " lead to different clusters");
             }

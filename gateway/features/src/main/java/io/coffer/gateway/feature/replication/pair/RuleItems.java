@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication.pair;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccessKey;
@@ -21,11 +20,6 @@ record RuleItems(MetadataService metadata, Safeguards safeguards) implements Ite
     @Override
     public String name() {
         return "safeguards";
-    }
-
-    /** Whether this site can store the rule and devices. */
-    boolean isOffered() throws RequestException {
-        return metadata.hasReached(KnownVersions.RELEASE_0_4);
     }
 
     /** The rule under which this site has made all changes that the other one still lacks; see {@link Vouching}. */

@@ -2,7 +2,6 @@ package io.coffer.gateway.feature.replication.pair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.RefusedException;
@@ -15,7 +14,6 @@ import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.DocumentKind;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.EntityInfo;
 import io.coffer.common.metadata.identity.EntityKind;
@@ -98,9 +96,8 @@ final class PairSite implements AutoCloseable, ObjectFlow {
         InstantSource clock = () -> Instant.ofEpochMilli(now);
         Random random = new Random(number);
         root = new AccountId(Integer.toString(number).repeat(12));
-        group = new MemoryMetadata(() -> now);
+        group = new MemoryMetadata(() -> now).upgraded();
         metadata = new MetadataService(group, clock, () -> random, Duration.ofSeconds(1));
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         group.given().account(new Account(root, Integer.toString(number).repeat(64), "root", "", true, true, 0));
         buckets = new BucketService(metadata, new BucketCache(metadata, clock));
         accounts = new AccountKeys(metadata, sealer, new SecureRandom());

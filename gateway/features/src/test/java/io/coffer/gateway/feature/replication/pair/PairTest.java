@@ -3,7 +3,6 @@ package io.coffer.gateway.feature.replication.pair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccountCommand;
@@ -410,8 +409,6 @@ class PairTest {
 
     @Test
     void aDefaultEventHoldTravelsAndIsNotTakenAway() throws Exception {
-        a.group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        b.group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         ObjectLock held = new ObjectLock(
                 true, new ObjectLock.DefaultRetention(RetentionMode.COMPLIANCE, 0, 0, new HoldDuration(30, 0)));
         a.buckets.set(a.bucket("photos"), new BucketSetting.Locks(held));

@@ -3,13 +3,9 @@ package io.coffer.gateway.feature.replication.pair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.IdentityCommand;
@@ -27,6 +23,7 @@ import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.access.safeguard.Weakenings;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.bucket.RecoveryWindows;
+import io.coffer.gateway.store.remote.RemoteException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,15 +46,8 @@ class PairedSafeguardsTest {
     @AutoClose
     private final PairSite b = new PairSite(2);
 
-    private static void upgrade(PairSite site) {
-        site.group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        site.group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
-    }
-
     /** Alice is an operator, and Bob is not. The site b wins concurrent edits. */
     private void pair() throws Exception {
-        upgrade(a);
-        upgrade(b);
         a.put(new Group(a.info(a.root, EntityKind.GROUP, "staff", "staff"), Permissions.NONE, true));
         a.put(a.addUser(a.root, "alice")
                 .withOperator(OperatorRole.FULL)
@@ -183,7 +173,6 @@ class PairedSafeguardsTest {
         enrol(a, a.root.value());
         set(a, STRICT);
         try (PairSite fresh = new PairSite(3)) {
-            upgrade(fresh);
             fresh.pairWith(a, "second");
             fresh.settle();
             assertThat(fresh.differences()).isEmpty();
@@ -257,7 +246,6 @@ class PairedSafeguardsTest {
         set(a, STRICT);
         a.settle();
         try (PairSite restored = b.restored(2, backup)) {
-            upgrade(restored);
             promote(restored, "bob");
             restored.pairWith(a, "first");
             a.settle();
@@ -379,26 +367,6 @@ class PairedSafeguardsTest {
     }
 
     @Test
-    void aSiteOfAnEarlierVersionIsServedButNotTrusted() throws Exception {
-        upgrade(a);
-        enrol(a, a.root.value());
-        a.pairWith(b, "first");
-        assertEqual();
-
-        set(a, STRICT);
-        a.settle();
-        assertThat(a.problems()).singleElement().asString().contains("unprotected");
-        PairCalls.Question leave = new PairCalls.Question(b.pairs.site.self(), "first", List.of());
-        assertThatThrownBy(() -> b.line().call(PairCalls.LEAVE, leave, PairCalls.Texts.class))
-                .hasMessageContaining("stricter");
-        assertThat(alarms(a)).containsExactly(Act.CHANGE_PAIR);
-
-        upgrade(b);
-        assertEqual();
-        assertThat(b.safeguards.rule()).isEqualTo(STRICT);
-    }
-
-    @Test
     void theCallsTolerateMembersThatOnlyOneReleaseKnows() {
         String site = "{\"cluster\":\"c\",\"root\":\"r\",\"canonicalId\":\"f\"}";
         assertThat(JsonMapper.shared()
@@ -407,5 +375,39 @@ class PairedSafeguardsTest {
                                         + ",\"pairing\":\"p\",\"items\":[],\"merges\":false,\"way\":null,\"later\":1}",
                                 PairCalls.Question.class))
                 .isEqualTo(new PairCalls.Question(new PairMember("c", "r", "f"), "p", List.of()));
+    }
+
+    @Test
+    void aSiteThatTellsNoSafeguardsIsRefusedAndGetsNothing() throws Exception {
+        pair();
+        PairCalls.Line outdated = new PairCalls.Line() {
+            @Override
+            public <A> A call(String name, PairCalls.Question question, Class<A> type)
+                    throws RemoteException, RequestException {
+                assertThat(name).isEqualTo(PairCalls.HELLO);
+                PairCalls.Hello hello = a.line().call(name, question, PairCalls.Hello.class);
+                return type.cast(new PairCalls.Hello(hello.site(), hello.pairing(), hello.peer(), hello.epoch(), null));
+            }
+        };
+        PairSender sender =
+                a.pairs.site.sender(a.pairs.site.stored.read().value().orElseThrow(), outdated);
+
+        assertThatThrownBy(sender::step).isInstanceOf(RemoteException.class);
+        assertThat(sender.progress().error()).contains(b.pairs.site.self().cluster(), "needs release 0.5.0");
+        assertThatThrownBy(() -> a.pairs.comparison.compare(outdated)).hasMessageContaining("needs release 0.5.0");
+        PairCalls.Question offer = new PairCalls.Question(b.pairs.site.self(), "first", List.of());
+        assertThatThrownBy(() -> b.line().call(PairCalls.OFFER, offer, PairCalls.Outcomes.class))
+                .hasMessageContaining("needs release 0.5.0");
+    }
+
+    @Test
+    void aSiteWithWeakerSafeguardsCannotEndThePairing() throws Exception {
+        pairHardened();
+        PairCalls.Question leave = new PairCalls.Question(b.pairs.site.self(), "first", List.of())
+                .with(new PairCalls.Claim(SafeguardRule.OFF, List.of()));
+
+        assertThatThrownBy(() -> b.line().call(PairCalls.LEAVE, leave, PairCalls.Texts.class))
+                .hasMessageContaining("stricter");
+        assertThat(alarms(a)).containsExactly(Act.CHANGE_PAIR);
     }
 }

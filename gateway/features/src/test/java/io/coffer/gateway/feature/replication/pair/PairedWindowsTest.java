@@ -2,14 +2,10 @@ package io.coffer.gateway.feature.replication.pair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.ObjectLock;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.metadata.recovery.WindowState;
@@ -34,10 +30,6 @@ class PairedWindowsTest {
 
     @BeforeEach
     void pair() throws Exception {
-        for (PairSite site : List.of(a, b)) {
-            site.group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-            site.group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
-        }
         a.addAccount();
         photos = a.addBucket(PairSite.ACME, "photos").id();
         a.pairWith(b, "first");
