@@ -98,7 +98,7 @@ final class BucketSettingsSim {
         private final Random random;
         private final boolean tellsPartitions;
         private final ManualTime time = new ManualTime(1_800_000_000_000L);
-        private final MemoryMetadata groups = new MemoryMetadata(time);
+        private final MemoryMetadata groups = new MemoryMetadata(time).upgraded();
         private final InstantSource clock = () -> Instant.ofEpochMilli(time.millis());
         private final MetadataService metadata;
         private final Gateway[] gateways;

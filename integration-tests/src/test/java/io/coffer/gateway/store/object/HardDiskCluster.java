@@ -105,7 +105,7 @@ final class HardDiskCluster implements AutoCloseable {
     /** @param remote whether the dataservers count as other processes, whose reads are hedged */
     HardDiskCluster(Simulation simulation, String scheme, int size, boolean remote) throws Exception {
         this.simulation = simulation;
-        metadata = new MemoryMetadata(simulation);
+        metadata = new MemoryMetadata(simulation).upgraded();
         for (int i = 0; i < size; i++) {
             addNode(remote);
         }

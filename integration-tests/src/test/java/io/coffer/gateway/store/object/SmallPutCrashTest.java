@@ -91,7 +91,7 @@ final class SmallPutCrashTest {
     private final BufferPool buffers = BufferPool.ofCount(BufferPool.DEFAULT_BUFFER_BYTES, 4);
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM);
+    private final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM).upgraded();
 
     private final Bucket bucket = group.given().bucket("photos", OWNER);
     private final PartitionRef partition =
