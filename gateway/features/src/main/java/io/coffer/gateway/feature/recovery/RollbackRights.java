@@ -20,7 +20,6 @@ import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +65,7 @@ final class RollbackRights {
     }
 
     String author() throws RequestException {
-        return isOperator() ? "" : Author.encode(Objects.requireNonNull(Author.of(acting, parts.metadata())));
+        return isOperator() ? "" : Author.encode(Author.of(acting, parts.metadata()));
     }
 
     boolean seesKeys(String prefix) throws RequestException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
@@ -146,6 +147,23 @@ class MetadataServiceTest {
         } catch (RequestException e) {
             throw new AssertionError(e);
         }
+    }
+
+    @Test
+    void aFeatureIsRefusedUntilTheClusterHasItsVersion() throws Exception {
+        int newest = KnownVersions.OWN.newest();
+        assertThatThrownBy(() -> service.requireVersion(newest, "Notices"))
+                .isInstanceOfSatisfying(
+                        RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.UPGRADE_UNFINISHED))
+                .hasMessageContainingAll("Notices need version " + newest, "coffer admin upgrade finish");
+
+        client.upgraded();
+        service.requireVersion(newest, "Notices");
+        client.forgetCalls();
+        assertThat(service.hasReached(newest)).isTrue();
+        assertThat(client.calls())
+                .as("a version that was reached is remembered")
+                .isEmpty();
     }
 
     @Test
