@@ -2,12 +2,10 @@ package io.coffer.dataserver;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand.AdoptDisks;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
 import io.coffer.dataserver.background.SystemGroup;
@@ -70,11 +68,6 @@ public final class DiskAdoption {
         List<String> empty = new ArrayList<>();
         Map<String, DiskIdentity> foreign = findForeign(map, empty);
         if (foreign.isEmpty()) {
-            return Optional.of(map);
-        }
-        if (group.ask(new ClusterQuery.GetClusterId()).version() < KnownVersions.RELEASE_0_3) {
-            LOG.warn(
-                    "disks of other nodes cannot be adopted yet: run 'coffer admin upgrade finish --ignore-away', then start this dataserver again");
             return Optional.of(map);
         }
         if (foreign.values().stream().anyMatch(identity -> isInUse(map, identity))

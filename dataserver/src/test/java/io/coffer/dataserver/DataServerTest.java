@@ -28,8 +28,8 @@ import io.coffer.common.io.fault.Attempt.Operation;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
-import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.cluster.MissedWrite;
+import io.coffer.common.metadata.cluster.SlotSetbacks;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
 import io.coffer.common.time.ManualTime;
@@ -78,7 +78,7 @@ final class DataServerTest {
     private final ManualTime time = new ManualTime(1_700_000_000_000L);
 
     @AutoClose
-    private final MemoryMetadata group = new MemoryMetadata(time);
+    private final MemoryMetadata group = new MemoryMetadata(time).upgraded();
 
     private final List<ChunkAddress> damaged = Collections.synchronizedList(new ArrayList<>());
     private final Random random = new Random(5);
@@ -415,7 +415,14 @@ final class DataServerTest {
         group.tell(new VolumeCommand.MarkBehind(Collections.nCopies(marks, new MissedWrite(VOLUME, 4, 1, 2))));
         run(engine, () -> !group.commands().isEmpty());
         assertThat(group.commands()).singleElement().isInstanceOfSatisfying(MemberCaughtUp.class, told -> {
-            assertThat(told).isEqualTo(TestValues.memberCaughtUp(VOLUME, 1, 4, marks, told.sequence()));
+            assertThat(told)
+                    .isEqualTo(new MemberCaughtUp(
+                            VOLUME,
+                            1,
+                            4,
+                            marks,
+                            told.sequence(),
+                            List.of(new SlotSetbacks(0, 0), new SlotSetbacks(2, 0))));
             assertThat(told.sequence()).as("behind what was copied").isGreaterThanOrEqualTo(29);
         });
         for (long number = 1; number < 30; number++) {

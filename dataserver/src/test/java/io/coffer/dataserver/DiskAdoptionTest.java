@@ -10,7 +10,6 @@ import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -23,8 +22,6 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterMapReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
@@ -78,7 +75,7 @@ final class DiskAdoptionTest {
     private final Random random = new Random(5);
 
     @AutoClose
-    private final MemoryMetadata metadata = new MemoryMetadata(time);
+    private final MemoryMetadata metadata = new MemoryMetadata(time).upgraded();
 
     private final SystemGroup group = new SystemGroup(metadata, time, random);
     private final DataServer.Surroundings surroundings = new DataServer.Surroundings(
@@ -92,7 +89,6 @@ final class DiskAdoptionTest {
 
     @BeforeEach
     void fill() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         DataServer server = start(FORMER, "disk");
         disk = server.disks().getFirst().disk();
         metadata.tell(new VolumeCommand.CreateVolume(
@@ -342,17 +338,5 @@ final class DiskAdoptionTest {
                 .extracting(DiskStatus::path)
                 .containsExactly("b");
         assertThat(member().node()).isEqualTo(FORMER.id());
-    }
-
-    @Test
-    void nothingIsAdoptedBeforeTheUpgradeIsFinished() throws Exception {
-        down(FORMER);
-        Interceptor earlier = (call, proceed) -> proceed.get()
-                .thenApply(reply -> reply instanceof ClusterIdReply
-                        ? new ClusterIdReply(CLUSTER, KnownVersions.RELEASE_0_2, Map.of())
-                        : reply);
-        metadata.intercept(earlier);
-        assertThat(start(NEW, "disk").disks()).isEmpty();
-        assertThat(metadata.calls(NodeCommand.AdoptDisks.class)).isEmpty();
     }
 }

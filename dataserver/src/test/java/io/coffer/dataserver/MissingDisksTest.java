@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
@@ -13,7 +12,6 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.CrashableFileSystem;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.time.ManualTime;
@@ -49,7 +47,7 @@ final class MissingDisksTest {
     private final Random random = new Random(5);
 
     @AutoClose
-    private final MemoryMetadata known = new MemoryMetadata(time);
+    private final MemoryMetadata known = new MemoryMetadata(time).upgraded();
 
     private DataServer server;
     private DiskId lost;
@@ -196,11 +194,10 @@ final class MissingDisksTest {
     }
 
     @Test
-    void aNewDiskRegistersWithTheClassOfItsFileOnceTheClusterHasClasses() throws Exception {
+    void aNewDiskRegistersWithTheClassOfItsFile() throws Exception {
         server = open();
         addLabelled("/c", "flash");
-        assertThat(classOfNewest()).isEqualTo(DiskClass.DEFAULT);
-        known.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        assertThat(classOfNewest()).isEqualTo(FLASH);
         addLabelled("/d", "Flash\r\n");
         assertThat(classOfNewest()).isEqualTo(FLASH);
         addLabelled("/e", "very fast");
@@ -212,7 +209,6 @@ final class MissingDisksTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aReplacementGetsTheClassOfItsPredecessor(boolean isForgottenMeanwhile) throws Exception {
-        known.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         known.tell(new NodeCommand.SetDiskClass(lost, FLASH));
         mounted.put("/b", new CrashableFileSystem());
         server = open();

@@ -50,7 +50,7 @@ final class ReopenedDiskTest {
     private final Random random = new Random(5);
 
     @AutoClose
-    private final MemoryMetadata known = new MemoryMetadata(time);
+    private final MemoryMetadata known = new MemoryMetadata(time).upgraded();
 
     private DataServer server;
     private MissingDisks search;

@@ -10,14 +10,12 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.hardware.HardDiskModel;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.ClusterId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.model.DiskCounts;
 import io.coffer.common.io.model.HardDisk;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.placement.VolumePlan;
 import io.coffer.common.sim.Simulation;
@@ -74,13 +72,9 @@ public final class HardDiskRack implements AutoCloseable {
         this.cacheBytes = cacheBytes;
         this.simulation = simulation;
         this.policy = policy;
-        metadata = new MemoryMetadata(simulation);
+        metadata = new MemoryMetadata(simulation).upgraded();
         group = new SystemGroup(metadata, simulation, simulation.random());
         metadata.tell(new ClusterCommand.InitializeCluster(CLUSTER));
-        for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.RELEASE_0_4; version++) {
-            metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
-            metadata.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
-        }
         metadata.tell(new AccountCommand.CreateAccount(OWNER, "0".repeat(64), "root", "", true));
         bucket = metadata.given().bucket("bucket", OWNER);
         for (int i = 0; i < hostCount; i++) {

@@ -47,7 +47,7 @@ final class ClusterUpgradeTest {
     @Tag(Suite.CI)
     void theVersionRisesWhenEveryNodeKnowsItAndReachesEveryMember() throws Exception {
         try (MetaCluster cluster = new MetaCluster(directory, 1)) {
-            cluster.versions = KnownVersions.UNREPORTED;
+            cluster.versions = new KnownVersions(KnownVersions.FIRST, KnownVersions.FIRST);
             cluster.start(0);
             cluster.awaitMembers(2, 0);
             cluster.start(1);
@@ -100,7 +100,7 @@ final class ClusterUpgradeTest {
             cluster.awaitMembers(2, 0);
             try (RemoteMetadataClient client = cluster.client()) {
                 assertThat(version(client)).as("of a new cluster").isEqualTo(NEWEST);
-                cluster.versions = KnownVersions.UNREPORTED;
+                cluster.versions = new KnownVersions(KnownVersions.FIRST, KnownVersions.FIRST);
                 cluster.start(1);
                 await().atMost(Servers.PATIENCE).until(() -> !cluster.dismissals.isEmpty());
                 assertThat(cluster.dismissals.getFirst())

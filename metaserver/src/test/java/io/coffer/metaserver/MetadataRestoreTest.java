@@ -289,7 +289,7 @@ final class MetadataRestoreTest {
                 new ProtectionScheme.Replicated(1),
                 Volume.State.OPEN,
                 List.of(new Member(node.id(), disk)));
-        try (MemoryCluster disks = new MemoryCluster(() -> born, 1)) {
+        try (MemoryCluster disks = MemoryCluster.atFirstVersion(() -> born, 1)) {
             disks.addDisk(node.id(), disk);
             disks.write(volume, ExtentId.create(born, new Random(1)));
             restore(restore, survey -> survey.add(node, disks.of(node.id()).orElseThrow(), trouble -> {}));

@@ -1,7 +1,6 @@
 package io.coffer.common.chunk;
 
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.id.DiskClass;
@@ -20,7 +19,7 @@ import java.util.Map;
  * @param obeyedRevision the highest revision of the cluster map that the disk's node has obeyed, as the disk remembers it; 0 if it
  *     doesn't. Metadata with a lower one were restored from an older copy
  * @param repair the report of the disk's node, which comes with the first of its disks; {@link RepairReport#IDLE} with the others
- * @param members the bytes of each volume that has any on the disk; empty if the node's release does not report them
+ * @param members the bytes of each volume that has any on the disk
  * @param accessMicros the recent time that the disk has needed for one access; 0 if it is unknown
  * @param diskClass the class that the disk remembers, which counts only at its first registration and in a restore
  * @param drive equal for the disks of the node that are parts of one drive; empty if it is unknown
@@ -111,10 +110,10 @@ public record DiskStatus(
                 newDrive);
     }
 
-    /** The disk as its node registers it, without the fields that a cluster of this version would refuse. */
-    public Disk toDisk(NodeId node, int clusterVersion) {
+    /** The disk as its node registers it. */
+    public Disk toDisk(NodeId node) {
         return new Disk(disk, node, path, state, totalBytes, freeBytes)
-                .withClass(clusterVersion >= KnownVersions.RELEASE_0_4 ? diskClass : DiskClass.DEFAULT)
-                .withDrive(clusterVersion >= KnownVersions.RELEASE_0_5 ? drive : "");
+                .withClass(diskClass)
+                .withDrive(drive);
     }
 }

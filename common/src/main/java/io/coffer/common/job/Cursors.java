@@ -66,7 +66,8 @@ final class Cursors {
         stored.keySet().retainAll(led);
         for (Map.Entry<GroupId, String> entry : stored.entrySet()) {
             String cursor = scan.cursor(entry.getKey());
-            if (!cursor.equals(entry.getValue()) && store.store(kind, entry.getKey(), cursor)) {
+            if (!cursor.equals(entry.getValue())) {
+                store.store(kind, entry.getKey(), cursor);
                 entry.setValue(cursor);
             }
         }

@@ -35,8 +35,8 @@ final class Reporter implements Job.Pass {
     public void run() throws Exception {
         List<JobStatus> now = statuses.get();
         List<JobStatus> essence = now.stream().map(JobStatus::withoutTimes).toList();
-        boolean due = !essence.equals(stored) || ticker.nanos() - storedNanos >= REFRESH_EVERY.toNanos();
-        if (due && store.store(self, new JobReport(clock.millis(), now))) {
+        if (!essence.equals(stored) || ticker.nanos() - storedNanos >= REFRESH_EVERY.toNanos()) {
+            store.store(self, new JobReport(clock.millis(), now));
             stored = essence;
             storedNanos = ticker.nanos();
         }

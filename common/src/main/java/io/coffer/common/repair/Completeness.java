@@ -8,7 +8,6 @@ import io.coffer.common.id.DiskId;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * The rules that decide whether a volume member is complete, which means that it has every acknowledged extent. A dataserver applies them to
@@ -65,18 +64,6 @@ public final class Completeness {
     /** Whether one of the sources is a current member, so that a comparison needs no further source. */
     public static boolean includesCurrent(Volume volume, Set<ChunkSource> sources) {
         return sources.stream().anyMatch(source -> source.isCurrent(volume));
-    }
-
-    /**
-     * Whether a member that was current at the start of a comparison is now behind from the beginning, which invalidates the comparison: it may
-     * have returned as an old image of its disk before it was listed. This check is for cluster versions that do not count setbacks, and it
-     * misses a source that has become current again.
-     */
-    public static boolean hasLostASource(Volume atStart, Volume now) {
-        return now.epoch() == atStart.epoch()
-                && IntStream.range(0, now.members().size())
-                        .anyMatch(slot -> atStart.members().get(slot).isCurrent()
-                                && now.members().get(slot).isBehindFromTheStart());
     }
 
     /**

@@ -1,16 +1,12 @@
 package io.coffer.common.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.JobStatus.State;
 import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.time.ManualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -300,24 +296,6 @@ final class JobRunnerTest {
             runner(Job.every(kind, Duration.ZERO, () -> ran.add(kind))).runDue();
         }
         assertThat(ran).containsExactly(JobKind.IDENTITY_WATCH);
-    }
-
-    @Test
-    void nothingIsStoredBeforeClusterVersion6() throws Exception {
-        values.version = KnownVersions.RELEASE_0_2;
-        Scan scan = new Scan(true);
-        Reporter reporter = new Reporter(store, NODE, () -> List.of(scan.runner.status()), time, time);
-        run(40, scan);
-        reporter.run();
-        assertThatThrownBy(() -> store.setPaused(JobKind.ORPHAN_SCAN, true))
-                .isInstanceOfSatisfying(
-                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.VERSION_TOO_LOW));
-        assertThat(scan.steps).isEqualTo(40);
-        assertThat(values.writes).isZero();
-
-        values.version = KnownVersions.RELEASE_0_3;
-        reporter.run();
-        assertThat(store.report(NODE).jobs()).containsExactly(scan.runner.status());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.coffer.common.job;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -8,7 +7,6 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.value.SystemGroupCalls;
@@ -21,8 +19,6 @@ import java.util.stream.Collectors;
 @SuppressWarnings("unchecked") // the type parameter of a call is the type of its reply
 final class StoredValues implements SystemGroupCalls<MetadataUnavailableException> {
     private final Map<String, DocumentReply> values = new HashMap<>();
-
-    int version = KnownVersions.RELEASE_0_3;
     int writes;
     boolean unavailable;
 
@@ -31,9 +27,7 @@ final class StoredValues implements SystemGroupCalls<MetadataUnavailableExceptio
         if (unavailable) {
             throw new MetadataUnavailableException("no leader", null);
         }
-        if (!(query instanceof ClusterQuery.GetDocument get)) {
-            return (R) new ClusterIdReply(null, version, Map.of());
-        }
+        ClusterQuery.GetDocument get = (ClusterQuery.GetDocument) query;
         if (!values.containsKey(get.name())) {
             throw new RefusedException(Refusal.NO_SUCH_DOCUMENT);
         }

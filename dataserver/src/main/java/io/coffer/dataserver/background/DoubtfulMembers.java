@@ -2,12 +2,10 @@ package io.coffer.dataserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
@@ -60,17 +58,8 @@ public final class DoubtfulMembers {
                         doubt.disk(),
                         volume.id().value());
                 MissedWrite all = new MissedWrite(volume.id(), volume.epoch(), index, Member.BEHIND_FROM_THE_START);
-                try {
-                    if (!group.tell(new MarkBehind(List.of(all))).stale().isEmpty()) {
-                        return false;
-                    }
-                } catch (MetadataUnavailableException e) {
-                    // A leader of an earlier release denies this command to dataservers.
-                    if (group.ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_3) {
-                        throw e;
-                    }
-                    reportWholeDisk(group, doubt);
-                    return true;
+                if (!group.tell(new MarkBehind(List.of(all))).stale().isEmpty()) {
+                    return false;
                 }
             }
         }

@@ -4,7 +4,6 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
@@ -12,7 +11,6 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
@@ -97,10 +95,7 @@ public final class NodeRegistration {
     /** Registers a disk that has appeared since the start. Can be repeated when it failed. */
     public void add(NodeId node, DiskStatus status)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        int version = status.diskClass().isDefault() && status.drive().isEmpty()
-                ? KnownVersions.FIRST
-                : group.ask(new ClusterQuery.GetClusterId()).version();
-        group.tell(new RegisterDisk(status.toDisk(node, version), status.sequence()));
+        group.tell(new RegisterDisk(status.toDisk(node), status.sequence()));
     }
 
     private void fence(ClusterMap map, NodeId node, DiskId disk) {

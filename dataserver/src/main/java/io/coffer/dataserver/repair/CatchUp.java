@@ -121,8 +121,7 @@ final class CatchUp implements RepairStep {
             return early;
         }
         ClusterMap map = context.maps().get();
-        // Before cluster version 6, the map does not tell whether a moving member has missed writes.
-        boolean move = current.knowsSetbacks() && RepairBudget.onlyMoves(map, current.volume());
+        boolean move = RepairBudget.onlyMoves(map, current.volume());
         if (move && members.isWorkerWanted(map)) {
             end(IDLE);
             return Duration.ZERO;
@@ -153,10 +152,6 @@ final class CatchUp implements RepairStep {
                     now.index(),
                     now.volume().value());
         }
-        if (!current.knowsSetbacks() && hasLostASource(current.volume(), now.index())) {
-            postpone("a member that counted as complete has lost chunks meanwhile");
-            return Duration.ZERO;
-        }
         submitCaughtUp(current, now);
         return Duration.ZERO;
     }
@@ -169,13 +164,6 @@ final class CatchUp implements RepairStep {
             context.budget().useTime(context.ticker().nanos() - start);
         }
         return begun;
-    }
-
-    private boolean hasLostASource(Volume compared, int index)
-            throws MetadataUnavailableException, RefusedException, InterruptedException {
-        Volume now =
-                context.group().ask(new GetMemberMarks(compared.id(), index)).volume();
-        return Completeness.hasLostASource(compared, now);
     }
 
     private void submitCaughtUp(Comparison done, MemberProgress now)

@@ -5,13 +5,11 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
 import io.coffer.common.repair.ChunkSource;
@@ -58,9 +56,10 @@ final class ChunkRepair {
         }
         Member member = volume.members().get(chunk.index());
         if (!member.disk().equals(chunk.disk())) {
-            return damaged && Completeness.reliesOnPreviousDisk(member, chunk.disk())
-                    ? degradeMove(volume, chunk)
-                    : Result.NOT_OURS;
+            // The new disk of a move rebuilds a chunk that is damaged on the old one.
+            // Until then, the slot must not count as fully protected.
+            boolean degrades = damaged && Completeness.reliesOnPreviousDisk(member, chunk.disk());
+            return degrades && !markBehind(volume, chunk) ? Result.NOT_NOW : Result.NOT_OURS;
         }
         ChunkAddress now =
                 new ChunkAddress(chunk.disk(), chunk.volume(), volume.epoch(), chunk.extent(), chunk.index());
@@ -88,21 +87,6 @@ final class ChunkRepair {
         if (volume.scheme().losses() > 0 && volume.isOnTrack()) {
             markBehind(volume, chunk);
         }
-    }
-
-    /** The new disk of a move rebuilds a chunk that is damaged on the old one. Until then, the slot must not count as fully protected. */
-    private Result degradeMove(Volume volume, ChunkAddress chunk) {
-        try {
-            // Earlier versions do not record it, so every read of the chunk would restart the move.
-            boolean recorded =
-                    context.group().ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_3;
-            return !recorded || markBehind(volume, chunk) ? Result.NOT_OURS : Result.NOT_NOW;
-        } catch (MetadataUnavailableException | RefusedException e) {
-            LOG.debug("cannot record that extent {} is damaged, and will retry: {}", chunk.extent(), e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return Result.NOT_NOW;
     }
 
     /** Records in the cluster map that the slot lacks the chunk, and returns whether that has succeeded. */

@@ -148,11 +148,6 @@ final class Comparison {
         return marks;
     }
 
-    /** Whether the cluster's version counts the setbacks of slots. */
-    boolean knowsSetbacks() {
-        return !setbacks.isEmpty();
-    }
-
     /**
      * Returns the initial setback counts of the slots on which the result may rely. The other slots are omitted, so that a node that keeps
      * restarting does not block the comparison.

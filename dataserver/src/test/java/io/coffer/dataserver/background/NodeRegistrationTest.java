@@ -31,7 +31,7 @@ final class NodeRegistrationTest {
     private final ManualTime time = new ManualTime(1_700_000_000_000L);
 
     @AutoClose
-    private final MemoryMetadata metadata = new MemoryMetadata(time);
+    private final MemoryMetadata metadata = new MemoryMetadata(time).upgraded();
 
     @AutoClose
     private final OpenStore own = OpenStore.on(new CrashableFileSystem());

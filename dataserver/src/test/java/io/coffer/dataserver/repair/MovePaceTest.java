@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -14,7 +13,6 @@ import io.coffer.common.io.fault.Attempt.Operation;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
-import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
 import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.trace.Work;
@@ -49,7 +47,7 @@ final class MovePaceTest {
     private final ManualTime time = new ManualTime(OpenStore.extent(1000).birthMillis());
 
     @AutoClose
-    private final MemoryMetadata metadata = new MemoryMetadata(time);
+    private final MemoryMetadata metadata = new MemoryMetadata(time).upgraded();
 
     @AutoClose
     private final OpenStore here = OpenStore.numbered(1, new CrashableFileSystem());
@@ -79,8 +77,7 @@ final class MovePaceTest {
     }
 
     /** Runs the move to its end, and returns the share of the time in which the move was reading. */
-    private double shareOfTime(Member member, int version, int clientReads, int movePercent) throws Exception {
-        metadata.tell(new RaiseClusterVersion(version));
+    private double shareOfTime(Member member, int clientReads, int movePercent) throws Exception {
         metadata.given()
                 .volume(new Volume(
                         OpenStore.VOLUME,
@@ -127,33 +124,27 @@ final class MovePaceTest {
 
     @Test
     void aMoveGetsItsShareOfTheTimeWhileClientsUseItsSource() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.RELEASE_0_3, BUSY, 5)).isBetween(0.045, 0.055);
+        assertThat(shareOfTime(moving, BUSY, 5)).isBetween(0.045, 0.055);
     }
 
     /** A move that slows clients down must not take them for gone. */
     @Test
     void aMoveYieldsToSlowClientsToo() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.RELEASE_0_3, SLOW, 5)).isLessThan(0.07);
+        assertThat(shareOfTime(moving, SLOW, 5)).isLessThan(0.07);
     }
 
     @Test
     void theBandwidthLimitHoldsForMovesToo() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.RELEASE_0_3, BUSY, 100)).isBetween(0.3, 0.45);
+        assertThat(shareOfTime(moving, BUSY, 100)).isBetween(0.3, 0.45);
     }
 
     @Test
     void aMoveIsNotHeldBackWithoutClients() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.RELEASE_0_3, 0, 5)).isGreaterThan(0.8);
+        assertThat(shareOfTime(moving, 0, 5)).isGreaterThan(0.8);
     }
 
     @Test
     void aMoveThatHasMissedWritesIsARepair() throws Exception {
-        assertThat(shareOfTime(moving.withMissedWrites(), KnownVersions.RELEASE_0_3, BUSY, 5))
-                .isGreaterThan(0.3);
-    }
-
-    @Test
-    void aMoveIsARepairWhileTheClusterDoesNotRecordMissedWrites() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.RELEASE_0_2, BUSY, 5)).isGreaterThan(0.3);
+        assertThat(shareOfTime(moving.withMissedWrites(), BUSY, 5)).isGreaterThan(0.3);
     }
 }

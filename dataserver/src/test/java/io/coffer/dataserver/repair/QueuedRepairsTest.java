@@ -2,11 +2,8 @@ package io.coffer.dataserver.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MetadataCall;
 import java.time.Duration;
@@ -72,7 +69,6 @@ final class QueuedRepairsTest extends RepairFixture {
 
     @Test
     void aSlotThatMovesNeedsRepairWhenAChunkOnItsPreviousDiskIsDamaged() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         add(1, mine().rebalancedTo(new Member.Location(THERE, new DiskId(new UUID(9, 1)))));
         RepairEngine engine = engine();
 
@@ -88,16 +84,5 @@ final class QueuedRepairsTest extends RepairFixture {
         runUntil(engine, () -> engine.waitingChunks() == 0);
         assertThat(onTheMap(1).rebalancing()).isFalse();
         assertThat(onTheMap(1).missedWrites()).isTrue();
-    }
-
-    @Test
-    void damageOnAPreviousDiskDoesNotRestartAMoveAtAnEarlierClusterVersion() throws Exception {
-        add(1, new Member(THERE, new DiskId(new UUID(9, 1)), Member.BEHIND_FROM_THE_START, mine().location(), true));
-        RepairEngine engine = engine();
-
-        queue.damaged(chunk(here, 1, 1), "does not verify");
-        runUntil(engine, () -> engine.waitingChunks() == 0);
-
-        assertThat(metadata.calls()).noneMatch(call -> call.message() instanceof VolumeCommand.MarkBehind);
     }
 }

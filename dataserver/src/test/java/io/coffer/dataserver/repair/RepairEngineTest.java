@@ -8,7 +8,6 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -22,18 +21,15 @@ import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.metadata.TestValues;
-import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetMemberMarks;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
-import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
 import io.coffer.dataserver.background.NodeRegistration;
 import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.coffer.dataserver.chunk.OpenStore;
-import io.coffer.metaserver.memory.Interceptor;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -244,17 +240,6 @@ final class RepairEngineTest extends RepairFixture {
     }
 
     @Test
-    void aLossReachesALeaderOfAReleaseThatTakesNoMarksFromDataservers() throws Exception {
-        add(1, mine());
-        put(here, 1, 1);
-        otherIsAway = true;
-        metadata.intercept(Interceptor.unavailable().when(call -> call.message() instanceof VolumeCommand.MarkBehind));
-        loseSegmentOf(1, 1);
-        runUntil(engine(), () -> here.store.doubts().isEmpty());
-        assertThat(onTheMap(1).isBehindFromTheStart()).isTrue();
-    }
-
-    @Test
     void aLostSingleCopyWaitsUntilItIsDeletedAndOneThatCanStillBeReadIsWrittenAgain() throws Exception {
         metadata.given()
                 .volume(new Volume(
@@ -279,10 +264,8 @@ final class RepairEngineTest extends RepairFixture {
         runUntil(engine, () -> engine.waitingChunks() == 0);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {KnownVersions.RELEASE_0_2, KnownVersions.RELEASE_0_3})
-    void aMemberThatCameBackAsAnOldImageDuringAComparisonProvesNothing(int version) throws Exception {
-        metadata.tell(new RaiseClusterVersion(version));
+    @Test
+    void aMemberThatCameBackAsAnOldImageDuringAComparisonProvesNothing() throws Exception {
         add(1, mine().behindSince(5));
         RepairEngine engine = engine();
         engine.steps().getFirst().step(); // lists the other one, which is an old image by now
@@ -294,7 +277,6 @@ final class RepairEngineTest extends RepairFixture {
 
     @Test
     void aSourceThatIsSetBackAndCurrentAgainWithinAComparisonProvesNothing() throws Exception {
-        metadata.tell(new RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         add(1, mine().behindSince(5));
         RepairEngine engine = engine();
         engine.steps().getFirst().step(); // lists the other one, which is an old image by now

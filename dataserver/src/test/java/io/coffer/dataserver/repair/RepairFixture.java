@@ -52,7 +52,7 @@ abstract class RepairFixture {
     final RepairQueue queue = new RepairQueue(time);
 
     @AutoClose
-    final MemoryMetadata metadata = new MemoryMetadata(time);
+    final MemoryMetadata metadata = new MemoryMetadata(time).upgraded();
 
     final Map<NodeId, ChunkStore> reachable = new HashMap<>();
     final ExecutorService copyThreads = Executors.newCachedThreadPool();

@@ -7,7 +7,6 @@ import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -17,7 +16,6 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
 import io.coffer.common.sim.Simulation;
 import io.coffer.dataserver.DataServerOptions;
@@ -74,7 +72,7 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
     private final List<Thread> restarts = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
     private Simulation simulation;
-    private final MemoryMetadata metadata = new MemoryMetadata(this::millis);
+    private final MemoryMetadata metadata = new MemoryMetadata(this::millis).upgraded();
     private Random random;
     private SimulatedPlacement placement;
     private CheckedVolumes volumes;
@@ -103,9 +101,6 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
         random = chosen.random();
         placement = new SimulatedPlacement(metadata);
         volumes = new CheckedVolumes(metadata, this::node, this::millis, random);
-        if (random.nextInt(4) > 0) {
-            metadata.tell(new RaiseClusterVersion(KnownVersions.OWN.newest()));
-        }
         found();
         Thread reports = start("reports", this::report);
         int phases = 1 + random.nextInt(MAX_PHASES);

@@ -9,7 +9,6 @@ import io.coffer.common.backup.disk.Seed;
 import io.coffer.common.chunk.remote.RemoteBackupDisk;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
@@ -80,12 +79,6 @@ public final class SeedKeeper {
             visits.clear();
             return;
         }
-        int version = parts.values()
-                .ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
-                .version();
-        if (version < KnownVersions.RELEASE_0_5) {
-            return;
-        }
         // A reinstalled host gets its settings back even in a cluster without the backup.
         SortedSet<String> problems = new ConcurrentSkipListSet<>();
         try {
@@ -98,6 +91,9 @@ public final class SeedKeeper {
             return;
         }
         RecoveryKeys keys = stored.get();
+        int version = parts.values()
+                .ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
+                .version();
         Seed seed = unlessEqual(new Seed(
                 authority(),
                 ByteBuffer.wrap(clusterKey.bytes()),

@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The items of the cluster's event targets. Each target is one item, because the store replaces its whole definition.
  *
- * @param atStart whether a refusal is only logged, because an expired certificate or an unfinished upgrade must not keep a gateway from starting
+ * @param atStart whether a refusal is only logged, because an expired certificate must not keep a gateway from starting
  */
 record TargetItems(Items items, Secrets secrets, boolean atStart) {
     Item of(DeclaredTarget target) {

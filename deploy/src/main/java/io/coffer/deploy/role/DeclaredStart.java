@@ -1,10 +1,8 @@
 package io.coffer.deploy.role;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.seal.ClusterKey;
@@ -90,9 +88,7 @@ public final class DeclaredStart {
                 NamedValue.Stored<AppliedItems> applied = record.read();
                 attempt = applied.revision() == revision ? attempt : 1;
                 revision = applied.revision();
-                if (calls.query(new ClusterQuery.GetClusterId()).version() < KnownVersions.RELEASE_0_3) {
-                    LOG.warn("{} is not applied: restart a gateway after 'coffer admin upgrade finish'", file);
-                } else if (!file.isSettled(applied.value(), hashes)) {
+                if (!file.isSettled(applied.value(), hashes)) {
                     RootCredentials root = KeyChecks.currentRoot(context.metadata(), key)
                             .orElseThrow(() -> new IOException("the root account has no key pair"));
                     withStore(
@@ -102,7 +98,7 @@ public final class DeclaredStart {
                             store -> run(file.plan(store, applied.value(), hashes), hashes, record));
                 }
                 pending = null;
-            } catch (IOException | RefusedException | MetadataUnavailableException e) {
+            } catch (IOException | MetadataUnavailableException e) {
                 if (e.getCause() instanceof SafeguardException) {
                     // Operators need a running gateway to approve the change.
                     LOG.warn(

@@ -1,6 +1,5 @@
 package io.coffer.deploy.role;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.RefusedException;
@@ -9,7 +8,6 @@ import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountQuery;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
@@ -85,22 +83,13 @@ public record KeyChecks(List<AccessKey> secrets) {
 
     public static KeyChecks of(Metadata metadata) throws IOException {
         try {
-            List<AccessKey> secrets = new ArrayList<>(sample(metadata));
+            List<AccessKey> secrets = new ArrayList<>(metadata.ask(new IdentityQuery.ListKeys(null, null, "", SAMPLE))
+                    .keys());
             secrets.addAll(ofRoot(metadata));
             return new KeyChecks(secrets.stream().distinct().toList());
         } catch (RefusedException e) {
             throw new IOException("can't read the access keys: " + e.getMessage(), e);
         }
-    }
-
-    /** Before users exist, the leader may run a release that cannot list keys in pages. */
-    private static List<AccessKey> sample(Metadata metadata) throws RefusedException, IOException {
-        if (metadata.ask(new ClusterQuery.GetClusterId()).version() < KnownVersions.IDENTITIES) {
-            return metadata.ask(new AccountQuery.ListAccessKeys(null)).keys().stream()
-                    .limit(SAMPLE)
-                    .toList();
-        }
-        return metadata.ask(new IdentityQuery.ListKeys(null, null, "", SAMPLE)).keys();
     }
 
     /** Whether the content of a file is the cluster's key. Metadata without secrets accept any key. */

@@ -2,7 +2,6 @@ package io.coffer.deploy.single;
 
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.metadata.MetadataClient;
@@ -30,8 +29,6 @@ import java.util.stream.Collectors;
  */
 final class StoreProtection {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
-
-    private final MetadataService metadata;
     private final NamedValue<String, RequestException> defaultPolicy;
     private final Optional<String> noted;
     private final ProtectionScheme scheme;
@@ -51,7 +48,8 @@ final class StoreProtection {
             boolean hasClasses,
             boolean isNew)
             throws StartException, RequestException {
-        this.metadata = new MetadataService(client, WallClock.SYSTEM::now, ThreadLocalRandom::current, TIMEOUT);
+        MetadataService metadata =
+                new MetadataService(client, WallClock.SYSTEM::now, ThreadLocalRandom::current, TIMEOUT);
         this.defaultPolicy = NamedValue.ofText(metadata, ValueNames.DEFAULT_POLICY);
         this.noted = Optional.of(defaultPolicy.read().value()).filter(text -> !text.isEmpty());
         int counted = ProtectionScheme.countedDisks(directories, drives);
@@ -63,7 +61,10 @@ final class StoreProtection {
                     .orElse(ProtectionScheme.automaticCopies(counted));
         } else {
             this.scheme = ProtectionScheme.parse(configured);
-            requirePossibleCode(directories, hasClasses);
+            // A store that already has the code also starts with fewer directories, because it may have lost some.
+            if (scheme instanceof ProtectionScheme.ErasureCoded && !isNoted()) {
+                requireDirectories(scheme, directories, hasClasses);
+            }
         }
     }
 
@@ -94,20 +95,6 @@ final class StoreProtection {
                     + " directories on different disks; there " + (directories == 1 ? "is 1" : "are " + directories)
                     + (hasClasses ? " in the class default" : ""));
         }
-    }
-
-    /** A store that has the code already starts with fewer directories, too: it may have lost some. */
-    private void requirePossibleCode(int directories, boolean hasClasses) throws StartException, RequestException {
-        if (!(scheme instanceof ProtectionScheme.ErasureCoded) || isNoted()) {
-            return;
-        }
-        if (!metadata.hasReached(KnownVersions.ERASURE_CODES)) {
-            throw new StartException("storage.protection is " + scheme + ", which needs version "
-                    + KnownVersions.ERASURE_CODES
-                    + " of the store: start it with the protection that it had, and finish"
-                    + " the upgrade with 'coffer admin upgrade finish' first");
-        }
-        requireDirectories(scheme, directories, hasClasses);
     }
 
     ProtectionScheme scheme() {

@@ -5,19 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.account.AccessKey;
-import io.coffer.common.metadata.account.AccessKeysReply;
-import io.coffer.common.metadata.account.AccountQuery;
-import io.coffer.common.metadata.account.AccountsReply;
-import io.coffer.common.metadata.cluster.ClusterIdReply;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
@@ -31,7 +23,6 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -182,22 +173,6 @@ final class StoreKeysTest {
         Files.delete(second);
         assertThat(startAcceptingLoss().clusterKey().bytes()).isEqualTo(Files.readAllBytes(first));
         assertThat(temp.resolve("a/keys/cluster.key.replaced")).hasBinaryContent(new byte[] {1});
-    }
-
-    @Test
-    void aClusterAtTheFirstVersionIsAskedOnlyQueriesOfThatVersion() throws Exception {
-        Map<Object, Reply> answers = Map.of(
-                new ClusterQuery.GetClusterId(), new ClusterIdReply(null, KnownVersions.FIRST, Map.of()),
-                new AccountQuery.ListAccounts(), new AccountsReply(List.of()),
-                new AccountQuery.ListAccessKeys(null), new AccessKeysReply(checks.secrets()));
-        KeyChecks found = KeyChecks.of(new KeyChecks.Metadata() {
-            @Override
-            @SuppressWarnings("unchecked")
-            public <R extends Reply> R ask(SystemGroupQuery<R> query) {
-                return (R) Objects.requireNonNull(answers.get(query), "unknown to the first release: " + query);
-            }
-        });
-        assertThat(found).isEqualTo(checks);
     }
 
     @Test

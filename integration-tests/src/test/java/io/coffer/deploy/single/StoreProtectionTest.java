@@ -3,22 +3,16 @@ package io.coffer.deploy.single;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.StartException;
-import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.memory.MemoryMetadata;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -27,17 +21,12 @@ import org.junit.jupiter.api.Test;
 /** Which scheme a store of one process has, from one start to the next. */
 final class StoreProtectionTest {
     @AutoClose
-    private final MemoryMetadata metadata = new MemoryMetadata(System::currentTimeMillis);
+    private final MemoryMetadata metadata = new MemoryMetadata(System::currentTimeMillis).upgraded();
 
     private String start(String configured, int directories, boolean isNew) throws Exception {
         StoreProtection protection = new StoreProtection(metadata, configured, directories, List.of(), false, isNew);
         protection.note();
         return protection.scheme().toString();
-    }
-
-    private void finishUpgrade() throws Exception {
-        new MetadataService(metadata, WallClock.SYSTEM::now, ThreadLocalRandom::current, Duration.ofSeconds(10))
-                .submit(new ClusterCommand.RaiseClusterVersion(KnownVersions.ERASURE_CODES));
     }
 
     @Test
@@ -83,11 +72,7 @@ final class StoreProtectionTest {
     }
 
     @Test
-    void anExistingStoreGetsACodeOnlyAfterTheUpgradeAndWithEnoughDirectories() throws Exception {
-        assertThatThrownBy(() -> start("ec-4+2", 6, false))
-                .isInstanceOf(StartException.class)
-                .hasMessageContaining("finish the upgrade");
-        finishUpgrade();
+    void anExistingStoreGetsACodeOnlyWithEnoughDirectories() throws Exception {
         assertThatThrownBy(() -> start("ec-4+2", 5, false))
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining("takes 6 directories");

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.background;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.UnsettledMember;
 import io.coffer.common.cluster.Volume;
@@ -98,7 +97,7 @@ final class Balancing {
             boolean wasHealthy = cluster.isHealthy();
             cluster.network.time.advance(VolumeJobLimits.QUIET_BEFORE_MOVE);
             cluster.rebalance();
-            if (wasHealthy && cluster.version >= KnownVersions.RELEASE_0_3 && !cluster.isHealthy()) {
+            if (wasHealthy && !cluster.isHealthy()) {
                 throw new AssertionError("rebalancing has made a healthy cluster degraded: "
                         + UnsettledMember.of(cluster.metadata.map()));
             }

@@ -3,7 +3,6 @@ package io.coffer.metaserver.background;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Exposure;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskClass;
@@ -37,10 +36,6 @@ final class Interventions {
         return cluster.metadata.map();
     }
 
-    private boolean isOffered() {
-        return cluster.version >= KnownVersions.RELEASE_0_3;
-    }
-
     private List<Disk> disksOf(SimulatedNode node) {
         ClusterMap map = map();
         return node.disks.stream()
@@ -57,7 +52,7 @@ final class Interventions {
             setClass(disk, disk.diskClass().isDefault() ? SimulatedCluster.FLASH : DiskClass.DEFAULT);
             return;
         }
-        switch (isOffered() && !disks.isEmpty() ? cluster.random.nextInt(3) : 0) {
+        switch (!disks.isEmpty() ? cluster.random.nextInt(3) : 0) {
             case 0 -> cluster.drain(node, true);
             case 1 -> setDraining(disks.get(cluster.random.nextInt(disks.size())), true);
             default -> maintain(node, Duration.ofMinutes(2L << cluster.random.nextInt(7)));
@@ -146,10 +141,9 @@ final class Interventions {
     void retireDisk(Consumer<Supplier<@Nullable String>> repairUntil) {
         SimulatedNode node = cluster.anyNode();
         Disk disk = disksOf(node).getFirst();
-        if (!isOffered()
-                || new DrainForecast(map().with(disk.withDraining(true)), node.statuses())
-                        .obstacle(other -> other.id().equals(disk.id()))
-                        .isPresent()) {
+        if (new DrainForecast(map().with(disk.withDraining(true)), node.statuses())
+                .obstacle(other -> other.id().equals(disk.id()))
+                .isPresent()) {
             return;
         }
         setDraining(disk, true);

@@ -2,7 +2,6 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Exposure;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.PerSiteScheme;
@@ -36,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>No extent is acknowledged without a chunk that a disk refused for lack of space.
  *   <li>While the code of {@code admin status} reports a healthy cluster, every extent survives the loss of any m disks. A chunk counts as lost once its
  *       damage is found.
- *   <li>At cluster version 6, every extent tolerates as many further failures as {@code repair status} reports for its volume.
+ *   <li>Every extent tolerates as many further failures as {@code repair status} reports for its volume.
  *   <li>A node in maintenance is not declared lost before its time, unless one of its volumes is in danger ({@link Interventions}). A disk drain that
  *       the forecast allows finishes.
  *   <li>No move of rebalancing narrows the spread of a volume or degrades a healthy cluster. Each run ends with disks of mixed sizes and an added
@@ -77,9 +76,7 @@ final class Invariants {
         for (Ledger.Extent extent : cluster.ledger.extents()) {
             Volume volume = map.volumes().get(extent.slice().volume());
             check(extent, volume);
-            if (cluster.version >= KnownVersions.RELEASE_0_3) {
-                checkExposure(extent, volume, Exposure.of(map, volume).spare());
-            }
+            checkExposure(extent, volume, Exposure.of(map, volume).spare());
         }
         if (cluster.isHealthy()) {
             cluster.network.tally.saw(Tally.Seen.HEALTHY);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.RepairReport;
@@ -65,7 +64,7 @@ final class RebuildTimeSim {
     private final Simulation simulation = new Simulation(1);
 
     @AutoClose
-    private final MemoryMetadata metadata = new MemoryMetadata(simulation);
+    private final MemoryMetadata metadata = new MemoryMetadata(simulation).upgraded();
 
     private final Map<NodeId, RepairEngine.Pace> paces = new LinkedHashMap<>();
     private ClusterMap map = ClusterMap.EMPTY;
@@ -119,9 +118,6 @@ final class RebuildTimeSim {
 
     private void addHardware(int nodes, int disks, long bandwidth) {
         metadata.tell(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(3, 1))));
-        for (int next = KnownVersions.FIRST + 1; next <= KnownVersions.OWN.newest(); next++) {
-            metadata.tell(new ClusterCommand.RaiseClusterVersion(next));
-        }
         for (int number = 0; number < nodes; number++) {
             Node node = new Node(new NodeId(new UUID(1, number)), "site/rack/host" + number, "");
             metadata.given().node(node);

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.background;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.erasure.Striping;
@@ -59,13 +58,7 @@ final class RepairRun implements AutoCloseable {
         random = new Random(new SplittableRandom(seed).nextLong());
         network = new SimulatedNetwork(random, this::event);
         CallerTime.NETWORK.set(network);
-        cluster = new SimulatedCluster(
-                random,
-                network,
-                policy,
-                flaw,
-                random.nextInt(32) > 0,
-                policy.smallClass().isDefault() ? version(seed) : KnownVersions.OWN.newest());
+        cluster = new SimulatedCluster(random, network, policy, flaw, random.nextInt(32) > 0);
         gateways = List.of(
                 new SimulatedGateway(cluster, 2000),
                 new SimulatedGateway(cluster, 8 << 20),
@@ -79,11 +72,6 @@ final class RepairRun implements AutoCloseable {
         shortages = new Shortages(cluster);
         balancing = new Balancing(cluster);
         calm();
-    }
-
-    /** One seed in five runs at the version of the last release, as a cluster does during an upgrade. */
-    private static int version(long seed) {
-        return Math.floorMod(seed, 5) == 4 ? KnownVersions.RELEASE_0_2 : KnownVersions.OWN.newest();
     }
 
     void live() {

@@ -32,8 +32,7 @@ import org.slf4j.LoggerFactory;
  * dataservers' registration, repair and sweeps, and the gateways' writer, reader and coder are the real ones; disks, calls and time are
  * simulated. {@link RepairRun} says what happens, and {@link Invariants} what must hold after each event.
  *
- * <p>The cluster has six to twenty dataservers. Raft, the storage engine and hedged reads are absent. Four seeds in five use the newest cluster
- * version, and the fifth uses version 5. A replay shows the servers' logs. The last three outcomes in {@link Tally} are counted, but do not fail a
+ * <p>The cluster has six to twenty dataservers. Raft, the storage engine and hedged reads are absent. A replay shows the servers' logs. The last three outcomes in {@link Tally} are counted, but do not fail a
  * run.
  */
 @ExtendWith(InSimulatedTime.class)

@@ -2,7 +2,6 @@ package io.coffer.metaserver.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.GroupId;
@@ -41,9 +40,6 @@ final class Rewriting {
     }
 
     void step(SimulatedGateway gateway) {
-        if (cluster.version < KnownVersions.RELEASE_0_3) {
-            return;
-        }
         switch (cluster.random.nextInt(12)) {
             case 0 -> changePolicy();
             case 1, 2 -> {
@@ -57,9 +53,6 @@ final class Rewriting {
 
     /** Returns a job that has work to do. Both jobs wait for healthy volumes, so they must begin before the faults to meet many of them. */
     Runnable prepare(SimulatedGateway gateway) {
-        if (cluster.version < KnownVersions.RELEASE_0_3) {
-            return () -> {};
-        }
         if (current.equals(copies) || cluster.random.nextBoolean()) {
             changePolicy();
             return gateway::convert;

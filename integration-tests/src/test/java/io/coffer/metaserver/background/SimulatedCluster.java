@@ -5,7 +5,6 @@ import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.PerSiteScheme;
@@ -30,7 +29,6 @@ import io.coffer.common.metadata.cluster.BehindReply;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.NodeCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.cluster.VolumeReply;
 import io.coffer.common.metadata.standin.ListStandIns;
@@ -93,7 +91,6 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     final SimulatedNetwork network;
     final ProtectionPolicy policy;
     final Flaw flaw;
-    final int version;
     final MemoryMetadata metadata;
     final Bucket bucket;
     final Ledger ledger;
@@ -119,21 +116,14 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     /** Runs before the state of a node changes. The danger that ends a maintenance may be over once a later node counts as up again. */
     Runnable beforeVerdict = () -> {};
 
-    SimulatedCluster(
-            Random random,
-            SimulatedNetwork network,
-            ProtectionPolicy policy,
-            Flaw flaw,
-            boolean fewVolumes,
-            int version) {
+    SimulatedCluster(Random random, SimulatedNetwork network, ProtectionPolicy policy, Flaw flaw, boolean fewVolumes) {
         this.random = random;
         this.network = network;
         this.policy = policy;
         this.flaw = flaw;
-        this.version = version;
         this.fewVolumes = fewVolumes;
         ManualTime time = network.time;
-        metadata = new MemoryMetadata(time);
+        metadata = new MemoryMetadata(time).upgraded();
         bucket = found();
         ledger = new Ledger(metadata, bucket, policy);
         Interceptor forgetful = (call, proceed) -> CompletableFuture.completedFuture(new BehindReply(List.of()));
@@ -187,10 +177,6 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
 
     private Bucket found() {
         metadata.tell(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(3, 1))));
-        for (int next = KnownVersions.FIRST + 1; next <= version; next++) {
-            metadata.tell(new ClusterCommand.RaiseClusterVersion(next));
-            metadata.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(next));
-        }
         metadata.tell(new AccountCommand.CreateAccount(OWNER, "0".repeat(64), "root", "", true));
         metadata.tell(new ProtectionCommand.CreatePolicy(policy));
         return metadata.given().bucket("bucket", OWNER);

@@ -16,7 +16,6 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.cluster.ClusterCommand.InitializeCluster;
-import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterId;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
@@ -117,9 +116,8 @@ public final class ClusterBootstrap {
         if (!node.equals(map.nodes().get(node.id()))) {
             calls.tell(GroupId.SYSTEM, new RegisterNode(node));
         }
-        int version = calls.ask(GroupId.SYSTEM, new GetClusterId()).version();
         for (DiskStatus status : disks) {
-            Disk disk = status.toDisk(node.id(), version);
+            Disk disk = status.toDisk(node.id());
             if (!map.disks().containsKey(status.disk())) {
                 LOG.info("registering disk {} at {}", disk.id(), disk.path());
             }

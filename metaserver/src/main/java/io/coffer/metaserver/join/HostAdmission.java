@@ -3,7 +3,6 @@ package io.coffer.metaserver.join;
 import io.coffer.common.address.SharedAddress;
 import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.config.HostPort;
@@ -83,11 +82,9 @@ public final class HostAdmission {
 
     private CompletableFuture<HostCheck> describe(
             Host host, List<HostPort> addresses, State state, ClusterIdReply cluster, HostConfigurations settings) {
-        List<DiskClass> classes = cluster.version() < KnownVersions.RELEASE_0_4
-                ? List.of()
-                : Stream.concat(Stream.of(DiskClass.DEFAULT), state.map.diskClasses().stream())
-                        .distinct()
-                        .toList();
+        List<DiskClass> classes = Stream.concat(Stream.of(DiskClass.DEFAULT), state.map.diskClasses().stream())
+                .distinct()
+                .toList();
         return Reachability.problems(addresses)
                 .thenCombine(
                         value(ValueNames.SHARED_ADDRESSES, SharedAddresses::decode, SharedAddresses.NONE),

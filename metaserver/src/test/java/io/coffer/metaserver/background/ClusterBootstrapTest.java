@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
@@ -18,14 +17,12 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.background.node.DiskReporter;
 import io.coffer.metaserver.background.node.NodeLimits;
 import io.coffer.metaserver.background.reclaim.OrphanNotes;
-import io.coffer.metaserver.background.volume.VolumeKeeper;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +48,7 @@ final class ClusterBootstrapTest {
     private final ManualTime time = new ManualTime(1_800_000_000_000L);
 
     @AutoClose
-    private final MemoryCluster cluster = new MemoryCluster(time, 1);
+    private final MemoryCluster cluster = MemoryCluster.atFirstVersion(time, 1);
 
     private final MemoryMetadata metadata = cluster.metadata;
     private final ClusterBootstrap bootstrap = new ClusterBootstrap(metadata, time, new Random(4));
@@ -246,25 +243,6 @@ final class ClusterBootstrapTest {
         startAndCatchUp(disks(8), "ec-4+2");
         assertThat(old.keySet().stream().map(metadata.map().volumes()::get).map(Volume::policy))
                 .containsOnly("replica-3");
-    }
-
-    @Test
-    void codedVolumesWaitForTheClusterVersionThatKnowsThem() throws Exception {
-        metadata.tell(new ClusterCommand.InitializeCluster(CLUSTER));
-        startAndCatchUp(disks(6), "ec-4+2");
-        assertThat(metadata.map().volumes().values()).extracting(Volume::policy).containsOnly("replica-3");
-        for (int version = 2; version <= KnownVersions.ERASURE_CODES; version++) {
-            metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
-        }
-        new VolumeKeeper(
-                        cluster.calls(),
-                        cluster.groups,
-                        _ -> List.of(),
-                        new ManualTime(0),
-                        () -> List.of("ec-4+2"),
-                        true)
-                .run();
-        assertThat(metadata.map().volumes().values()).extracting(Volume::policy).containsOnly("replica-3", "ec-4+2");
     }
 
     @Test

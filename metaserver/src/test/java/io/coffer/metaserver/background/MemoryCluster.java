@@ -12,7 +12,6 @@ import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
@@ -27,9 +26,7 @@ import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.HeldOrphans;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.seal.ClusterKey;
@@ -89,11 +86,21 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
     private final WallClock clock;
     private final Random random = new Random(1);
 
+    /** Its groups are at the newest cluster version. */
     public MemoryCluster(WallClock clock, int bucketGroups) {
+        this(clock, bucketGroups, new MemoryMetadata(clock).upgraded());
+    }
+
+    private MemoryCluster(WallClock clock, int bucketGroups, MemoryMetadata metadata) {
         this.clock = clock;
-        metadata = new MemoryMetadata(clock);
+        this.metadata = metadata;
         groups = new LedGroups(
                 IntStream.rangeClosed(1, bucketGroups).mapToObj(GroupId::new).toList(), group -> leads.test(group));
+    }
+
+    /** A cluster that is not founded yet, or that stores the rows of an earlier version. */
+    public static MemoryCluster atFirstVersion(WallClock clock, int bucketGroups) {
+        return new MemoryCluster(clock, bucketGroups, new MemoryMetadata(clock));
     }
 
     public Calls calls() {
@@ -106,11 +113,9 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
                 new AccountCommand.CreateAccount(new AccountId("000000000001"), "0".repeat(64), "root", "", true));
     }
 
-    /** Gives all groups the newest version of the cluster, and lists them in the map. */
-    public void upgrade() {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
+    /** Lists the bucket groups in the map, as a cluster of metaservers does. */
+    public void listGroups() {
         for (GroupId group : groups.all()) {
-            metadata.tell(group, new RaiseGroupVersion(KnownVersions.OWN.newest()));
             metadata.given().group(new MetadataGroup(group, List.of(new NodeId(new UUID(9, 9)))));
         }
     }

@@ -87,7 +87,7 @@ abstract class RestoreFixture {
     private Path temp;
 
     final Random random = new Random(1);
-    final MemoryCluster disks = new MemoryCluster(() -> 1, 1);
+    final MemoryCluster disks = MemoryCluster.atFirstVersion(() -> 1, 1);
     TestGroup group;
     Bucket bucket;
     RestoredMetadata restored;

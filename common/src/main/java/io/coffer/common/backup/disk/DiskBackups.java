@@ -59,7 +59,7 @@ public final class DiskBackups {
         return keys.read().value();
     }
 
-    /** Switches the backup of a new cluster on, with a key that the first {@link #offerKey} shows. It needs cluster version 8. */
+    /** Switches the backup of a new cluster on, with a key that the first {@link #offerKey} shows. */
     public void switchOn() throws BackupException {
         update(keys, before -> before.or(this::firstKeys));
     }
@@ -68,7 +68,7 @@ public final class DiskBackups {
         return Optional.of(RecoveryKeys.first(RecoveryKey.make(random), clock.millis()));
     }
 
-    /** Returns a key that nobody has seen, and switches the backup on if it is off. It needs cluster version 8. */
+    /** Returns a key that nobody has seen, and switches the backup on if it is off. */
     public RecoveryKey offerKey() throws BackupException {
         return update(keys, before -> before.or(this::firstKeys).map(old -> old.offering(RecoveryKey.make(random))))
                 .orElseThrow()

@@ -1,7 +1,6 @@
 package io.coffer.common.backup.job;
 
 import io.coffer.common.backup.BackupException;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataClient;
@@ -122,12 +121,9 @@ public final class BackupJobs {
     /**
      * Makes the store keep the extents that a backup will name. Call it before the groups are copied.
      *
-     * @return the marks for {@link #finishKeeping}; empty until the cluster's version allows them
+     * @return the marks for {@link #finishKeeping}
      */
     public Map<GroupId, Long> beginKeeping() throws BackupException {
-        if (ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() < KnownVersions.RELEASE_0_3) {
-            return Map.of();
-        }
         Map<GroupId, Long> begun = readMarks();
         update(marks, before -> before.begin(begun));
         return begun;
@@ -145,9 +141,7 @@ public final class BackupJobs {
 
     /** Releases the extents that were kept for earlier backups. Call it when the backup with these marks is complete. */
     public void finishKeeping(Map<GroupId, Long> begun) throws BackupException {
-        if (!begun.isEmpty()) {
-            update(marks, before -> before.finish(begun));
-        }
+        update(marks, before -> before.finish(begun));
     }
 
     private BackupNotes changeNotes(UnaryOperator<BackupNotes> rule) throws BackupException {

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.background.bucket;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
@@ -16,7 +15,6 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand.ClosePartition;
 import io.coffer.common.metadata.bucket.PartitionCommand.ReopenPartition;
 import io.coffer.common.metadata.bucket.Purge;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.object.ObjectCommand.PurgePartition;
 import io.coffer.common.metadata.object.PurgedReply;
 import io.coffer.common.time.WallClock;
@@ -52,10 +50,9 @@ public final class BucketPurger implements Step {
     /** A purge under way. */
     private static final class Work {
         final Bucket bucket;
-        final long begunMillis;
 
-        /** Identifies the purge to the partitions; 0 before cluster version 6. */
-        final long fence;
+        /** Also identifies the purge to the partitions. */
+        final long begunMillis;
 
         int partition;
         ByteBuffer after = START;
@@ -64,10 +61,9 @@ public final class BucketPurger implements Step {
         long kept;
         long notedMillis;
 
-        Work(Purge purge, boolean fenced, long nowMillis) {
+        Work(Purge purge, long nowMillis) {
             bucket = purge.bucket();
             begunMillis = purge.begunMillis();
-            fence = fenced ? begunMillis : 0;
             versions = purge.versions();
             bytes = purge.bytes();
             notedMillis = nowMillis;
@@ -98,9 +94,7 @@ public final class BucketPurger implements Step {
             if (ordered.isEmpty()) {
                 return Progress.DONE;
             }
-            int version =
-                    calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version();
-            current = new Work(ordered.getFirst(), version >= KnownVersions.RELEASE_0_3, clock.millis());
+            current = new Work(ordered.getFirst(), clock.millis());
             work = current;
             LOG.info("deleting all contents of bucket {}", current.bucket.qualifiedName());
         }
@@ -152,7 +146,7 @@ public final class BucketPurger implements Step {
                             partition.id(),
                             current.after,
                             BucketJobLimits.PURGED_PER_STEP,
-                            current.fence));
+                            current.begunMillis));
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.PRECONDITION_FAILED) {
                 throw e;
@@ -174,7 +168,7 @@ public final class BucketPurger implements Step {
             return;
         }
         for (Partition partition : current.bucket.partitions()) {
-            calls.tell(partition.group(), new ReopenPartition(bucket, partition.id(), current.fence));
+            calls.tell(partition.group(), new ReopenPartition(bucket, partition.id(), current.begunMillis));
         }
         calls.tell(GroupId.SYSTEM, current.note(true));
         LOG.warn(

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.background.bucket;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -25,7 +24,7 @@ public final class WindowKeeper implements Step {
 
     @Override
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
-        if (!groups.leads(GroupId.SYSTEM) || !calls.hasReached(KnownVersions.RELEASE_0_4)) {
+        if (!groups.leads(GroupId.SYSTEM)) {
             return Progress.DONE;
         }
         WindowsReply page = calls.ask(GroupId.SYSTEM, new WindowQuery.ListWindows(start));

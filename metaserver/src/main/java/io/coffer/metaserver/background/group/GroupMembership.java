@@ -2,7 +2,6 @@ package io.coffer.metaserver.background.group;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.GroupLoad;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
@@ -73,9 +72,6 @@ public final class GroupMembership implements Step {
     private final Map<GroupId, Moves> moves = new HashMap<>();
     private final GroupLoads loads = new GroupLoads();
     private HostedGroups lastLook = new HostedGroups(ClusterMap.EMPTY, Map.of());
-
-    /** Whether the cluster version has moves and loads. Until then, no metaserver counts as having room for a move. */
-    private boolean storesMoves;
 
     /** The members that each group's leader reported as behind in the last run. A second report in a row is committed to the map. */
     private Map<GroupId, Set<NodeId>> behind = Map.of();
@@ -153,8 +149,7 @@ public final class GroupMembership implements Step {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         ClusterMap map = calls.map();
-        storesMoves = storesMoves || calls.hasReached(KnownVersions.RELEASE_0_3);
-        List<MetadataGroup> intents = plans.apply(map).next(storesMoves ? lastLook::room : _ -> 0);
+        List<MetadataGroup> intents = plans.apply(map).next(lastLook::room);
         for (MetadataGroup intent : intents) {
             LOG.info(
                     "changing the members of metadata group {} to {}",
@@ -179,10 +174,8 @@ public final class GroupMembership implements Step {
             calls.tell(GroupId.SYSTEM, new RemoveNode(node.id()));
             LOG.info("{} has left the cluster with its host", node.label());
         }
-        if (storesMoves) {
-            noteLoads(look);
-            discardCancelledForks(look);
-        }
+        noteLoads(look);
+        discardCancelledForks(look);
         return anyMoved(begun) || !intents.isEmpty() ? Progress.MORE : Progress.DONE;
     }
 

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.background.group;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
@@ -211,11 +210,8 @@ public final class GroupSplit {
                     entry.bucket().value()));
         }
         if (!isNoteStored) {
-            boolean storable = calls.hasReached(KnownVersions.RELEASE_0_4);
-            if (storable) {
-                OutgrownGroups.in(calls.systemGroup()).update(all -> all.with(group, outgrown));
-            }
-            isNoteStored = storable || outgrown.isEmpty();
+            OutgrownGroups.in(calls.systemGroup()).update(all -> all.with(group, outgrown));
+            isNoteStored = true;
         }
     }
 

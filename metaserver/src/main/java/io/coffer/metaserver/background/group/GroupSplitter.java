@@ -1,6 +1,5 @@
 package io.coffer.metaserver.background.group;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -34,7 +33,6 @@ public final class GroupSplitter implements Step {
     private final Map<GroupId, GroupSplit> splits = new HashMap<>();
     private final IdentityHashMap<Future<Boolean>, GroupId> running = new IdentityHashMap<>();
     private final CompletionService<Boolean> steps;
-    private boolean isOffered;
 
     public GroupSplitter(GroupSplit.Parts parts, Groups groups) {
         this.parts = parts;
@@ -51,10 +49,6 @@ public final class GroupSplitter implements Step {
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
         List<GroupId> led = groups.ledBucketGroups();
         splits.keySet().retainAll(Set.copyOf(led));
-        isOffered = isOffered || (!led.isEmpty() && parts.calls().hasReached(KnownVersions.RELEASE_0_3));
-        if (!isOffered) {
-            return Progress.DONE;
-        }
         Set<GroupId> busy = new HashSet<>(running.values());
         for (GroupId group : led) {
             GroupSplit split = splits.computeIfAbsent(group, _ -> new GroupSplit(parts, group));

@@ -54,7 +54,7 @@ public final class ReachWatch {
     /** The network between neighbours. */
     @FunctionalInterface
     public interface Caller {
-        /** Fails if the neighbour cannot be called. An older release answers without a report. */
+        /** Fails if the neighbour cannot be called. One that refuses the call is reachable, but gives no report. */
         CompletableFuture<Optional<Neighbours.Report>> exchange(NodeId neighbour, Neighbours.Report report);
     }
 

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.background.lifecycle;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.lifecycle.LifecycleDay;
@@ -180,10 +179,8 @@ final class LifecycleScan {
         List<StorageClass> classes = rules.concernsTransitions()
                 ? StorageClass.stored(calls.systemGroup()).read().value()
                 : List.of();
-        boolean locksBind = (bucket.settings().partition().lock().enabled()
-                        || bucket.window().isOn())
-                && !classes.isEmpty()
-                && calls.hasReached(KnownVersions.RELEASE_0_4);
+        boolean locksBind = bucket.settings().partition().lock().enabled()
+                || bucket.window().isOn();
         List<StorageClass> forLocked = classes.stream()
                 .filter(one -> !locksBind || !one.refusesLocked())
                 .toList();

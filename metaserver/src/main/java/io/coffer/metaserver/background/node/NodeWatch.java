@@ -1,7 +1,6 @@
 package io.coffer.metaserver.background.node;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -9,7 +8,6 @@ import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.time.Ticker;
@@ -25,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The failure detector: it commits changes of the nodes' states, based on their heartbeats. A node without a heartbeat so far gets a full
- * timeout, counted from when this server became the leader or the node registered.
+ * timeout, counted from when this server became the leader or the node registered. It also runs while an older cluster waits for its
+ * migration, so it submits only commands that the stored cluster version allows.
  */
 public final class NodeWatch implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
@@ -91,10 +90,8 @@ public final class NodeWatch implements Step {
     private void publish() throws MetadataUnavailableException, InterruptedException {
         published = true;
         try {
-            if (calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_4) {
-                NamedValue.ofText(calls.systemGroup(), ValueNames.LOST_AFTER)
-                        .update(_ -> Long.toString(lostAfter.toSeconds()));
-            }
+            NamedValue.ofText(calls.systemGroup(), ValueNames.LOST_AFTER)
+                    .update(_ -> Long.toString(lostAfter.toSeconds()));
         } catch (RefusedException e) {
             LOG.debug("the time until a node is lost cannot be stored", e);
         }

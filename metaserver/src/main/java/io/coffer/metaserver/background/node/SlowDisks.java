@@ -3,14 +3,12 @@ package io.coffer.metaserver.background.node;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.time.Ticker;
 import io.coffer.metaserver.background.step.Calls;
@@ -150,10 +148,6 @@ final class SlowDisks {
     private void mark(Disk disk, boolean slow, long now)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         Track track = track(disk);
-        if (calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() < KnownVersions.RELEASE_0_3) {
-            track.contradictedNanos = 0;
-            return;
-        }
         calls.tell(GroupId.SYSTEM, new NodeCommand.SetDiskSlow(disk.id(), slow));
         track.contradictedNanos = 0;
         if (slow) {

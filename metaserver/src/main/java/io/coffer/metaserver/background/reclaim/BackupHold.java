@@ -2,7 +2,6 @@ package io.coffer.metaserver.background.reclaim;
 
 import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskClass;
@@ -211,15 +210,12 @@ public final class BackupHold implements Measured {
                 .filter(volume -> isOn(volume, shortDisks))
                 .map(Volume::id)
                 .collect(Collectors.toSet());
-        // Before that version no extent counts as replaced, and the leaders of other groups may not know the query.
-        boolean tellsReplaced = calls.hasReached(KnownVersions.RELEASE_0_4);
-        List<ExtentSlice> kept = tellsReplaced
-                ? find(new Search(group, Loss.REPLACED), mark, volumes, limit).extents()
-                : List.of();
+        List<ExtentSlice> kept =
+                find(new Search(group, Loss.REPLACED), mark, volumes, limit).extents();
         boolean isReplaced = !kept.isEmpty();
         if (!isReplaced) {
             kept = find(new Search(group, Loss.DELETED), mark, volumes, limit).extents();
-            if (tellsReplaced && !kept.isEmpty()) {
+            if (!kept.isEmpty()) {
                 for (KeptReply replaced : replacedInAllGroups(map, volumes, nowMillis)) {
                     if (!replaced.extents().isEmpty()) {
                         // The leader of that group gives them up.

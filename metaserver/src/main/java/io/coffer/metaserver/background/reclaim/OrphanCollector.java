@@ -134,7 +134,7 @@ public final class OrphanCollector implements Step, Resumable {
     /** One that goes through a disk as soon as it returns, to carry out the deletions that it has missed. */
     public static OrphanCollector ofReturned(
             Calls calls, Chunks chunks, Groups groups, WallClock clock, Duration minAge, OrphanNotes notes) {
-        ReturningDisks returning = ReturningDisks.afterLoss();
+        ReturningDisks returning = new ReturningDisks();
         return new OrphanCollector(
                 calls, chunks, groups, clock, minAge, notes, (map, held) -> returning.look(map)::contains);
     }

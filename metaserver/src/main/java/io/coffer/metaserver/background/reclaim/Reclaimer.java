@@ -1,7 +1,6 @@
 package io.coffer.metaserver.background.reclaim;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
@@ -47,8 +46,6 @@ public final class Reclaimer implements Step, Measured {
     private final Supplier<List<String>> policies;
     private final MetricSet metrics = new MetricSet();
     private final Map<GroupId, PostponedDeletions> postponed = new ConcurrentHashMap<>();
-    private final UnstoredPostponements unstored = new UnstoredPostponements();
-    private boolean storesPostponed;
     private int extentsPerStep = ReclaimLimits.RECLAIMED_PER_STEP;
 
     /** @param policies the names of the configured protection policies */
@@ -81,16 +78,9 @@ public final class Reclaimer implements Step, Measured {
         if (led.isEmpty()) {
             return Progress.DONE;
         }
-        storesPostponed = storesPostponed || calls.hasReached(KnownVersions.RELEASE_0_3);
-        if (storesPostponed) {
-            unstored.extents().clear();
-        } else if (!unstored.extents().isEmpty()) {
-            readMap();
-        }
         boolean more = false;
         for (GroupId group : led) {
-            more |= storesPostponed
-                    && postponedOf(group).retry(page -> delete(group, page, false), this::abandoned) == Progress.MORE;
+            more |= postponedOf(group).retry(page -> delete(group, page, false), this::abandoned) == Progress.MORE;
             more |= reclaim(group) == Progress.MORE;
         }
         return more ? Progress.MORE : Progress.DONE;
@@ -119,7 +109,9 @@ public final class Reclaimer implements Step, Measured {
                 calls.ask(group, ReclaimQuery.MeasureQueue.CLOCK).nowMillis());
         int limit = extentsPerStep;
         OptionalLong mark = hold.mark(group, now);
-        List<ExtentSlice> due = due(group, mark.isPresent() ? Math.min(now, mark.getAsLong() - 1) : now);
+        long until = mark.isPresent() ? Math.min(now, mark.getAsLong() - 1) : now;
+        List<ExtentSlice> due =
+                calls.ask(group, new ReclaimQuery.DueExtents(until, limit)).extents();
         SharedExtents.KeptFrom keptElsewhere = other -> hold.mark(other, now).orElse(Long.MAX_VALUE);
         if (!due.isEmpty()) {
             // A backup that has begun since the first look may name these extents. One that begins later can't.
@@ -149,28 +141,11 @@ public final class Reclaimer implements Step, Measured {
         return due.size() == limit ? Progress.MORE : Progress.DONE;
     }
 
-    /** One step's worth of the extents that are due at a time of the group's queue and not postponed. */
-    private List<ExtentSlice> due(GroupId group, long millis)
-            throws MetadataUnavailableException, RefusedException, InterruptedException {
-        return calls
-                .ask(
-                        group,
-                        new ReclaimQuery.DueExtents(
-                                millis, extentsPerStep + unstored.extents().size()))
-                .extents()
-                .stream()
-                .filter(slice -> !unstored.extents().contains(slice.extent()))
-                .limit(extentsPerStep)
-                .toList();
-    }
-
     /** The extents that another group needs are only forgotten. */
     private void deleteUnshared(GroupId group, List<ExtentSlice> due, SharedExtents.KeptFrom kept)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        Set<ExtentId> shared = storesPostponed
-                ? SharedExtents.neededElsewhere(
-                        calls, group, due.stream().map(ExtentSlice::extent).toList(), kept)
-                : Set.of();
+        Set<ExtentId> shared = SharedExtents.neededElsewhere(
+                calls, group, due.stream().map(ExtentSlice::extent).toList(), kept);
         tell(group, List.copyOf(shared), ReclaimCommand.ForgetExtents::new);
         delete(
                 group,
@@ -202,11 +177,9 @@ public final class Reclaimer implements Step, Measured {
                 waiting.add(slice.extent());
             } else if (volume == null || disks == null || isAbandoned.test(volume)) {
                 forgotten.add(slice.extent());
-            } else if (storesPostponed) {
+            } else {
                 postponedOf(group).noteFailure(map, volume, disks);
                 waiting.add(slice.extent());
-            } else if (!unstored.add(slice.extent(), map, volume, clock.millis())) {
-                forgotten.add(slice.extent());
             }
         }
         tell(group, forgotten, ReclaimCommand.ForgetExtents::new);
@@ -235,14 +208,10 @@ public final class Reclaimer implements Step, Measured {
 
     private ClusterMap readMap() throws MetadataUnavailableException, RefusedException, InterruptedException {
         ClusterMap map = calls.map();
-        if (storesPostponed) {
-            extentsPerStep = Math.clamp(
-                    (long) ReclaimLimits.RECLAIMED_PER_DISK * map.disks().size(),
-                    ReclaimLimits.RECLAIMED_PER_STEP,
-                    StateLimits.MAX_EXTENTS);
-        } else {
-            unstored.expire(map, clock.millis());
-        }
+        extentsPerStep = Math.clamp(
+                (long) ReclaimLimits.RECLAIMED_PER_DISK * map.disks().size(),
+                ReclaimLimits.RECLAIMED_PER_STEP,
+                StateLimits.MAX_EXTENTS);
         return map;
     }
 

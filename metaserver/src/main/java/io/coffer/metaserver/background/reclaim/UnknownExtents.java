@@ -1,7 +1,6 @@
 package io.coffer.metaserver.background.reclaim;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -18,7 +17,6 @@ import java.util.Set;
 final class UnknownExtents {
     private final Calls calls;
     private final Groups groups;
-    private boolean listsRanges;
 
     UnknownExtents(Calls calls, Groups groups) {
         this.calls = calls;
@@ -41,13 +39,10 @@ final class UnknownExtents {
                         .filter(group -> !group.isSystem())
                         .sorted()
                         .toList();
-        listsRanges = listsRanges || calls.hasReached(KnownVersions.RELEASE_0_3);
-        if (listsRanges) {
-            ExtentId first = Collections.min(suspects);
-            ExtentId last = Collections.max(suspects);
-            for (GroupId group : all) {
-                removeListed(group, first, last, suspects);
-            }
+        ExtentId first = Collections.min(suspects);
+        ExtentId last = Collections.max(suspects);
+        for (GroupId group : all) {
+            removeListed(group, first, last, suspects);
         }
         removeNamed(all, suspects);
         for (ClusterMap asked = map; !suspects.isEmpty() && !asked.groups().isEmpty(); ) {

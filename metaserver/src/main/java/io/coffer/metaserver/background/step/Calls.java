@@ -57,11 +57,6 @@ public final class Calls {
         return ask(GroupId.SYSTEM, new ClusterQuery.GetClusterMap()).map();
     }
 
-    public boolean hasReached(int clusterVersion)
-            throws MetadataUnavailableException, RefusedException, InterruptedException {
-        return ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() >= clusterVersion;
-    }
-
     public long now() {
         return clock.millis();
     }

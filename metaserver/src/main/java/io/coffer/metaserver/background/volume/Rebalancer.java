@@ -3,7 +3,6 @@ package io.coffer.metaserver.background.volume;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
@@ -64,7 +63,7 @@ public final class Rebalancer implements Step, Measured {
     /** The bytes of the moves that were begun since the disks were last in balance. */
     private long begunBytes;
 
-    private record Inputs(boolean byBytes, RebalancePreference preference, int reportingDisks, boolean allOnTrack) {}
+    private record Inputs(RebalancePreference preference, int reportingDisks, boolean allOnTrack) {}
 
     /** @param policies the names of the configured protection policies */
     public Rebalancer(
@@ -112,21 +111,17 @@ public final class Rebalancer implements Step, Measured {
             begunBytes = 0;
             return Progress.DONE;
         }
-        boolean byBytes = calls.hasReached(KnownVersions.RELEASE_0_3);
         RebalancePreference preference = RebalancePreference.read(calls.systemGroup());
         ClusterMap map = calls.map();
         closed.follow(map);
         List<DiskStatus> reports = statuses.all(map);
         Inputs inputs = new Inputs(
-                byBytes,
-                preference,
-                reports.size(),
-                map.volumesBehind().stream().allMatch(Volume::isOnTrack));
+                preference, reports.size(), map.volumesBehind().stream().allMatch(Volume::isOnTrack));
         if (empty.holds(map, inputs)) {
             return Progress.DONE;
         }
         MemberSizes sizes = new MemberSizes(reports);
-        RebalancePlan plan = RebalancePlanner.plan(map, byBytes ? sizes : MemberSizes.UNKNOWN, preference);
+        RebalancePlan plan = RebalancePlanner.plan(map, sizes, preference);
         last = plan;
         if (plan.state() != RebalancePlan.State.RUNNING) {
             begunBytes = plan.state() == RebalancePlan.State.WAITING ? begunBytes : 0;
@@ -139,16 +134,15 @@ public final class Rebalancer implements Step, Measured {
         for (RebalancePlan.Move move : next(plan, new DiskRoom(map, sizes))) {
             Volume volume = move.volume();
             VolumeKind kind = VolumeKind.of(volume);
-            if (!byBytes
-                    || move.bytes() == 0
+            if (move.bytes() == 0
                     || isUnneeded.test(volume)
                     || closed.hasLasted(volume.id(), VolumeJobLimits.QUIET_BEFORE_MOVE)) {
-                begin(move, byBytes);
+                begin(move);
             } else if (volume.state() == Volume.State.OPEN) {
                 if (canClose.computeIfAbsent(kind, _ -> VolumePlan.hasRoomForOne(map, kind))) {
                     toClose.computeIfAbsent(kind, _ -> new ArrayList<>()).add(volume);
                 } else {
-                    begin(move, byBytes);
+                    begin(move);
                 }
             }
         }
@@ -189,17 +183,13 @@ public final class Rebalancer implements Step, Measured {
                         && traffic.bytes() <= VolumeJobLimits.SMALL_MOVES_BYTES;
     }
 
-    /** @param isMarked whether the cluster version can record that a member is only rebalancing */
-    private void begin(RebalancePlan.Move move, boolean isMarked)
+    private void begin(RebalancePlan.Move move)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         Volume volume = move.volume();
         Disk target = move.to();
         List<Member> members = new ArrayList<>(volume.members());
         members.set(
-                move.index(),
-                isMarked
-                        ? members.get(move.index()).rebalancedTo(new Member.Location(target.node(), target.id()))
-                        : new Member(target.node(), target.id()));
+                move.index(), members.get(move.index()).rebalancedTo(new Member.Location(target.node(), target.id())));
         if (WantedVolumes.update(
                 calls,
                 new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members))) {

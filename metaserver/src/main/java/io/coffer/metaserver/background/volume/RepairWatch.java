@@ -2,12 +2,10 @@ package io.coffer.metaserver.background.volume;
 
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -114,13 +112,11 @@ public final class RepairWatch implements Step, Measured {
         ClusterMap map = calls.map();
         List<DiskStatus> disks = statuses.all(map);
         StandInBacklog standIns = StandInBacklog.NONE;
-        if (calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() >= KnownVersions.ERASURE_CODES) {
-            for (GroupId group : groups.all()) {
-                try {
-                    standIns = standIns.plus(calls.ask(group, new ListStandIns(null, 0)));
-                } catch (MetadataUnavailableException e) {
-                    standIns = standIns.plusSilentGroup();
-                }
+        for (GroupId group : groups.all()) {
+            try {
+                standIns = standIns.plus(calls.ask(group, new ListStandIns(null, 0)));
+            } catch (MetadataUnavailableException e) {
+                standIns = standIns.plusSilentGroup();
             }
         }
         return RepairOutlook.of(map, disks, standIns);

@@ -1,7 +1,6 @@
 package io.coffer.metaserver.background.volume;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Volume;
@@ -13,7 +12,6 @@ import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
@@ -127,19 +125,13 @@ public final class UnusedVolumes implements Step {
                 .filter(id -> !usedNanos.containsKey(id))
                 .limit(VolumeJobLimits.VOLUMES_PER_SEARCH)
                 .toList();
-        if (!unneeded.isEmpty() && isOffered(map)) {
+        if (!unneeded.isEmpty() && map.groups().values().stream().noneMatch(MetadataGroup::founding)) {
             candidates.addAll(unneeded);
             unsearched.clear();
             unsearched.addAll(bucketGroups(map));
             after = null;
             searched = map;
         }
-    }
-
-    private boolean isOffered(ClusterMap map)
-            throws MetadataUnavailableException, RefusedException, InterruptedException {
-        return map.groups().values().stream().noneMatch(MetadataGroup::founding)
-                && calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_3;
     }
 
     private List<GroupId> bucketGroups(ClusterMap map) {

@@ -1,7 +1,6 @@
 package io.coffer.metaserver.background.volume;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Volume;
@@ -11,7 +10,6 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.VolumeCommand.UpdateVolume;
 import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.time.Ticker;
@@ -53,8 +51,6 @@ public final class VolumeKeeper implements Step {
     private final Ticker ticker;
     private final Map<VolumeKind, EmptyPlan> emptyPlans = new HashMap<>();
     private long rounds;
-
-    private record Inputs(int clusterVersion, List<VolumeId> open) {}
 
     public VolumeKeeper(
             Calls calls,
@@ -107,23 +103,22 @@ public final class VolumeKeeper implements Step {
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         MemberSizes sizes = new MemberSizes(statuses.all(map));
         closed.follow(map);
-        int version = calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version();
         Set<VolumeKind> kinds = WantedVolumes.kinds(map, configured);
         emptyPlans.keySet().retainAll(kinds);
         rounds++;
         boolean changed = false;
         for (VolumeKind kind : kinds) {
-            List<Volume> full = version >= KnownVersions.RELEASE_0_3 ? full(map, sizes, kind) : List.of();
+            List<Volume> full = full(map, sizes, kind);
             EmptyPlan empty = emptyPlans.computeIfAbsent(kind, _ -> new EmptyPlan(ticker));
-            Inputs inputs = new Inputs(version, map.openVolumeIds(kind.toString()));
-            if (full.isEmpty() && empty.holds(map, inputs)) {
+            List<VolumeId> open = map.openVolumeIds(kind.toString());
+            if (full.isEmpty() && empty.holds(map, open)) {
                 continue;
             }
             empty.forget();
             if (WantedVolumes.renew(calls, map, kind, full, spare(map, sizes, kind))) {
                 changed = true;
             } else {
-                empty.remember(map, inputs);
+                empty.remember(map, open);
             }
         }
         return changed;

@@ -25,8 +25,7 @@ import java.util.Set;
  * filled. Otherwise, after the loss of a new disk and a restart, no member could prove that it is complete, and without such a member the lost
  * disk is not replaced.
  *
- * <p>Only a single-node deployment does this. In a cluster, metaservers of an earlier release would refuse the commands that newer ones
- * accept.
+ * <p>Only a single-node deployment does this.
  */
 public final class VolumeWidening {
     private final DiskChoice choice;

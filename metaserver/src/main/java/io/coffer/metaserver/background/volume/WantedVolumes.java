@@ -2,9 +2,7 @@ package io.coffer.metaserver.background.volume;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
-import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.SiteOutage;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
@@ -70,12 +68,9 @@ public final class WantedVolumes {
         return opened || !closing.isEmpty();
     }
 
-    /** Erasure-coded volumes wait until the cluster version supports them. */
     private static boolean open(Calls calls, VolumeKind kind, List<Volume> missing)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        if (missing.isEmpty()
-                || kind.scheme() instanceof ProtectionScheme.ErasureCoded
-                        && !calls.hasReached(KnownVersions.ERASURE_CODES)) {
+        if (missing.isEmpty()) {
             return false;
         }
         for (Volume volume : missing) {

@@ -40,8 +40,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class BucketPurgerTest {
     private static final GroupId ONE = new GroupId(1);
@@ -170,7 +168,6 @@ final class BucketPurgerTest {
 
     @Test
     void aCommandThatArrivesAfterItsPurgeHasEndedDeletesNothing() throws Exception {
-        cluster.upgrade();
         put("z", 1, HELD);
         run(purger());
         ObjectCommand.PurgePartition late = metadata.commands().stream()
@@ -191,17 +188,13 @@ final class BucketPurgerTest {
         assertThat(purges().getFirst().versions()).as("a later purge works").isEqualTo(5);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @Test
     @Tag(Suite.STORAGE)
     @Tag(Suite.CI)
-    void aCrashBetweenAnyTwoCallsIsRecovered(boolean upgraded) throws Exception {
+    void aCrashBetweenAnyTwoCallsIsRecovered() throws Exception {
         for (int failing = 0; failing < 48; failing++) {
             cluster.loseMetadata();
             fill();
-            if (upgraded) {
-                cluster.upgrade();
-            }
             put("b", failing % 3, HELD);
             cluster.crashAt(failing);
             try {

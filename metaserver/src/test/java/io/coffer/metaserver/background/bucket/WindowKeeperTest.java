@@ -54,7 +54,6 @@ final class WindowKeeperTest {
     @BeforeEach
     void writeUnderAWindow() throws Exception {
         cluster.found();
-        cluster.upgrade();
         bucket = metadata.given().bucket("backups", OWNER);
         change(new WindowCommand.SetWindow(bucket.id(), 10 * DAY));
         metadata.given().object(bucket, "key", 5);

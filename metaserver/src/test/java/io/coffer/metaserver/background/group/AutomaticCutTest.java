@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.DocumentKind;
@@ -161,23 +160,18 @@ final class AutomaticCutTest extends SplitterFixture {
     }
 
     @Test
-    void anOldBucketIsNotCutBeforeOrAfterTheUpgradeIsFinished() throws Exception {
+    void anOldBucketIsNotCutAfterTheMigration() throws Exception {
         metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         List.of(FIRST, SECOND).forEach(one -> metadata.tell(one, new RaiseGroupVersion(KnownVersions.RELEASE_0_3)));
         fill();
         rename();
-        GroupSplitter leader = splitter(Runnable::run);
-
-        runFor(leader, Duration.ofSeconds(10));
-        assertThat(metadata.document(ValueNames.OUTGROWN_GROUPS)).isEmpty();
         assertThat(metadata.partition(bucket.partitions().getFirst())
                         .orElseThrow()
                         .renames())
-                .as("nothing new is stored yet")
                 .isEqualTo(RenameUse.UNKNOWN);
 
         upgrade();
-        runFor(leader, Duration.ofSeconds(10));
+        runFor(splitter(Runnable::run), Duration.ofSeconds(10));
         assertThat(metadata.bucket("photos").partitions()).hasSize(1);
         assertOutgrown(OutgrownGroups.Limit.SIZE);
     }

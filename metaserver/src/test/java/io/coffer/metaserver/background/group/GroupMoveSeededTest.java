@@ -2,13 +2,11 @@ package io.coffer.metaserver.background.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.suite.Seeds;
 import io.coffer.common.time.ManualTime;
@@ -58,7 +56,6 @@ final class GroupMoveSeededTest {
     @MethodSource("seeds")
     void theMoveEndsAndDeletesNoFilesThatMayVote(long seed) throws Exception {
         random.setSeed(seed);
-        cluster.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         List<NodeId> first = NODES.subList(0, 3);
         for (NodeId id : NODES) {
             cluster.metadata
@@ -103,7 +100,6 @@ final class GroupMoveSeededTest {
     void aSuccessorAtTheAddressOfADeadMemberNeverCountsTwice(long seed) throws Exception {
         random.setSeed(seed);
         smallest = 2;
-        cluster.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         List<NodeId> first = NODES.subList(0, 3);
         NodeId dead = first.getLast();
         first.forEach(id -> register(id, id));

@@ -19,7 +19,7 @@ final class GroupVersionsTest {
     private static final GroupId SECOND = new GroupId(2);
 
     @AutoClose
-    private final MemoryCluster cluster = new MemoryCluster(new ManualTime(1_800_000_000_000L), 2);
+    private final MemoryCluster cluster = MemoryCluster.atFirstVersion(new ManualTime(1_800_000_000_000L), 2);
 
     private final MemoryMetadata metadata = cluster.metadata;
     private final GroupVersions step = new GroupVersions(cluster.calls(), cluster.groups);
@@ -42,7 +42,7 @@ final class GroupVersionsTest {
 
     @Test
     void onlyANewClusterBeginsWithTheNewestVersion() throws Exception {
-        GroupVersions.begin(cluster.calls(), KnownVersions.UNREPORTED);
+        GroupVersions.begin(cluster.calls(), new KnownVersions(KnownVersions.FIRST, KnownVersions.FIRST));
         assertThat(metadata.version(GroupId.SYSTEM)).isEqualTo(1);
         metadata.tell(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(1, 1))));
         GroupVersions.begin(cluster.calls(), KnownVersions.OWN);

@@ -7,12 +7,10 @@ import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.GroupMoves;
 import io.coffer.common.cluster.GroupSize;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.suite.Seeds;
 import io.coffer.common.suite.Suite;
@@ -103,7 +101,7 @@ final class GrowthSim {
 
     private static final class Run {
         private final ManualTime time = new ManualTime(0);
-        private final MemoryMetadata metadata = new MemoryMetadata(time);
+        private final MemoryMetadata metadata = new MemoryMetadata(time).upgraded();
         private final Size size;
         private final Random random;
         private final int ticks;
@@ -132,7 +130,6 @@ final class GrowthSim {
             this.size = size;
             this.random = random;
             this.ticks = size.days() * TICKS_PER_DAY;
-            metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
             grow(FIRST_NODES);
             metadata.tell(new NodeCommand.SetGroup(new MetadataGroup(GroupId.SYSTEM, List.of(id(0)))));
             for (List<MetadataGroup> plan; !(plan = plan()).isEmpty(); ) {

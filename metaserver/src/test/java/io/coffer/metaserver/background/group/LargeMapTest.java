@@ -3,7 +3,6 @@ package io.coffer.metaserver.background.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.GroupLoad;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.AccountId;
@@ -16,7 +15,6 @@ import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.quota.Allowance;
 import io.coffer.common.metadata.quota.LedgerEntry;
@@ -113,7 +111,6 @@ final class LargeMapTest {
     }
 
     private void fill() {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         metadata.tell(new AccountCommand.CreateAccount(OWNER, OWNER.value(), "owner", "", false));
         for (int i = 0; i < SERVERS; i++) {
             String host = "host-" + i;

@@ -140,7 +140,7 @@ final class SplitSim {
             this.random = random;
             collectsOrphans = random.nextBoolean();
             cluster.found();
-            cluster.upgrade();
+            cluster.listGroups();
             peers.forEach(peer -> metadata.given()
                     .node(new Node(
                             peer.node(),

@@ -36,7 +36,7 @@ abstract class SplitterFixture {
     final ManualTime time = new ManualTime(1_800_000_000_000L);
 
     @AutoClose
-    final MemoryCluster cluster = new MemoryCluster(time, 2);
+    final MemoryCluster cluster = MemoryCluster.atFirstVersion(time, 2);
 
     final MemoryMetadata metadata = cluster.metadata;
     final CountDownLatch thaw = new CountDownLatch(1);
@@ -54,16 +54,11 @@ abstract class SplitterFixture {
         metadata.given()
                 .node(new Node(
                         SELF.node(), Node.Role.METASERVER, "", "s/r/h", "host:1", "host:1", Node.State.UP, false));
-        hostGroups();
+        List.of(FIRST, SECOND).forEach(group -> metadata.given().group(new MetadataGroup(group, List.of(SELF.node()))));
     }
 
     void upgrade() {
-        cluster.upgrade();
-        hostGroups();
-    }
-
-    private void hostGroups() {
-        List.of(FIRST, SECOND).forEach(group -> metadata.given().group(new MetadataGroup(group, List.of(SELF.node()))));
+        metadata.upgraded();
     }
 
     void orderCut(Bucket bucket) {

@@ -2,7 +2,6 @@ package io.coffer.metaserver.background.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.job.Step;
@@ -27,8 +26,6 @@ import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.Subscription;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectAttributes;
@@ -66,7 +63,7 @@ final class LifecycleEngineTest {
     private final ManualTime time = new ManualTime(1_760_000_000_000L);
 
     @AutoClose
-    private final MemoryMetadata metadata = new MemoryMetadata(time);
+    private final MemoryMetadata metadata = new MemoryMetadata(time).upgraded();
 
     private final Bucket bucket = metadata.given().bucket("b", TestGroup.OWNER);
     private final Partition partition = bucket.partitions().getFirst();
@@ -140,8 +137,6 @@ final class LifecycleEngineTest {
 
     @Test
     void aVersionStaysUntilItsDestinationHasIt() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        metadata.tell(partition.group(), new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         ReplicationDestination destination = new ReplicationDestination(
                 new RemoteBucket("r", "b"),
                 ReplicationDestination.Kind.COFFER,

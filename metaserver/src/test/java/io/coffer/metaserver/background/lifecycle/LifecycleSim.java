@@ -95,7 +95,7 @@ final class LifecycleSim {
     private static final class Run implements AutoCloseable {
         private final Random random;
         private final ManualTime time = new ManualTime(1_760_000_000_000L);
-        private final MemoryMetadata metadata = new MemoryMetadata(time);
+        private final MemoryMetadata metadata = new MemoryMetadata(time).upgraded();
         private final boolean locks;
         private final List<LifecycleEngine> leaders = new ArrayList<>();
         private Versioning versioning = Versioning.UNVERSIONED;

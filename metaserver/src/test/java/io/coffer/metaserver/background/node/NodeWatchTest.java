@@ -2,14 +2,17 @@ package io.coffer.metaserver.background.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.InUseFrom;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.background.MemoryCluster;
@@ -30,7 +33,7 @@ final class NodeWatchTest {
     private final ManualTime time = new ManualTime(1_800_000_000_000L);
 
     @AutoClose
-    private final MemoryCluster cluster = new MemoryCluster(time, 1);
+    private final MemoryCluster cluster = MemoryCluster.atFirstVersion(time, 1);
 
     private final MemoryMetadata metadata = cluster.metadata;
     private final Heartbeats heartbeats = new Heartbeats(time, new ClusterClock(time));
@@ -69,7 +72,6 @@ final class NodeWatchTest {
 
     @Test
     void theTimeUntilALossIsPublishedOnceANodeIsDown() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         pass(NodeLimits.DOWN_AFTER.plusSeconds(2), A);
         assertThat(NamedValue.ofText(cluster.calls().systemGroup(), ValueNames.LOST_AFTER)
                         .read()
@@ -90,11 +92,21 @@ final class NodeWatchTest {
         assertThat(state(B)).isEqualTo(Node.State.LOST);
         pass(Duration.ofMillis(500), A, B);
         assertThat(state(B)).isEqualTo(Node.State.UP);
-        assertThat(metadata.commands())
+        assertThat(metadata.calls(SetNodeState.class))
                 .containsExactly(
                         new SetNodeState(B, Node.State.DOWN),
                         new SetNodeState(B, Node.State.LOST),
                         new SetNodeState(B, Node.State.UP));
+    }
+
+    @Test
+    void theFirstClusterVersionAllowsAllItsCommands() throws Exception {
+        pass(LOST_AFTER.plusSeconds(1), A);
+        pass(Duration.ofSeconds(1), A, B);
+
+        assertThat(metadata.calls(Command.class))
+                .hasSize(4)
+                .allMatch(command -> InUseFrom.of(MetadataCodec.encode(command)) == KnownVersions.FIRST);
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskClass;
@@ -28,13 +27,12 @@ class SlowDisksTest {
     private final ManualTime time = new ManualTime(1_800_000_000_000L);
 
     @AutoClose
-    private final MemoryMetadata metadata = new MemoryMetadata(time);
+    private final MemoryMetadata metadata = new MemoryMetadata(time).upgraded();
 
     private final SlowDisks judge = new SlowDisks(new Calls(metadata, time, new Random(1)), time);
 
-    private void found(int version, int nodes, int disksEach) {
+    private void found(int nodes, int disksEach) {
         metadata.tell(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(3, 1))));
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
         for (int number = 0; number < nodes * disksEach; number++) {
             NodeId node = new NodeId(new UUID(1, number / disksEach));
             metadata.tell(new NodeCommand.RegisterNode(new Node(node, "s/r/" + number / disksEach, "")));
@@ -65,7 +63,7 @@ class SlowDisksTest {
 
     @Test
     void aDiskIsMarkedAfterHalfAMinuteAndRecoversWhileItsPeersAreIdle() throws Exception {
-        found(KnownVersions.RELEASE_0_3, 1, 4);
+        found(1, 4);
         assertThat(after(28, 200, 8, 8, 8)).isEmpty();
         assertThat(after(2, 200, 8, 8, 8)).containsExactly(0);
         assertThat(after(600, 25, 0, 0, 0)).containsExactly(0);
@@ -75,7 +73,7 @@ class SlowDisksTest {
 
     @Test
     void shortEpisodesChangeNothingAndARelapseDoublesTheWait() throws Exception {
-        found(KnownVersions.RELEASE_0_3, 4, 1);
+        found(4, 1);
         for (int episode = 0; episode < 5; episode++) {
             assertThat(after(20, 200, 8, 8, 8)).isEmpty();
             after(2, 8, 8, 8, 8);
@@ -89,7 +87,7 @@ class SlowDisksTest {
 
     @Test
     void hardDisksBesideOneOrTwoSolidStateDisksAreNotSlow() throws Exception {
-        found(KnownVersions.RELEASE_0_3, 1, 6);
+        found(1, 6);
         assertThat(after(120, 40, 1)).isEmpty();
         assertThat(after(120, 40, 1, 1)).isEmpty();
         assertThat(after(120, 40, 40, 40, 40, 1, 1)).isEmpty();
@@ -98,7 +96,7 @@ class SlowDisksTest {
 
     @Test
     void aSlowMachineAndADiskWithoutWorkingPeersAreNotMarked() throws Exception {
-        found(KnownVersions.RELEASE_0_3, 4, 2);
+        found(4, 2);
         assertThat(after(120, 300, 300, 8, 8, 8, 8, 8, 8)).isEmpty();
         assertThat(after(120, 300, 0, 0, 0, 0, 0, 0, 0)).isEmpty();
         assertThat(after(120, 300, 300, 300, 300, 300, 300, 300, 300)).isEmpty();
@@ -106,7 +104,7 @@ class SlowDisksTest {
 
     @Test
     void theMarkOutlastsARestart() throws Exception {
-        found(KnownVersions.RELEASE_0_3, 4, 1);
+        found(4, 1);
         after(30, 200, 8, 8, 8);
         metadata.tell(
                 new NodeCommand.RegisterDisk(metadata.map().disks().get(disk(0)).withSlow(false), 0));
@@ -114,14 +112,8 @@ class SlowDisksTest {
     }
 
     @Test
-    void nothingIsMarkedBeforeTheUpgradeIsFinished() throws Exception {
-        found(KnownVersions.RELEASE_0_2, 4, 1);
-        assertThat(after(120, 200, 8, 8, 8)).isEmpty();
-    }
-
-    @Test
     void aDiskIsComparedOnlyWithItsClass() throws Exception {
-        found(KnownVersions.RELEASE_0_4, 1, 12);
+        found(1, 12);
         IntStream.range(0, 4)
                 .forEach(i -> metadata.tell(new NodeCommand.SetDiskClass(disk(i), new DiskClass("flash"))));
         assertThat(after(120, 1, 1, 1, 1, 40)).isEmpty();

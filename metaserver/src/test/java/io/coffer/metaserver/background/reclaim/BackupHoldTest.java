@@ -97,7 +97,7 @@ final class BackupHoldTest {
 
     @BeforeEach
     void open() {
-        cluster.upgrade();
+        cluster.listGroups();
         cluster.addDisk(NODE, FIRST);
         cluster.addDisk(NODE, SECOND);
         metadata.given().volume(VOLUME);

@@ -79,7 +79,7 @@ final class ForkDuringSearchTest {
         try (MemoryCluster cluster = new MemoryCluster(time, 1)) {
             MemoryMetadata metadata = cluster.metadata;
             cluster.found();
-            cluster.upgrade();
+            cluster.listGroups();
             cluster.addDisk(MEMBER.node(), MEMBER.disk());
             metadata.given().volume(VOLUME);
             metadata.given().bucket("photos", TestGroup.OWNER);

@@ -133,7 +133,7 @@ final class OrphanCollectorTest {
 
     @Test
     void disksAdvanceTogetherAndOnlyOrphansAreLookedUpByName() throws Exception {
-        cluster.upgrade();
+        cluster.listGroups();
         committed(2 * ReclaimLimits.COMPARED_PER_STEP);
         time.advance(Duration.ofSeconds(1));
         ExtentId orphan = orphan();

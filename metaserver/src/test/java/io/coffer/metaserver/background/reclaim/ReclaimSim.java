@@ -128,7 +128,7 @@ final class ReclaimSim {
             long skew = random.nextLong(Duration.ofMinutes(30).toMillis());
             this.skewed = () -> time.millis() + skew;
             cluster.found();
-            cluster.upgrade();
+            cluster.listGroups();
             NodeId node = new NodeId(new UUID(1, 1));
             List<Member> members = new ArrayList<>();
             for (int i = 0; i < 3; i++) {

@@ -28,7 +28,6 @@ import io.coffer.metaserver.background.step.Calls;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -105,7 +104,7 @@ final class ReclaimTest {
         reclaimer.run();
         assertThat(cluster.chunks.get(FIRST)).isEmpty();
         assertThat(cluster.chunks.get(SECOND)).isEmpty();
-        assertThat(cluster.released(ONE)).isEmpty();
+        assertThat(undeleted()).isZero();
         assertThat(metadata.commands()).containsExactly(new ForgetExtents(List.of(extent)));
     }
 
@@ -129,7 +128,7 @@ final class ReclaimTest {
         assertThat(reclaimer.run()).isEqualTo(Step.Progress.MORE);
         assertThat(cluster.released(ONE)).hasSize(5);
         assertThat(reclaimer.run()).isEqualTo(Step.Progress.DONE);
-        assertThat(cluster.released(ONE)).isEmpty();
+        assertThat(undeleted()).isZero();
     }
 
     @Test
@@ -152,27 +151,27 @@ final class ReclaimTest {
                 MemoryCluster.hangUntil(end);
             }
         };
-        ExtentId waiting = removed(ONE);
+        removed(ONE);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             try {
                 Reclaimer patient = reclaimer(new Chunks(cluster, threads, Duration.ofMillis(200)));
                 time.advance(Duration.ofMinutes(16));
                 patient.run();
                 assertThat(cluster.chunks.get(FIRST)).isEmpty();
-                assertThat(cluster.released(ONE)).containsExactly(waiting);
+                assertThat(cluster.postponed(ONE)).isOne();
                 removed(ONE);
                 time.advance(Duration.ofMinutes(16));
                 while (patient.run() == Step.Progress.MORE) {}
                 assertThat(cluster.deletions).containsOnlyOnce(SECOND);
                 assertThat(cluster.chunks.get(FIRST)).isEmpty();
-                assertThat(cluster.released(ONE)).hasSize(2);
+                assertThat(cluster.postponed(ONE)).isEqualTo(2);
             } finally {
                 end.countDown();
             }
             await().until(() -> {
                 time.advance(Duration.ofMinutes(11));
                 reclaimer.run();
-                return cluster.released(ONE).isEmpty();
+                return undeleted() == 0;
             });
         }
         assertThat(cluster.chunks.get(SECOND)).isEmpty();
@@ -181,21 +180,19 @@ final class ReclaimTest {
     @Test
     void anExtentWithAnAbsentMemberWaitsAndKeepsNobodyElse() throws Exception {
         cluster.broken.put(SECOND, ChunkError.UNAVAILABLE);
-        List<ExtentId> waiting = new ArrayList<>();
         for (int i = 0; i < ReclaimLimits.RECLAIMED_PER_STEP; i++) {
-            waiting.add(removed(ONE));
+            removed(ONE);
         }
         time.advance(Duration.ofMinutes(16));
         reclaimer.run();
-        assertThat(cluster.released(ONE)).hasSize(waiting.size());
+        assertThat(cluster.postponed(ONE)).isEqualTo(ReclaimLimits.RECLAIMED_PER_STEP);
         cluster.broken.clear();
         removed(ONE);
         time.advance(Duration.ofMinutes(16));
-        // The ten minutes are over as well: now all of them.
         while (reclaimer.run() == Step.Progress.MORE) {
             time.advance(Duration.ofMillis(1));
         }
-        assertThat(cluster.released(ONE)).isEmpty();
+        assertThat(undeleted()).isZero();
         assertThat(cluster.chunks.get(SECOND)).isEmpty();
     }
 
@@ -223,10 +220,11 @@ final class ReclaimTest {
         ExtentId other = removed(ONE);
         time.advance(Duration.ofSeconds(20));
         reclaimer.run();
-        assertThat(cluster.released(ONE)).hasSize(2);
+        assertThat(cluster.postponed(ONE)).isOne();
+        assertThat(undeleted()).isEqualTo(2);
         time.advance(Duration.ofMinutes(16));
         reclaimer.run();
-        assertThat(cluster.released(ONE)).isEmpty();
+        assertThat(undeleted()).isZero();
         assertThat(cluster.chunks.get(FIRST)).doesNotContainKey(other);
     }
 
@@ -244,7 +242,7 @@ final class ReclaimTest {
         reclaimer.run();
 
         assertThat(cluster.chunks.get(SECOND)).isEmpty();
-        assertThat(cluster.released(ONE)).isEmpty();
+        assertThat(undeleted()).isZero();
     }
 
     @Test
@@ -259,7 +257,7 @@ final class ReclaimTest {
 
         reclaimer.run();
 
-        assertThat(cluster.released(ONE)).isEmpty();
+        assertThat(undeleted()).isZero();
         assertThat(cluster.chunks.get(FIRST)).isEmpty();
     }
 
@@ -271,7 +269,7 @@ final class ReclaimTest {
 
         reclaimer.run();
 
-        assertThat(cluster.released(ONE)).isEmpty();
+        assertThat(undeleted()).isZero();
     }
 
     @Test
@@ -290,6 +288,11 @@ final class ReclaimTest {
         assertThat(cluster.released(TWO)).hasSize(ReclaimLimits.RELEASED_PER_STEP + 1);
     }
 
+    /** The extents of the first group that are queued or postponed. */
+    private long undeleted() {
+        return cluster.released(ONE).size() + cluster.postponed(ONE);
+    }
+
     private void remove(int count) {
         for (int i = 0; i < count; i++) {
             removed(ONE);
@@ -303,7 +306,6 @@ final class ReclaimTest {
 
     @Test
     void aBacklogBehindAnAbsentDiskIsNotReadAndSurvivesARestart() throws Exception {
-        cluster.upgrade();
         cluster.report(SECOND, Disk.State.FAILED, 1000);
         remove(9500);
         finish(reclaimer);
@@ -326,7 +328,6 @@ final class ReclaimTest {
 
     @Test
     void aDiskThatReturnsCatchesUpWhileAnotherMemberStaysAway() throws Exception {
-        cluster.upgrade();
         cluster.report(SECOND, Disk.State.FAILED, 1000);
         remove(600);
         finish(reclaimer);
@@ -355,7 +356,6 @@ final class ReclaimTest {
 
     @Test
     void aDiskThatFailsUnknownToTheMapIsProbedWithOnePage() throws Exception {
-        cluster.upgrade();
         cluster.broken.put(SECOND, ChunkError.UNAVAILABLE);
         remove(1200);
         finish(reclaimer);
@@ -371,7 +371,6 @@ final class ReclaimTest {
 
     @Test
     void aStepGrowsWithTheDisksButACommandDoesNot() throws Exception {
-        cluster.upgrade();
         for (int i = 3; i <= 64; i++) {
             cluster.addDisk(NODE, new DiskId(new UUID(2, i)));
         }

@@ -92,18 +92,14 @@ final class UnusedVolumesTest {
     }
 
     @Test
-    void anEmptyVolumeThatNoPolicyAsksForIsDeletedOnceTheClusterIsUpgraded() throws Exception {
-        settle();
-        assertThat(metadata.commands()).isEmpty();
-
-        cluster.upgrade();
+    void anEmptyVolumeThatNoPolicyAsksForIsDeleted() throws Exception {
         settle();
         assertThat(volumes()).containsOnly(WANTED.id());
     }
 
     @Test
     void aWriterWithAnOldMapIsRefused() throws Exception {
-        cluster.upgrade();
+        cluster.listGroups();
         settle();
         ExtentSlice standIn = slice(WANTED, ONE).asStandInFor(TestGroup.CODED_KIND);
         metadata.tell(ONE, put(standIn));
@@ -117,7 +113,7 @@ final class UnusedVolumesTest {
 
     @Test
     void anExtentThatIsCommittedJustBeforeTheFenceKeepsItsVolume() throws Exception {
-        cluster.upgrade();
+        cluster.listGroups();
         metadata.intercept(Interceptor.before(call -> metadata.tell(ONE, put(slice(UNUSED, ONE))))
                 .times(1)
                 .when(call -> call.message() instanceof ReclaimCommand.FenceVolumes));
@@ -129,7 +125,7 @@ final class UnusedVolumesTest {
 
     @Test
     void aVolumeStaysUntilItsLastExtentIsReclaimed() throws Exception {
-        cluster.upgrade();
+        cluster.listGroups();
         ExtentSlice queued = slice(UNUSED, TWO);
         metadata.given().releasedExtent(queued, time.millis());
         settle();
@@ -143,7 +139,7 @@ final class UnusedVolumesTest {
 
     @Test
     void aVolumeStaysOpenWhileAStandInWaitsForItsKind() throws Exception {
-        cluster.upgrade();
+        cluster.listGroups();
         Volume coded = new Volume(
                 UNUSED.id(),
                 1,
@@ -161,7 +157,7 @@ final class UnusedVolumesTest {
 
     @Test
     void aFenceThatOneGroupMissedIsRepeatedBeforeTheDeletion() throws Exception {
-        cluster.upgrade();
+        cluster.listGroups();
         metadata.intercept(Interceptor.unavailable().when(call -> call.group().equals(TWO) && call.isCommand()));
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(this::settle).isInstanceOf(MetadataUnavailableException.class);

@@ -88,17 +88,13 @@ final class VolumeKeeperTest {
         List<Volume> open = volumes(Volume.State.OPEN);
         resize(open.get(0), CLOSING_BYTES);
         resize(open.get(1), CLOSING_BYTES - 1);
-        assertThat(volumes(Volume.State.CLOSED)).as("before the upgrade").isEmpty();
 
-        cluster.upgrade();
-        settle();
         assertThat(volumes(Volume.State.CLOSED)).containsExactly(open.get(0).with(Volume.State.CLOSED));
         assertThat(volumes(Volume.State.OPEN)).hasSameSizeAs(open);
     }
 
     @Test
     void aVolumeThatTwoJobsCloseKeepsItsEpoch() throws Exception {
-        cluster.upgrade();
         Volume closed = volumes(Volume.State.OPEN).getFirst().with(Volume.State.CLOSED);
         WantedVolumes.update(cluster.calls(), closed);
         WantedVolumes.update(cluster.calls(), closed);
@@ -107,7 +103,6 @@ final class VolumeKeeperTest {
 
     @Test
     void aPlanFromBeforeADrainIsDroppedWithoutFailingTheJob() throws Exception {
-        cluster.upgrade();
         ClusterMap before = cluster.metadata.map();
         Volume full = volumes(Volume.State.OPEN).getFirst();
         cluster.metadata.tell(new NodeCommand.SetDiskDraining(Topology.disk(1), true));
@@ -121,7 +116,6 @@ final class VolumeKeeperTest {
 
     @Test
     void aDrainLetsWritersTurnToOtherVolumesBeforeMembersMove() throws Exception {
-        cluster.upgrade();
         cluster.addDisk(NODE, Topology.disk(4));
         cluster.metadata.tell(new NodeCommand.SetDiskDraining(Topology.disk(1), true));
         MemberReplacer replacer = new MemberReplacer(cluster.calls(), cluster.groups, this::statuses, time);
@@ -135,7 +129,6 @@ final class VolumeKeeperTest {
 
     @Test
     void aVolumeWithDataIsClosedForAWhileBeforeItIsSpreadFurther() throws Exception {
-        cluster.upgrade();
         List<Volume> before = volumes(Volume.State.OPEN);
         before.forEach(volume -> sizes.put(volume.id(), new MemberBytes(1000, 1000)));
         cluster.addDisk(new NodeId(new UUID(1, 2)), Topology.disk(4));
@@ -154,7 +147,6 @@ final class VolumeKeeperTest {
 
     @Test
     void aVolumeStaysOpenWhileNoOtherCanBeCreated() throws Exception {
-        cluster.upgrade();
         report(3, Disk.State.FAILED);
         resize(volumes(Volume.State.OPEN).getFirst(), 10 * CLOSING_BYTES);
         assertThat(volumes(Volume.State.CLOSED)).isEmpty();
@@ -162,7 +154,6 @@ final class VolumeKeeperTest {
 
     @Test
     void writingAndDeletingForALongTimeDoesNotGrowTheMap() throws Exception {
-        cluster.upgrade();
         int open = volumes(Volume.State.OPEN).size();
         UnusedVolumes unused = new UnusedVolumes(cluster.calls(), cluster.groups, () -> List.of("replica-3"), time);
         for (int round = 0; round < 20; round++) {
