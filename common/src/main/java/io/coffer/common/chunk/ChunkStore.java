@@ -48,7 +48,7 @@ public interface ChunkStore {
      */
     void read(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException;
 
-    /** Reads for a caller that knows its next reads. With an empty target, it does not wait for the hinted bytes. A node of an older release ignores the hint. */
+    /** Reads for a caller that knows its next reads. With an empty target, it does not wait for the hinted bytes. */
     default void read(ChunkAddress chunk, long offset, ByteBuffer target, ReadHint hint) throws ChunkException {
         read(chunk, offset, target);
     }
@@ -117,7 +117,7 @@ public interface ChunkStore {
 
     /**
      * Tells the node that one of its members should have a chunk and lacks it. The node gets it from another member later, if it is so. A
-     * store that doesn't repair, such as one of an older release, does nothing.
+     * store that doesn't repair does nothing.
      */
     default void reportMissing(ChunkAddress chunk) throws ChunkException {}
 
@@ -154,7 +154,7 @@ public interface ChunkStore {
     /** The disk's state and space as it is now. */
     List<DiskStatus> disks() throws ChunkException;
 
-    /** The drives and sensors of the node's host. A node of an older release reports none. */
+    /** The drives and sensors of the node's host. */
     default HardwareReport hardware() throws ChunkException {
         return HardwareReport.NONE;
     }
@@ -173,7 +173,7 @@ public interface ChunkStore {
         return UNKNOWN;
     }
 
-    /** The disks on which upkeep has used up its share while clients want the rest. A node of an older release names none. */
+    /** The disks on which upkeep has used up its share while clients want the rest. */
     default Set<DiskId> crowdedDisks() throws ChunkException {
         return Set.of();
     }

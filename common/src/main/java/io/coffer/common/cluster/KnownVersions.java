@@ -29,9 +29,6 @@ public record KnownVersions(int oldest, int newest) {
     /** The versions that this program supports. */
     public static final KnownVersions OWN = new KnownVersions(FIRST, RELEASE_0_5);
 
-    /** The versions assumed for a program that reports none. */
-    public static final KnownVersions UNREPORTED = new KnownVersions(FIRST, FIRST);
-
     public KnownVersions {
         if (oldest < FIRST || newest < oldest) {
             throw new IllegalArgumentException("versions " + oldest + " to " + newest);

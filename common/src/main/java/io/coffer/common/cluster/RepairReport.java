@@ -29,7 +29,7 @@ public record RepairReport(
      */
     public record Check(String job, long done, long total, long lastStepMillis, long lateSeconds) {}
 
-    /** The report of a dataserver that has nothing to do, or whose release does not report. */
+    /** The report of a dataserver that has nothing to do. */
     public static final RepairReport IDLE = new RepairReport(0, 0, List.of());
 
     public RepairReport {

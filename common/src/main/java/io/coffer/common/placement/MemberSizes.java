@@ -29,7 +29,7 @@ public final class MemberSizes {
     private final Map<DiskId, DiskStatus> statuses = new HashMap<>();
     private final Map<DiskId, Long> repairBandwidths = new HashMap<>();
 
-    /** Ignores failed disks, and those of dataservers whose release does not report members. */
+    /** Ignores failed disks, and reports that count live bytes but name no member. */
     public MemberSizes(Collection<DiskStatus> reported) {
         for (DiskStatus status : reported) {
             if (status.repair().bandwidth() > 0) {

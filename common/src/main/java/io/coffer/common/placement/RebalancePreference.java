@@ -27,7 +27,6 @@ public enum RebalancePreference {
         return named(stored(group).read().value()).orElse(SPREAD);
     }
 
-    /** The caller checks the cluster version. */
     public <X extends Exception> void store(SystemGroupCalls<X> group) throws RefusedException, X {
         stored(group).update(_ -> label());
     }

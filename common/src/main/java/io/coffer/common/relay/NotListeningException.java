@@ -3,7 +3,7 @@ package io.coffer.common.relay;
 import io.coffer.common.id.NodeId;
 import java.io.IOException;
 
-/** A node listens at no reachable metaserver: it has just stopped, is cut off, or runs a release without the relay. */
+/** A node listens at no reachable metaserver: it has just stopped, or is cut off. */
 public final class NotListeningException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -47,9 +47,8 @@ public final class RelayClient implements Relay {
     /** A stream is replaced at this age, because an idle one does not notice that its server has gone. */
     private static final Duration RENEWAL = Duration.ofSeconds(20);
 
-    /** After these, another metaserver may still pass the question on. Those of the previous release give the last two. */
-    private static final Set<Status.Code> TRY_ANOTHER = Set.of(
-            Status.Code.NOT_FOUND, Status.Code.UNAVAILABLE, Status.Code.UNIMPLEMENTED, Status.Code.PERMISSION_DENIED);
+    /** After these, another metaserver may still pass the question on. */
+    private static final Set<Status.Code> TRY_ANOTHER = Set.of(Status.Code.NOT_FOUND, Status.Code.UNAVAILABLE);
 
     private final NodeId self;
     private final Connector connector;
@@ -166,7 +165,7 @@ public final class RelayClient implements Relay {
     /** The connection to one metaserver. Its stream is managed by the job's thread. */
     private final class Link {
         private final ManagedChannel channel;
-        private CompletableFuture<Status> streamEnd = CompletableFuture.completedFuture(Status.OK);
+        private CompletableFuture<Void> streamEnd = CompletableFuture.completedFuture(null);
         private Deadline retry = after(Duration.ZERO);
         private Deadline renewal = retry;
 
@@ -180,15 +179,12 @@ public final class RelayClient implements Relay {
 
         /** Returns the time for the next stream. */
         Deadline due() {
-            // A metaserver of the previous release is tried only once for each renewal.
-            Status.Code end = streamEnd.isDone() ? streamEnd.join().getCode() : null;
-            boolean broken = end != null && end != Status.Code.UNIMPLEMENTED && end != Status.Code.PERMISSION_DENIED;
-            return broken ? retry : renewal;
+            return streamEnd.isDone() ? retry : renewal;
         }
 
         void keepListening(Responder responder) {
             if (due().isExpired()) {
-                CompletableFuture<Status> end = new CompletableFuture<>();
+                CompletableFuture<Void> end = new CompletableFuture<>();
                 streamEnd = end;
                 retry = after(RETRY);
                 renewal = after(RENEWAL);
@@ -197,8 +193,8 @@ public final class RelayClient implements Relay {
                         .withDeadline(after(RENEWAL.multipliedBy(2)))
                         .listen(
                                 ListenRequest.getDefaultInstance(),
-                                new Observer<>(question -> answer(question, responder), status -> {
-                                    end.complete(status);
+                                new Observer<>(question -> answer(question, responder), _ -> {
+                                    end.complete(null);
                                     streamEnded.raise();
                                 }));
             }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param nowMillis the cluster's time
  * @param needsMetaserver whether the host would get a metaserver now
  * @param unreachable the reason for each of the host's ports that the metaserver could not reach
- * @param diskClasses the default class and those of the disks; none if the cluster version has no classes
+ * @param diskClasses the default class and those of the disks; none during a recovery
  */
 public record HostCheck(
         long nowMillis,
@@ -35,7 +35,6 @@ public record HostCheck(
     /**
      * The cluster's answer to a {@link HostPast}.
      *
-     * @param cluster empty from an earlier release
      * @param recovering whether {@code coffer recover} answers
      * @param name that of the absent host whose place this one takes; empty if there is none
      * @param dataserver that host's dataserver, if this host can go on as that node
@@ -44,7 +43,7 @@ public record HostCheck(
      * @param refused the nodes that the host must not obey, such as the former metaservers
      */
     public record Return(
-            Optional<ClusterId> cluster,
+            ClusterId cluster,
             boolean recovering,
             String name,
             String location,
@@ -55,13 +54,13 @@ public record HostCheck(
 
     public CheckHostResponse toMessage() {
         CheckHostResponse.Builder m = CheckHostResponse.newBuilder()
+                .setCluster(IdCodec.encode(back.cluster.value()))
                 .setRecovering(back.recovering)
                 .setFormerName(back.name)
                 .setFormerLocation(back.location)
                 .setSettings(ByteString.copyFrom(back.settings.encode()))
                 .setForgotten(back.forgotten)
                 .addAllRefused(Messages.map(back.refused, IdCodec::encode));
-        back.cluster.ifPresent(id -> m.setCluster(IdCodec.encode(id.value())));
         back.dataserver.ifPresent(id -> m.setDataserver(IdCodec.encode(id)));
         return m.setNowMillis(nowMillis)
                 .setNeedsMetaserver(needsMetaserver)
@@ -87,7 +86,7 @@ public record HostCheck(
                 m.getSharedName(),
                 Messages.map(m.getDiskClassesList(), DiskClass::new),
                 new Return(
-                        m.hasCluster() ? Optional.of(IdCodec.cluster(m.getCluster())) : Optional.empty(),
+                        IdCodec.cluster(m.getCluster()),
                         m.getRecovering(),
                         m.getFormerName(),
                         m.getFormerLocation(),

@@ -10,7 +10,6 @@ import io.coffer.common.time.WallClock;
 import io.coffer.proto.rpc.JoinGrpc;
 import io.coffer.proto.rpc.JoinMessages.CheckHostRequest;
 import io.coffer.proto.rpc.JoinMessages.ExchangeRequest;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -96,7 +95,7 @@ public final class HostClient {
                     if (JoinClient.isFinal(e.getStatus())) {
                         throw failure;
                     }
-                    hopeless &= trust.trouble().isPresent() || e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+                    hopeless &= trust.trouble().isPresent();
                 }
             }
             if (hopeless || Ticker.SYSTEM.nanos() - start > PATIENCE.toNanos()) {

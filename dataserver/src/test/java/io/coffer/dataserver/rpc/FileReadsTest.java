@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -109,6 +110,9 @@ final class FileReadsTest {
                 .isInstanceOfSatisfying(
                         ChunkException.class, e -> assertThat(e.error()).isEqualTo(ChunkError.CORRUPT));
         assertThat(store.damaged).contains(chunk);
+        assertThatThrownBy(() -> wire.chunks().has(chunk)).isInstanceOf(ChunkException.class);
+        assertThat(wire.chunks().absent(List.of(chunk))).isEmpty();
+        assertThat(wire.chunks().absent(List.of(chunk, store.address(2)))).containsExactly(store.address(2));
     }
 
     /** Changes a byte in the middle of the one chunk there is. */

@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -43,8 +42,6 @@ import org.junit.jupiter.api.Test;
 final class MissingChunkTest {
     private static final NodeId THERE = new NodeId(new UUID(1, 2));
     private static final int CHUNK_BYTES = 100_000;
-    private static final int WELCOME = 2;
-    private static final int REPAIR = 21;
 
     private final RepairQueue queue = new RepairQueue(Ticker.SYSTEM);
     private final List<RepairThreads> threads = new ArrayList<>();
@@ -119,38 +116,6 @@ final class MissingChunkTest {
             await().untilAsserted(() -> assertThat(read(chunks)).isEqualTo(OpenStore.bytes(1, CHUNK_BYTES)));
             await().until(() -> queue.backlog() == 0);
         }
-    }
-
-    @Test
-    void aDataserverOfAnOlderReleaseIsNotToldWhatItWouldNotUnderstand() throws Exception {
-        AtomicInteger told = new AtomicInteger();
-        try (Wire wire = Wire.to(served, null);
-                Relay relay = new Relay(wire.server.address(), (number, toServer, frame) -> {
-                    told.addAndGet(frame[3] == REPAIR ? 1 : 0);
-                    if (frame[3] == WELCOME) {
-                        takeBackTheRepairs(frame);
-                    }
-                    return true;
-                })) {
-            wire.callAt(relay.address());
-            ChunkStore chunks = wire.chunks();
-            // A busy machine may take longer for the first connection than the client waits.
-            await().ignoreExceptions().untilAsserted(() -> {
-                chunks.reportMissing(chunk(here, 0));
-                assertThat(read(chunks)).isEqualTo(ChunkError.NOT_FOUND);
-            });
-            assertThat(told.get()).isZero();
-        }
-    }
-
-    /** The last two fields of a Welcome say whether REPAIR and lanes are known. */
-    private static void takeBackTheRepairs(byte[] frame) {
-        assertThat(frame[frame.length - 4]).isEqualTo((byte) (6 << 3));
-        frame[frame.length - 3] = 0;
-        frame[frame.length - 1] = 0;
-        ByteBuffer header = ByteBuffer.wrap(frame);
-        header.putInt(16, crc(frame, Relay.HEADER_BYTES, frame.length - Relay.HEADER_BYTES));
-        header.putInt(20, crc(frame, 0, 20));
     }
 
     private static int crc(byte[] bytes, int offset, int length) {

@@ -34,7 +34,7 @@ record CopyRecord(UUID directory, long generation, SortedSet<UUID> members) {
     private static final Pattern FORM = Pattern.compile(
             "coffer-copies: 1\ndirectory: (" + ID + ")\ngeneration: (\\d{1,18})\nmembers:((?: " + ID + ")+)\n");
 
-    /** The checksum has the form of a last member, which earlier releases accept. No directory has an id that begins like this. */
+    /** The checksum has the form of a last member, so the record keeps its format. No directory has an id that begins like this. */
     private static final String CHECKSUM_PREFIX = " ffffffff-ffff-ffff-ffff-0000";
 
     CopyRecord {

@@ -327,8 +327,8 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
         return retention;
     }
 
-    @Override
-    public int version() {
+    /** The cluster version that the group has reached; 0 while it is not open. */
+    int version() {
         return (int) state.figure(ReplicatedState::version);
     }
 

@@ -83,7 +83,7 @@ record FormerHost(String name, String location, List<Node> nodes, Optional<NodeI
             List<NodeId> refused) {
         String location = former.map(FormerHost::location).orElse("");
         return new HostCheck.Return(
-                Optional.of(cluster),
+                cluster,
                 recovering,
                 former.map(FormerHost::name).orElse(""),
                 location,

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which versions of the cluster the programs of the nodes know, as their last heartbeats said; in memory alone, as members of earlier releases keep no
- * row of it. Only the leader of the system group hears them, so what is older than a few heartbeats counts for nothing. Thread-safe.
+ * The cluster versions that the programs of the nodes know, according to their last heartbeats. They are kept only in memory. Only the leader
+ * of the system group hears them, so a report that is older than a few heartbeats does not count. Thread-safe.
  */
 public final class NodeVersions {
     private static final Duration FRESH = Duration.ofSeconds(5);

@@ -20,7 +20,6 @@ import io.coffer.common.time.WallClock;
 import io.coffer.proto.rpc.RelayGrpc;
 import io.coffer.proto.rpc.RelayMessages.RelayAnswer;
 import io.coffer.proto.rpc.RelayMessages.RelayQuestion;
-import io.grpc.BindableService;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -51,10 +50,10 @@ final class RelayRpcTest {
         }
     }
 
-    private void metaserver(BindableService... services) throws IOException {
+    private void metaserver(RelayRpc service) throws IOException {
         NodeIdentity self = cluster.node(Node.Role.METASERVER);
         var builder = Grpc.newServerBuilderForPort(0, new ClusterTls(() -> self).joinableServer());
-        List.of(services).forEach(builder::addService);
+        builder.addService(service);
         CallerRights.guard(builder, _ -> false);
         Server server = builder.build().start();
         opened.add(server::shutdownNow);
@@ -94,9 +93,8 @@ final class RelayRpcTest {
     }
 
     @Test
-    void aQuestionAvoidsMetaserversThatAreOldOrHaveStopped() throws Exception {
+    void aQuestionAvoidsMetaserversThatHaveStopped() throws Exception {
         RelayRpc first = new RelayRpc();
-        metaserver();
         metaserver(first);
         Relay asker = listening(cluster.node(Node.Role.GATEWAY), ECHO);
         assertThatThrownBy(asker.ask(asked.node(), "hello", new byte[0])::join)

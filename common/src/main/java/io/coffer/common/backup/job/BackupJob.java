@@ -72,7 +72,7 @@ public record BackupJob(
         return reporting(
                 progress.failed(
                         progress.state() == State.WAITING
-                                ? "the metaserver didn't begin the backup: it is away, or its release makes no backups"
+                                ? "the metaserver didn't begin the backup: it may be away"
                                 : "the metaserver that wrote the backup has stopped answering"),
                 reportedMillis);
     }

@@ -189,14 +189,9 @@ final class PeerConnection implements FrameReceiver {
         return new ChunkException(ChunkError.UNAVAILABLE, "connection with node " + peer + " lost: " + why);
     }
 
-    /** Whether the peer's files may be readable here: it is on this host, and tells where chunks are. */
+    /** Whether the peer's files may be readable here, because it is on this host. */
     boolean reachesFiles() {
         return reachesFiles;
-    }
-
-    /** Whether the peer can be told what it lacks: one of an older release would close the connection. */
-    boolean repairs() {
-        return welcome.getRepairs();
     }
 
     /** A host talks to itself from the address it talks to. */
@@ -329,7 +324,7 @@ final class PeerConnection implements FrameReceiver {
             throw new ProtocolException("a welcome that can't be used");
         }
         this.welcome = welcome;
-        reachesFiles = welcome.getLocates() && isSameHost();
+        reachesFiles = isSameHost();
         if (SocketLane.suits(channel)) {
             lanes.enable(welcome.getNumber());
         }

@@ -318,32 +318,31 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
                 .setTimeoutMillis(syncMillis())
                 .setChunk(ChunkCodec.encode(chunks.getFirst()));
         chunks.stream().skip(1).map(ChunkCodec::encode).forEach(head::addMore);
+        ChunkMessages.HasAnswer answer;
         try {
-            ChunkMessages.HasAnswer answer = call(
+            answer = call(
                     FrameType.HAS,
                     head.build(),
                     ChunkMessages.HasAnswer::parseFrom,
                     Duration.ofMillis(head.getTimeoutMillis()));
-            if (answer.getMoreCount() == head.getMoreCount()) {
-                return IntStream.range(0, chunks.size())
-                        .filter(i -> !(i == 0 ? answer.getPresent() : answer.getMore(i - 1)))
-                        .mapToObj(chunks::get)
-                        .toList();
-            }
         } catch (ChunkException e) {
-            if (e.error() != ChunkError.CORRUPT) {
-                throw e;
+            // A call for one chunk is answered like has(), which reports damage.
+            if (e.error() == ChunkError.CORRUPT && chunks.size() == 1) {
+                return List.of();
             }
+            throw e;
         }
-        // An older release answers only for the first chunk.
-        return ChunkStore.super.absent(chunks);
+        if (answer.getMoreCount() != head.getMoreCount()) {
+            throw new ChunkException(ChunkError.UNAVAILABLE, "an answer to another question from node " + peer);
+        }
+        return IntStream.range(0, chunks.size())
+                .filter(i -> !(i == 0 ? answer.getPresent() : answer.getMore(i - 1)))
+                .mapToObj(chunks::get)
+                .toList();
     }
 
     @Override
     public void reportMissing(ChunkAddress chunk) throws ChunkException {
-        if (!shared.get().repairs()) {
-            return;
-        }
         call(
                 FrameType.REPAIR,
                 ChunkMessages.Repair.newBuilder()
@@ -415,7 +414,7 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
 
     @Override
     public long clientBytes() throws ChunkException {
-        return askDisks(disks -> disks.hasClientBytes() ? disks.getClientBytes() : UNKNOWN);
+        return askDisks(ChunkMessages.DiskList::getClientBytes);
     }
 
     @Override
@@ -433,13 +432,10 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
 
     @Override
     public void setLocateLed(String serial, boolean on) throws ChunkException {
-        ChunkMessages.Disks.Builder head = ChunkMessages.Disks.newBuilder()
+        askHardware(ChunkMessages.Disks.newBuilder()
                 .setLocateLed(ChunkMessages.Disks.LocateLed.newBuilder()
                         .setSerial(serial)
-                        .setOn(on));
-        if (!askHardware(head).hasHardware()) {
-            throw new ChunkException(ChunkError.UNAVAILABLE, "its node runs an older release");
-        }
+                        .setOn(on)));
     }
 
     private ChunkMessages.DiskList askHardware(ChunkMessages.Disks.Builder head) throws ChunkException {

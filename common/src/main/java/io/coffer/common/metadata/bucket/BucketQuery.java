@@ -23,7 +23,7 @@ public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R>
     }
 
     /**
-     * The bucket with an id; NO_SUCH_BUCKET. It needs version 6 of the cluster.
+     * The bucket with an id; NO_SUCH_BUCKET.
      *
      * @param deleted whether a deleted bucket in its recovery window is found too
      */
@@ -98,6 +98,5 @@ public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R>
     /** Purges that are under way, and behind them those that have ended at locked versions; at most 1,000. */
     record ListPurges() implements BucketQuery<PurgesReply> {}
 
-    /** Only a cluster that has reached version 3 is sure to understand it. */
     record GetDefaultPolicies() implements BucketQuery<DefaultPoliciesReply> {}
 }

@@ -1,14 +1,13 @@
 package io.coffer.common.metadata.bucket;
 
 import io.coffer.common.metadata.Reply;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The counters of a partition.
  *
  * @param bytes the size of all versions and of the parts of uploads in progress
  * @param keptVersions the removed versions that a recovery window keeps, which no other counter includes
- * @param uploadBytes the part of {@code bytes} in uploads; null from a metaserver before release 0.4
+ * @param uploadBytes the part of {@code bytes} in uploads
  */
 public record UsageReply(
         long objects,
@@ -18,7 +17,7 @@ public record UsageReply(
         long bytes,
         long keptVersions,
         long keptBytes,
-        @Nullable Long uploadBytes)
+        long uploadBytes)
         implements Reply {
     /** The bytes that quotas count. */
     public long bytesWithKept() {

@@ -6,7 +6,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import java.nio.ByteBuffer;
 
-/** Queries about the change logs of a bucket group. They need version 6 of the cluster. */
+/** Queries about the change logs of a bucket group. */
 public sealed interface ChangeQuery<R extends Reply> extends BucketGroupQuery<R> {
     /** The entries behind a position. The refusal is NO_SUCH_ENTITY if the consumer has no cursor. */
     record ReadChanges(BucketId bucket, String consumer, long after) implements ChangeQuery<ChangesPage> {}
@@ -25,7 +25,7 @@ public sealed interface ChangeQuery<R extends Reply> extends BucketGroupQuery<R>
     /** The last {@link ChangeCommand.NoteProgress} of a consumer; empty for none. The reply has no revision. */
     record ReadProgress(BucketId bucket, String consumer) implements ChangeQuery<BucketDocumentReply> {}
 
-    /** The changes behind a number that a consumer has set aside. It needs version 7 of the cluster. */
+    /** The changes behind a number that a consumer has set aside. */
     record ReadSetAside(BucketId bucket, String consumer, long after) implements ChangeQuery<SetAsidePage> {}
 
     /** The log of one bucket, whether it is due or not. */

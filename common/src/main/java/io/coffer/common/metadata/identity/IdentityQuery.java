@@ -10,7 +10,7 @@ import io.coffer.proto.metadata.QueryMessages;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Queries about tenants, the entities of accounts, and keys. They are asked only once the cluster has reached version 4. */
+/** Queries about tenants, the entities of accounts, and keys. */
 public sealed interface IdentityQuery<R extends Reply> extends SystemGroupQuery<R> {
     /** The most items of a page. */
     int MAX_PAGE = 1000;
@@ -101,7 +101,7 @@ public sealed interface IdentityQuery<R extends Reply> extends SystemGroupQuery<
     /**
      * The account of that name. NO_SUCH_ACCOUNT.
      *
-     * @param canonicalId unless empty, it is looked for in place of the name; from version 6 on
+     * @param canonicalId unless empty, it is looked for in place of the name
      */
     record FindAccount(String name, String canonicalId) implements IdentityQuery<AccountReply> {
         public FindAccount(String name) {

@@ -2,7 +2,7 @@ package io.coffer.common.metadata.quota;
 
 import io.coffer.common.metadata.SystemGroupQuery;
 
-/** Queries about quotas. They need cluster version 6. */
+/** Queries about quotas. */
 public sealed interface QuotaQuery extends SystemGroupQuery<QuotasReply> {
     /** The quota with an id, if it exists. */
     record GetQuota(long quota) implements QuotaQuery {}

@@ -3,7 +3,7 @@ package io.coffer.common.metadata.rate;
 import io.coffer.common.metadata.SystemGroupQuery;
 import java.util.List;
 
-/** Queries about rate limits. They need cluster version 6. */
+/** Queries about rate limits. */
 public sealed interface RateQuery extends SystemGroupQuery<RateLimitsReply> {
     /** The limits of those of these holders that have any. */
     record FindRateLimits(List<String> holders) implements RateQuery {}

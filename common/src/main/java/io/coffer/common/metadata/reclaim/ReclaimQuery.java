@@ -45,6 +45,6 @@ public sealed interface ReclaimQuery<R extends Reply> extends BucketGroupQuery<R
     /** Summarises the waiting work. Its cost does not depend on the number of extents. */
     record GetReclaimBacklog() implements ReclaimQuery<ReclaimBacklog> {}
 
-    /** Lists the group's extents, referenced or not, in an inclusive range of ids. It needs cluster version 6. */
+    /** Lists the group's extents, referenced or not, in an inclusive range of ids. */
     record ListExtents(ExtentId first, ExtentId last, int limit) implements ReclaimQuery<ExtentsReply> {}
 }

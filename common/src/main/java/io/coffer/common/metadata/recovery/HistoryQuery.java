@@ -4,7 +4,7 @@ import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.PartitionRef;
 
-/** Reads the history that a recovery window has recorded in a partition, which may be closed. These queries need version 7 of the cluster. */
+/** Reads the history that a recovery window has recorded in a partition, which may be closed. */
 public sealed interface HistoryQuery<R extends Reply> extends BucketGroupQuery<R> {
     /** A reference with the epoch 0 means the partition in any epoch. */
     record GetHistory(PartitionRef partition) implements HistoryQuery<HistoryReply> {}

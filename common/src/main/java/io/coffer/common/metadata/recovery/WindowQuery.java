@@ -3,7 +3,7 @@ package io.coffer.common.metadata.recovery;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.SystemGroupQuery;
 
-/** Reads the {@link WindowState} of buckets, which may be deleted. These queries need version 7 of the cluster. */
+/** Reads the {@link WindowState} of buckets, which may be deleted. */
 public sealed interface WindowQuery extends SystemGroupQuery<WindowsReply> {
     /** The reply has exactly one entry. NO_SUCH_BUCKET. */
     record GetWindow(BucketId bucket) implements WindowQuery {}

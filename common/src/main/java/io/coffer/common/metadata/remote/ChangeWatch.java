@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hears of changes from every metaserver that is up. All members of a group announce its changes, so one that hangs hides none. While one of the
- * streams is missing, as it is with a metaserver of an older release, the changes count as incomplete. Thread-safe.
+ * streams is missing, the changes count as incomplete. Thread-safe.
  */
 final class ChangeWatch implements Closeable {
     private final Endpoints endpoints;

@@ -25,7 +25,7 @@ public final class ClusterMapWatch implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMapWatch.class);
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(1);
 
-    /** The revision of a heartbeat that failed, or that an older release has answered. */
+    /** The revision of a heartbeat that failed. */
     static final long UNCHECKED = 0;
 
     private final Endpoints endpoints;

@@ -3,7 +3,7 @@ package io.coffer.common.metadata.rewrite;
 import io.coffer.common.metadata.SystemGroupQuery;
 
 /**
- * The last conversions of at most {@link #MAX_PAGE} buckets. It needs version 6 of the cluster.
+ * The last conversions of at most {@link #MAX_PAGE} buckets.
  *
  * @param unfinished whether to leave out the finished ones
  */

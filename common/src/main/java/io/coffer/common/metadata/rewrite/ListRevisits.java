@@ -5,7 +5,7 @@ import io.coffer.proto.metadata.RewriteMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queued keys of a group, by bucket and key. It needs version 6 of the cluster.
+ * The queued keys of a group, by bucket and key.
  *
  * @param after null to begin with the first
  */

@@ -4,7 +4,7 @@ import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.PartitionRef;
 
-/** Queries about the search index of a partition. They need version 6 of the cluster. */
+/** Queries about the search index of a partition. */
 public sealed interface SearchQuery<R extends Reply> extends BucketGroupQuery<R> {
     record GetSearchIndex(PartitionRef partition) implements SearchQuery<SearchIndexState> {}
 

@@ -6,7 +6,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.proto.metadata.QueryMessages;
 import java.util.List;
 
-/** Queries about the partitions of a bucket group and its forks. They need cluster version 6. */
+/** Queries about the partitions of a bucket group and its forks. */
 public sealed interface SplitQuery<R extends Reply> extends BucketGroupQuery<R> {
     /** The only query that a paused group answers. */
     record GetSplitState() implements SplitQuery<SplitState> {

@@ -5,7 +5,7 @@ import io.coffer.common.metadata.BucketGroupQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the stand-ins that wait to be coded, in the order of their ids. Only metaservers that know cluster version 3 can answer it.
+ * Lists the stand-ins that wait to be coded, in the order of their ids.
  *
  * @param after null to begin with the first
  * @param limit at most {@link #MAX_PAGE}; 0 asks for the totals alone

@@ -14,7 +14,7 @@ import io.coffer.proto.metadata.QueryMessages;
 import io.coffer.proto.metadata.TierMessages;
 import org.jspecify.annotations.Nullable;
 
-/** The queries of transitions and restores. They need cluster version 6. */
+/** The queries of transitions and restores. */
 public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
     /** A page of the keys whose bytes may not be where their classes want them. */
     record ListMoves(ListRevisits page) implements TierQuery<RevisitsReply> {
@@ -26,7 +26,7 @@ public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
 
     /**
      * A page of the keys whose new locks may not protect their bytes yet, because those may lie in a remote tier. The oldest lock comes first, and
-     * its sequence is its time in microseconds. It needs cluster version 7.
+     * its sequence is its time in microseconds.
      */
     record ListNewLocks(ListRevisits page) implements TierQuery<RevisitsReply> {
         @Override
@@ -59,7 +59,7 @@ public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
     /** @param tier the id of a class; 0 asks only for the waiting work */
     record GetTierUsage(long tier) implements TierQuery<TierUsage> {}
 
-    /** The place from which the bytes of a remote extent are read: its restored copy, or else itself. It needs cluster version 7. */
+    /** The place from which the bytes of a remote extent are read: its restored copy, or else itself. */
     record GetCopy(ExtentSlice remote) implements TierQuery<RunsReply> {
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
@@ -71,6 +71,6 @@ public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
         }
     }
 
-    /** A page of the extents that the group uses in a remote tier. It needs cluster version 7. */
+    /** A page of the extents that the group uses in a remote tier. */
     record ListTierExtents(VolumeId tier, @Nullable ExtentId after) implements TierQuery<TierExtents> {}
 }

@@ -96,8 +96,8 @@ public sealed interface UploadQuery<R extends Reply> extends BucketGroupQuery<R>
     }
 
     /**
-     * The runs of a part of an upload in progress, as many of them as fit into one answer. Metaservers know this query from cluster version 3
-     * on. NO_SUCH_UPLOAD, NO_SUCH_PART.
+     * The runs of a part of an upload in progress, as many of them as fit into one answer.
+     * NO_SUCH_UPLOAD, NO_SUCH_PART.
      */
     record ReadPartRuns(PartitionRef partition, String key, UploadId upload, int number, long offset, long length)
             implements UploadQuery<RunsReply> {

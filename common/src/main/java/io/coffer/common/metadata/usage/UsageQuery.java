@@ -5,7 +5,7 @@ import io.coffer.common.metadata.SystemGroupQuery;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Queries about usage records. They need cluster version 6. */
+/** Queries about usage records. */
 public sealed interface UsageQuery<R extends Reply> extends SystemGroupQuery<R> {
     /**
      * The totals of the subjects of one depth, in the order of their names. Subjects without usage between the first and the last hour are omitted.

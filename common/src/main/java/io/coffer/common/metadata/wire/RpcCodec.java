@@ -108,13 +108,10 @@ public final class RpcCodec {
                                 DiskClass.fromStored(disk.getDiskClass()),
                                 disk.getDrive())),
                 m.getMillis(),
-                known(m.getOldestVersion(), m.getNewestVersion()),
+                new KnownVersions(
+                        Math.max(KnownVersions.FIRST, m.getOldestVersion()),
+                        Math.max(KnownVersions.FIRST, m.getNewestVersion())),
                 m.hasSelf() ? Optional.of(Node.fromMessage(m.getSelf())) : Optional.empty(),
                 m.getAwaitsRecovery());
-    }
-
-    /** The cluster versions in a heartbeat; a program that does not report them sends 0. */
-    private static KnownVersions known(int oldest, int newest) {
-        return newest == 0 ? KnownVersions.UNREPORTED : new KnownVersions(oldest, newest);
     }
 }

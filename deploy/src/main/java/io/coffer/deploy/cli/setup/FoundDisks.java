@@ -120,11 +120,9 @@ final class FoundDisks {
         return new FoundDisks(machine);
     }
 
-    FoundDisks of(Optional<ClusterId> cluster) {
+    FoundDisks of(ClusterId cluster) {
         FoundDisks own = new FoundDisks(machine);
-        all.stream()
-                .filter(disk -> cluster.equals(Optional.of(disk.identity.cluster())))
-                .forEach(own.all::add);
+        all.stream().filter(disk -> cluster.equals(disk.identity.cluster())).forEach(own.all::add);
         return own;
     }
 

@@ -140,7 +140,7 @@ public final class RecoverCommand extends HostCommand {
                     ? onDisks.get()
                     : SourceSeed.of(sources, RealFileSystem.at(Files.createDirectories(files.state())));
             ServingCheck.refuseIfServing(seed);
-            FoundDisks found = all.of(Optional.of(seed.openAuthority().cluster()));
+            FoundDisks found = all.of(seed.openAuthority().cluster());
             HostPlan plan = HostQuestions.identify(
                     machine,
                     answers,

@@ -174,12 +174,7 @@ final class CheckpointInbox {
 
     /** Before Ratis stores a part. Throws if it belongs to a transfer that is given up. */
     void expect(SnapshotChunkProto part) throws IOException {
-        String from = part.getRequestId();
-        if (part.getRequestIndex() == 0 && !from.equals(transfer) && !from.startsWith(CheckpointOffers.OFFERED)) {
-            // An older leader sends everything, and doesn't ask before.
-            begin(from, part.getTotalSize());
-        }
-        if (!from.equals(transfer)) {
+        if (!part.getRequestId().equals(transfer)) {
             throw new IOException("this transfer of a checkpoint was given up");
         }
         lastPartNanos = System.nanoTime();

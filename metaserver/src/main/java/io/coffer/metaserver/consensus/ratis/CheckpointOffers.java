@@ -31,7 +31,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.protobuf.ProtoUtils;
@@ -44,8 +43,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Offers a checkpoint to a member: asks it which files it lacks, and sends them ({@link CheckpointFiles}) but for the smallest, with which
  * Ratis ends the transfer. The question goes to the port of its Raft peer and is Ratis' own description of a checkpoint, with each
- * file's length and mark and without its bytes; the answer holds the files that are to be sent. An older member doesn't know the question, and gets
- * all of them from Ratis. Thread-safe.
+ * file's length and mark and without its bytes; the answer holds the files that are to be sent. Thread-safe.
  */
 public final class CheckpointOffers {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointOffers.class);
@@ -58,8 +56,8 @@ public final class CheckpointOffers {
                     .setResponseMarshaller(ProtoUtils.marshaller(SnapshotChunkProto.getDefaultInstance()))
                     .build();
 
-    /** Begins the name of a transfer of which the member has some files already. */
-    static final String OFFERED = "offered-";
+    /** Begins the name of a transfer. A member of release 0.5.0 takes any other name for a transfer that needs no offer. */
+    private static final String OFFERED = "offered-";
 
     private static final int MARKED_BYTES = 64 << 10;
 
@@ -120,12 +118,6 @@ public final class CheckpointOffers {
             return new Accepted(
                     transfer, new FileListSnapshotInfo(List.of(files.getLast()), checkpoint.getTermIndex()));
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                for (FileInfo file : checkpoint.getFiles()) {
-                    check.accept(file.getPath().toString());
-                }
-                return new Accepted(UUID.randomUUID().toString(), checkpoint);
-            }
             throw new IOException(e.getStatus().toString(), e);
         } finally {
             channel.shutdownNow();

@@ -9,9 +9,6 @@ public interface LeaderMachine extends StateMachine {
     /** Returns the retention of data for the other members while this one leads. */
     Retention retention();
 
-    /** The version of the cluster that the group has reached; 0 while it isn't open. */
-    int version();
-
     /** Verifies that a checkpoint has all its files, before it is offered. */
     void verifyCheckpoint(SnapshotInfo checkpoint) throws IOException;
 

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.consensus.ratis;
 
-import io.coffer.common.cluster.KnownVersions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -127,7 +126,7 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
         return !isSteady() && super.shouldSendAppendEntries();
     }
 
-    /** Begins the steady path if the member has confirmed all that it was sent. Older releases know no links. */
+    /** Begins the steady path if the member has confirmed all that it was sent. */
     private void beginSteady() {
         FollowerInfo member = getFollower();
         long next = member.getNextIndex();
@@ -135,8 +134,7 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
                 || hasPendingDataRequests()
                 || has() + 1 != next
                 || member.getLastRpcResponseTime().compareTo(unsteadyUntil) <= 0
-                || getLeaderState().isFollowerBootstrapping(member)
-                || machine.version() < KnownVersions.RELEASE_0_4) {
+                || getLeaderState().isFollowerBootstrapping(member)) {
             return;
         }
         Optional<RaftLinks.Pair> open = links.to(member.getPeer().getAddress());

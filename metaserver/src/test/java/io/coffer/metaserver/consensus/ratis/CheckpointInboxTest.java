@@ -141,15 +141,6 @@ final class CheckpointInboxTest {
     }
 
     @Test
-    void anOlderLeaderSendsWithoutAnOfferAndWhatWasLeftIsDeleted() throws IOException {
-        Path left = Files.createDirectories(group.resolve("tmp/snapshot-left/3_600"));
-        FileChunkProto a = file("a", "first");
-        ratisStores("7c0a", 0, a);
-        assertThat(received("7c0a", a)).hasContent("first");
-        assertThat(left).doesNotExist();
-    }
-
-    @Test
     void aCheckpointThatTheDiskHasNoRoomForIsRefusedBeforeItComes() throws IOException {
         FileSystem disk = RealFileSystem.at(group);
         long kept = disk.space().usableBytes() - RatisLimits.SPARE_BYTES;

@@ -8,7 +8,6 @@ import static io.coffer.metaserver.consensus.Groups.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
@@ -18,10 +17,8 @@ import io.coffer.metaserver.consensus.Groups;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.metaserver.consensus.RaftNode;
 import io.coffer.metaserver.consensus.RaftSettings;
-import io.coffer.metaserver.consensus.ReplicatedState;
 import io.coffer.metaserver.consensus.TextState;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -50,7 +47,6 @@ final class SteadyAppendsTest {
 
     private final List<LinkRelay> relays = new ArrayList<>();
     private final List<RaftNode> nodes = new ArrayList<>();
-    private volatile int version = KnownVersions.RELEASE_0_4;
     private RaftSettings settings = SETTINGS;
     private int written;
 
@@ -85,20 +81,12 @@ final class SteadyAppendsTest {
                     Optional.of("127.0.0.1:" + port),
                     Optional.empty(),
                     settings,
-                    (group, state) -> versioned(TextState.open(group, state)),
+                    TextState::open,
                     List.of()));
         }
         nodes.get(0).add(new GroupSpec(DATA, peers.subList(0, 1)));
         nodes.get(1).add(GroupSpec.joining(DATA));
         Groups.leading(nodes.get(0), DATA).setMembers(peers).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-    }
-
-    private ReplicatedState versioned(ReplicatedState state) {
-        return (ReplicatedState) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {ReplicatedState.class},
-                (_, method, arguments) ->
-                        method.getName().equals("version") ? (Object) version : method.invoke(state, arguments));
     }
 
     private ConsensusGroup member(int i) {
@@ -169,21 +157,6 @@ final class SteadyAppendsTest {
         await().atMost(PATIENCE).until(() -> forgotten.stream().anyMatch(Socket::isClosed));
         // An unanswered ping would close it only after two checks.
         await().atMost(RatisLimits.LINK_CHECKS).until(() -> forgotten.stream().allMatch(Socket::isClosed));
-    }
-
-    @Test
-    void aGroupUsesNoLinkBeforeTheUpgradeIsFinished() throws Exception {
-        version = KnownVersions.RELEASE_0_3;
-        start(false);
-        for (int i = 0; i < 20; i++) {
-            write(10).join();
-        }
-        assertThatBothHaveEverything();
-        assertThat(relays.get(1).links).hasValue(0);
-
-        version = KnownVersions.RELEASE_0_4;
-        awaitEntriesOnTheLink();
-        assertThatBothHaveEverything();
     }
 
     @Test

@@ -34,7 +34,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -139,13 +138,13 @@ final class SizeRoutes {
             }
             more = page.truncated() && found.getCount() < older;
         }
-        long uploaded = sum(usage, part -> Objects.requireNonNullElse(part.uploadBytes(), 0L));
+        long uploaded = sum(usage, UsageReply::uploadBytes);
         return new DividedSize(
                 sum(usage, UsageReply::objects),
                 Math.max(0, sum(usage, UsageReply::bytes) - uploaded - found.getSum()),
                 older,
                 found.getSum(),
-                !more && usage.stream().allMatch(part -> part.uploads() == 0 || part.uploadBytes() != null),
+                !more,
                 sum(usage, UsageReply::keptVersions),
                 sum(usage, UsageReply::keptBytes),
                 sum(usage, UsageReply::uploads),
