@@ -1,10 +1,12 @@
 package io.coffer.common.config;
 
 import io.coffer.common.config.ConfigNode.Mapping;
-import java.util.ArrayList;
+import io.coffer.common.config.ConfigNode.Nothing;
+import io.coffer.common.config.ConfigNode.Scalar;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Loads configuration into a record.
@@ -38,14 +40,19 @@ public final class ConfigLoader {
     public static <R extends Record> R load(
             Class<R> type, ConfigSource source, List<ConfigKey> others, Map<String, String> derived)
             throws ConfigException {
-        List<ConfigKey> keys = new ArrayList<>(ConfigSchema.of(type).keys());
-        keys.addAll(others);
+        List<ConfigKey> own = ConfigSchema.of(type).keys();
+        List<ConfigKey> keys = Stream.concat(own.stream(), others.stream()).toList();
         refuseUnknownVariables(keys, source);
-        Mapping file = YamlReader.read(source.name(), source.yaml());
-        Map<String, String> variables = new HashMap<>(source.environment());
-        variables.putAll(derived);
-        return new RecordBinder(source.name(), variables, others, GivenKeys.of(file, source.environment(), keys))
-                .bind(type, file);
+        Mapping root = YamlReader.read(source.name(), source.yaml());
+        GivenKeys given = GivenKeys.of(root, source.environment(), keys);
+        for (ConfigKey key : own) {
+            String text =
+                    derived.getOrDefault(key.variable(), source.environment().get(key.variable()));
+            if (text != null) {
+                put(root, key.path(), new Scalar(ConfigNode.NO_LINE, text, key.variable()));
+            }
+        }
+        return type.cast(new RecordBinder(source.name(), keys, given).record(type, root, "", null));
     }
 
     /**
@@ -58,20 +65,27 @@ public final class ConfigLoader {
         Mapping root = new Mapping(ConfigNode.NO_LINE, new HashMap<>());
         for (Map.Entry<String, String> value : values.entrySet()) {
             if (value.getKey().startsWith(section + '.')) {
-                put(root, value.getKey().substring(section.length() + 1), value.getValue());
+                put(
+                        root,
+                        value.getKey().substring(section.length() + 1),
+                        new Scalar(ConfigNode.NO_LINE, value.getValue(), null));
             }
         }
-        return new RecordBinder("", Map.of(), List.of(), GivenKeys.NONE).bindSection(type, section, root);
+        return type.cast(new RecordBinder("", List.of(), GivenKeys.NONE).record(type, root, section + ".", null));
     }
 
-    private static void put(Mapping section, String key, String text) {
-        int dot = key.indexOf('.');
-        if (dot < 0) {
-            section.entries().put(key, new ConfigNode.Scalar(ConfigNode.NO_LINE, text));
-        } else if (section.entries()
-                        .computeIfAbsent(key.substring(0, dot), _ -> new Mapping(ConfigNode.NO_LINE, new HashMap<>()))
-                instanceof Mapping inner) {
-            put(inner, key.substring(dot + 1), text);
+    /** Sets the value at a dotted path. A section that is wrongly given as a value or a list stays, so that the binder refuses it. */
+    private static void put(Mapping section, String path, Scalar value) {
+        String[] parts = path.split("\\.", 2);
+        ConfigNode node = section.entries().getOrDefault(parts[0], new Nothing(ConfigNode.NO_LINE));
+        if (parts.length == 1) {
+            node = value;
+        } else if (node instanceof Nothing) {
+            node = new Mapping(node.line(), new HashMap<>());
+        }
+        section.entries().put(parts[0], node);
+        if (node instanceof Mapping inner) {
+            put(inner, parts[1], value);
         }
     }
 

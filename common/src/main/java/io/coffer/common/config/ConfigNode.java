@@ -2,6 +2,7 @@ package io.coffer.common.config;
 
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A piece of a configuration file, with the line it is on. */
 sealed interface ConfigNode {
@@ -10,7 +11,8 @@ sealed interface ConfigNode {
 
     int line();
 
-    record Scalar(int line, String text) implements ConfigNode {}
+    /** @param variable the variable that gave the text, if one did */
+    record Scalar(int line, String text, @Nullable String variable) implements ConfigNode {}
 
     /** A key with nothing behind it. */
     record Nothing(int line) implements ConfigNode {}

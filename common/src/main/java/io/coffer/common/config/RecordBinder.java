@@ -4,169 +4,110 @@ import io.coffer.common.config.ConfigNode.Mapping;
 import io.coffer.common.config.ConfigNode.Nothing;
 import io.coffer.common.config.ConfigNode.Scalar;
 import io.coffer.common.config.ConfigNode.Sequence;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Puts nodes and variables into records. */
+/**
+ * Puts nodes into records. The path of a section has a trailing dot, unless it is the root.
+ *
+ * <p>Jackson's binding is not used: it cannot take the defaults of a section from the record around it, and its errors have no line once dotted
+ * keys and variables are merged.
+ */
 final class RecordBinder {
     private static final Pattern NAME_END = Pattern.compile("[.\\[]");
+    private static final ConfigNode ABSENT = new Nothing(ConfigNode.NO_LINE);
 
     private final String file;
-    private final Map<String, String> environment;
 
-    /** The paths of the keys that tables list. */
-    private final List<String> tabled = new ArrayList<>();
-
-    /** The keys of other records in the same file. */
-    private final List<ConfigKey> others;
+    /** The keys of all records that share the file, and those of their tables. */
+    private final List<ConfigKey> keys;
 
     private final GivenKeys givenKeys;
 
-    RecordBinder(String file, Map<String, String> environment, List<ConfigKey> others, GivenKeys givenKeys) {
-        this.givenKeys = givenKeys;
-        this.others = others;
+    RecordBinder(String file, List<ConfigKey> keys, GivenKeys givenKeys) {
         this.file = file;
-        this.environment = environment;
+        this.keys = keys;
+        this.givenKeys = givenKeys;
     }
 
-    /**
-     * Where a component is.
-     *
-     * @param path the section's path, with a trailing dot unless it is the root
-     * @param variable the beginning of its variables; empty where none can set it
-     */
-    private record Section(String path, String variable) {
-        Section inner(RecordComponent component) {
-            return new Section(path(component) + ".", variable.isEmpty() ? "" : variable(component) + "_");
-        }
-
-        String path(RecordComponent component) {
-            return path + ConfigSchema.keyOf(component);
-        }
-
-        String variable(RecordComponent component) {
-            return variable.isEmpty() ? "" : variable + ConfigSchema.variableOf(component);
-        }
-    }
-
-    <R extends Record> R bind(Class<R> type, Mapping root) throws ConfigException {
+    /** @param outerDefaults the defaults of the enclosing record for this section, which replace those of its type */
+    Object record(Class<?> type, ConfigNode node, String section, @Nullable Object outerDefaults)
+            throws ConfigException {
+        Object defaults = outerDefaults == null ? ConfigSchema.defaultsOf(type) : outerDefaults;
+        Map<String, ConfigNode> entries = entries(node, section);
+        refuseUnknown(ConfigSchema.componentsOf(type), entries, section);
+        List<Object> values = new ArrayList<>();
         for (RecordComponent component : type.getRecordComponents()) {
             KeyTable<?> table = ConfigSchema.tableOf(component);
             if (table != null) {
-                table.keys().forEach(key -> tabled.add(key.path()));
+                values.add(table(table, entries));
+            } else if (component.getType() == GivenKeys.class) {
+                values.add(givenKeys);
+            } else {
+                values.add(component(component, node, section, defaults));
             }
-        }
-        return type.cast(
-                record(type, root, new Section("", ConfigSource.VARIABLE_PREFIX), ConfigSchema.defaultsOf(type)));
-    }
-
-    <R extends Record> R bindSection(Class<R> type, String path, Mapping section) throws ConfigException {
-        return type.cast(record(type, section, new Section(path + ".", ""), ConfigSchema.defaultsOf(type)));
-    }
-
-    private Object record(Class<?> type, @Nullable ConfigNode node, Section section, @Nullable Object defaults)
-            throws ConfigException {
-        Map<String, ConfigNode> entries = entries(node, section);
-        refuseUnknown(type, entries, section);
-        RecordComponent[] components = type.getRecordComponents();
-        Object[] values = new Object[components.length];
-        for (int i = 0; i < components.length; i++) {
-            if (components[i].getType() == GivenKeys.class) {
-                values[i] = givenKeys;
-                continue;
-            }
-            KeyTable<?> table = ConfigSchema.tableOf(components[i]);
-            if (table != null) {
-                values[i] = table(table, entries);
-                continue;
-            }
-            Object fallback = defaults == null ? null : ConfigSchema.valueOf(components[i], defaults);
-            boolean needed = fallback == null && ValueParser.canParse(components[i].getType());
-            // No variable can supply a key of a list's item, and only the line tells the items apart.
-            if (needed
-                    && node != null
-                    && section.variable.isEmpty()
-                    && !entries.containsKey(ConfigSchema.keyOf(components[i]))) {
-                throw refusal(node, section.path(components[i]) + " is missing");
-            }
-            values[i] = component(components[i], entries.get(ConfigSchema.keyOf(components[i])), section, fallback);
         }
         return construct(type, values, node, section);
     }
 
-    private Map<String, ConfigNode> entries(@Nullable ConfigNode node, Section section) throws ConfigException {
+    private Map<String, ConfigNode> entries(ConfigNode node, String section) throws ConfigException {
         return switch (node) {
-            case null -> Map.of();
-            case Nothing nothing -> Map.of();
+            case Nothing _ -> Map.of();
             case Mapping mapping -> mapping.entries();
-            case Scalar scalar -> throw refusal(scalar, name(section) + " is a section of keys, not one value");
-            case Sequence list -> throw refusal(list, name(section) + " is a section of keys, not a list");
+            case Scalar _ -> throw refusal(node, name(section) + " is a section of keys, not one value");
+            case Sequence _ -> throw refusal(node, name(section) + " is a section of keys, not a list");
         };
     }
 
-    private static String name(Section section) {
-        return section.path.substring(0, Math.max(0, section.path.length() - 1));
+    private static String name(String section) {
+        return section.substring(0, section.length() - 1);
     }
 
-    private void refuseUnknown(Class<?> type, Map<String, ConfigNode> entries, Section section) throws ConfigException {
-        refuseUnknown(
-                ConfigSchema.componentsOf(type).stream()
-                        .filter(component -> !component.isAnnotationPresent(KeysOf.class))
-                        .map(section::path)
-                        .toList(),
-                entries,
-                section.path);
-    }
-
-    private void refuseUnknown(List<String> components, Map<String, ConfigNode> entries, String section)
+    private void refuseUnknown(List<RecordComponent> components, Map<String, ConfigNode> entries, String section)
             throws ConfigException {
-        List<String> known = new ArrayList<>(components);
-        tabled.stream()
-                .filter(path -> path.startsWith(section))
-                .map(path -> section.isEmpty() ? path.substring(0, path.indexOf('.')) : path)
-                .forEach(known::add);
-        List<String> own = List.copyOf(known);
-        others.stream()
-                .map(ConfigKey::path)
-                .filter(path -> path.startsWith(section))
-                .map(path -> section + NAME_END.split(path.substring(section.length()), 2)[0])
-                .forEach(known::add);
+        if (entries.isEmpty()) {
+            return;
+        }
+        List<String> known = new ArrayList<>();
+        components.stream()
+                .filter(component -> !component.isAnnotationPresent(KeysOf.class))
+                .forEach(component -> known.add(section + ConfigSchema.keyOf(component)));
+        keys.stream()
+                .filter(key -> key.path().startsWith(section))
+                .forEach(key -> known.add(section + NAME_END.split(key.path().substring(section.length()), 2)[0]));
         for (Map.Entry<String, ConfigNode> entry : entries.entrySet()) {
             String path = section + entry.getKey();
             if (!known.contains(path)) {
                 throw refusal(entry.getValue(), "unknown key " + path + Nearest.hint(path, known));
-            }
-            if (section.isEmpty() && own.contains(path) && !components.contains(path)) {
-                refuseUnknown(List.of(), entries(entry.getValue(), new Section(path + ".", "")), path + ".");
             }
         }
     }
 
     private Object table(KeyTable<?> table, Map<String, ConfigNode> root) throws ConfigException {
         Map<String, String> given = new TreeMap<>();
+        Set<String> checked = new HashSet<>();
         for (KeyTable.Key key : table.keys()) {
-            String section = key.path().substring(0, key.path().indexOf('.'));
-            ConfigNode node = entries(root.get(section), new Section(section + ".", ""))
-                    .get(key.path().substring(section.length() + 1));
-            String text = environment.get(key.variable());
-            String place = "variable " + key.variable();
-            if (text == null && node != null) {
-                text = text(key, node);
-                place = file + ":" + node.line() + ": " + key.path();
+            String section = key.path().substring(0, key.path().indexOf('.') + 1);
+            Map<String, ConfigNode> entries = entries(root.getOrDefault(name(section), ABSENT), section);
+            if (checked.add(section)) {
+                refuseUnknown(List.of(), entries, section);
             }
-            if (text != null) {
+            ConfigNode node = entries.get(key.path().substring(section.length()));
+            if (node != null) {
+                String text = text(key, node);
                 try {
                     key.check().accept(text);
                 } catch (IllegalArgumentException e) {
-                    throw new ConfigException(place + ": " + e.getMessage());
+                    throw refusal(node, key.path(), e.getMessage());
                 }
                 given.put(key.path(), text);
             }
@@ -175,14 +116,14 @@ final class RecordBinder {
     }
 
     private String text(KeyTable.Key key, ConfigNode node) throws ConfigException {
+        if (node instanceof Scalar scalar && scalar.variable() != null) {
+            return scalar.text();
+        }
         if (!key.isList()) {
             return (String) value(String.class, node, key.path());
         }
-        if (!(node instanceof Sequence sequence)) {
-            throw notAList(node, key.path());
-        }
         List<String> items = new ArrayList<>();
-        for (ConfigNode item : sequence.items()) {
+        for (ConfigNode item : items(node, key.path())) {
             if (item instanceof Mapping) {
                 throw refusal(item, key.path() + " is a list of texts; one that begins with '{' goes into quotes");
             }
@@ -191,100 +132,63 @@ final class RecordBinder {
         return String.join(",", items);
     }
 
-    private ConfigException notAList(ConfigNode node, String path) {
-        return refusal(node, path + " is a list: write [a, b], or each item on a line of its own behind '- '");
-    }
-
-    private Object component(
-            RecordComponent component, @Nullable ConfigNode node, Section section, @Nullable Object fallback)
+    private Object component(RecordComponent component, ConfigNode parent, String section, @Nullable Object defaults)
             throws ConfigException {
         Class<?> element = ConfigSchema.elementOf(component.getGenericType());
-        boolean isValue = ValueParser.canParse(element);
+        String key = ConfigSchema.keyOf(component);
+        String path = section + key;
+        ConfigNode node = entries(parent, section).get(key);
+        Object fallback = defaults == null ? null : ConfigSchema.valueOf(component, defaults);
+        if (node == null && fallback != null) {
+            return fallback;
+        }
         if (component.getType() == List.class) {
-            return list(component, element, node, section, fallback);
-        }
-        if (component.getType() == Optional.class) {
-            boolean given = node != null || isSetByVariable(component, section, isValue);
-            Optional<?> otherwise = fallback instanceof Optional<?> value ? value : Optional.empty();
-            return given ? Optional.of(single(component, element, node, section, otherwise.orElse(null))) : otherwise;
-        }
-        return single(component, element, node, section, fallback);
-    }
-
-    private boolean isSetByVariable(RecordComponent component, Section section, boolean isValue) {
-        String variable = section.variable(component);
-        return isValue
-                ? environment.containsKey(variable)
-                : !variable.isEmpty()
-                        && environment.keySet().stream().anyMatch(name -> name.startsWith(variable + "_"));
-    }
-
-    private Object single(
-            RecordComponent component,
-            Class<?> type,
-            @Nullable ConfigNode node,
-            Section section,
-            @Nullable Object fallback)
-            throws ConfigException {
-        if (!ValueParser.canParse(type)) {
-            Object defaults = fallback == null ? ConfigSchema.defaultsOf(type) : fallback;
-            return record(type, node, section.inner(component), defaults);
-        }
-        String variable = section.variable(component);
-        String fromEnvironment = environment.get(variable);
-        if (fromEnvironment != null) {
-            return fromVariable(type, variable, fromEnvironment);
-        }
-        if (node != null) {
-            return value(type, node, section.path(component));
-        }
-        if (fallback == null) {
-            throw new ConfigException(file + ": " + section.path(component) + " is missing"
-                    + (variable.isEmpty() ? "" : " (or the variable " + variable + ")"));
-        }
-        return fallback;
-    }
-
-    private List<Object> list(
-            RecordComponent component,
-            Class<?> element,
-            @Nullable ConfigNode node,
-            Section section,
-            @Nullable Object fallback)
-            throws ConfigException {
-        List<Object> values = new ArrayList<>();
-        String variable = section.variable(component);
-        String fromEnvironment = ValueParser.canParse(element) ? environment.get(variable) : null;
-        String path = section.path(component);
-        if (fromEnvironment != null) {
-            for (String item : items(fromEnvironment)) {
-                values.add(fromVariable(element, variable, item));
-            }
-        } else if (node instanceof Scalar joined && joined.line() == ConfigNode.NO_LINE) {
-            for (String item : items(joined.text())) {
-                values.add(value(element, new Scalar(ConfigNode.NO_LINE, item), path));
-            }
-        } else if (node instanceof Sequence sequence) {
-            for (ConfigNode item : sequence.items()) {
+            List<Object> values = new ArrayList<>();
+            for (ConfigNode item : node == null ? List.<ConfigNode>of() : items(node, path)) {
                 values.add(item(element, item, path));
             }
-        } else if (node != null) {
-            throw notAList(node, path);
-        } else if (fallback instanceof List<?> defaults) {
-            values.addAll(defaults);
+            return List.copyOf(values);
         }
-        return List.copyOf(values);
+        if (component.getType() == Optional.class) {
+            Object inner = fallback instanceof Optional<?> optional ? optional.orElse(null) : null;
+            return node == null ? Optional.empty() : Optional.of(single(element, node, path, inner));
+        }
+        if (node == null && ValueParser.canParse(element)) {
+            throw missing(parent, path);
+        }
+        return single(element, node == null ? ABSENT : node, path, fallback);
     }
 
-    private static List<String> items(String joined) {
-        return joined.isBlank()
-                ? List.of()
-                : Arrays.stream(joined.split(",", -1)).map(String::strip).toList();
+    private Object single(Class<?> type, ConfigNode node, String path, @Nullable Object defaults)
+            throws ConfigException {
+        return ValueParser.canParse(type) ? value(type, node, path) : record(type, node, path + ".", defaults);
+    }
+
+    /** No variable can supply a key of a list's item, and only the line tells the items apart. */
+    private ConfigException missing(ConfigNode parent, String path) {
+        return keys.stream()
+                .filter(key -> key.path().equals(path) && !key.variable().isEmpty())
+                .findFirst()
+                .map(key -> refusal(ABSENT, path + " is missing (or the variable " + key.variable() + ")"))
+                .orElseGet(() -> refusal(parent, path + " is missing"));
+    }
+
+    /** Outside a file, commas separate the items. */
+    private List<? extends ConfigNode> items(ConfigNode node, String path) throws ConfigException {
+        if (node instanceof Sequence sequence) {
+            return sequence.items();
+        }
+        if (node instanceof Scalar(int line, String text, String variable) && line == ConfigNode.NO_LINE) {
+            return Arrays.stream(text.isBlank() ? new String[0] : text.split(",", -1))
+                    .map(item -> new Scalar(line, item.strip(), variable))
+                    .toList();
+        }
+        throw refusal(node, path + " is a list: write [a, b], or each item on a line of its own behind '- '");
     }
 
     private Object item(Class<?> element, ConfigNode item, String path) throws ConfigException {
         if (!ValueParser.canParse(element)) {
-            return record(element, item, new Section(path + "[].", ""), ConfigSchema.defaultsOf(element));
+            return record(element, item, path + "[].", null);
         }
         if (item instanceof Mapping || item instanceof Sequence) {
             throw refusal(item, path + " is a list of single values; one with brackets or a final ':' needs quotes");
@@ -298,7 +202,7 @@ final class RecordBinder {
             for (ConfigNode item : sequence.items()) {
                 items.add((String) item(String.class, item, path));
                 if (items.getLast().contains(",")) {
-                    throw refusal(item, path + ": an item of this list cannot contain a comma");
+                    throw refusal(item, path, "an item of this list cannot contain a comma");
                 }
             }
             return new ValueOrList(String.join(",", items), true);
@@ -309,19 +213,11 @@ final class RecordBinder {
         try {
             return ValueParser.parse(type, scalar.text());
         } catch (IllegalArgumentException e) {
-            throw refusal(node, path + ": " + e.getMessage());
+            throw refusal(node, path, e.getMessage());
         }
     }
 
-    private static Object fromVariable(Class<?> type, String variable, String text) throws ConfigException {
-        try {
-            return ValueParser.parse(type, text);
-        } catch (IllegalArgumentException e) {
-            throw new ConfigException("variable " + variable + ": " + e.getMessage());
-        }
-    }
-
-    private Object construct(Class<?> type, Object[] values, @Nullable ConfigNode node, Section section)
+    private Object construct(Class<?> type, List<Object> values, ConfigNode node, String section)
             throws ConfigException {
         Class<?>[] parameters = Arrays.stream(type.getRecordComponents())
                 .map(RecordComponent::getType)
@@ -329,45 +225,35 @@ final class RecordBinder {
         try {
             var constructor = type.getDeclaredConstructor(parameters);
             constructor.setAccessible(true);
-            return constructor.newInstance(values);
-        } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof IllegalArgumentException refused) {
-                throw refusal(type, node, section, String.valueOf(refused.getMessage()));
-            }
-            throw new IllegalStateException("can't make a " + type, e);
+            return constructor.newInstance(values.toArray());
         } catch (ReflectiveOperationException e) {
+            if (e.getCause() instanceof IllegalArgumentException refused) {
+                String reason = String.valueOf(refused.getMessage());
+                ConfigNode named = named(type, entries(node, section), reason).orElse(node);
+                throw refusal(named, section.isEmpty() ? "" : name(section), reason);
+            }
             throw new IllegalStateException("can't make a " + type, e);
         }
     }
 
-    /**
-     * Locates a record's rejection of its values: at the first key that the reason names, if that key was given, and
-     * otherwise at the section.
-     */
-    private ConfigException refusal(Class<?> type, @Nullable ConfigNode node, Section section, String reason) {
-        String problem = (section.path.isEmpty() ? "" : name(section) + ": ") + reason;
-        Map<String, ConfigNode> entries = node instanceof Mapping mapping ? mapping.entries() : Map.of();
-        for (RecordComponent component : type.getRecordComponents()) {
-            String key = ConfigSchema.keyOf(component);
-            if (Pattern.compile("(?<![a-z-])" + Pattern.quote(key) + "(?![a-z-])")
-                    .matcher(reason)
-                    .find()) {
-                if (environment.containsKey(section.variable(component))) {
-                    return new ConfigException("variable " + section.variable(component) + ": " + reason);
-                }
-                ConfigNode given = entries.get(key);
-                if (given != null) {
-                    return refusal(given, problem);
-                }
-            }
-        }
-        return node == null
-                ? new ConfigException(file.isEmpty() ? problem : file + ": " + problem)
-                : refusal(node, problem);
+    /** The value of the first given key that a record names in the reason for its refusal. */
+    private static Optional<ConfigNode> named(Class<?> type, Map<String, ConfigNode> entries, String reason) {
+        return Arrays.stream(type.getRecordComponents())
+                .map(ConfigSchema::keyOf)
+                .filter(key -> reason.matches("(?s).*(?<![a-z-])" + Pattern.quote(key) + "(?![a-z-]).*"))
+                .flatMap(key -> Optional.ofNullable(entries.get(key)).stream())
+                .filter(given -> given instanceof Scalar || given.line() != ConfigNode.NO_LINE)
+                .findFirst();
+    }
+
+    private ConfigException refusal(ConfigNode node, String path, @Nullable String reason) {
+        return node instanceof Scalar scalar && scalar.variable() != null
+                ? new ConfigException("variable " + scalar.variable() + ": " + reason)
+                : refusal(node, (path.isEmpty() ? "" : path + ": ") + reason);
     }
 
     private ConfigException refusal(ConfigNode node, String problem) {
-        return new ConfigException(
-                node.line() == ConfigNode.NO_LINE ? problem : file + ":" + node.line() + ": " + problem);
+        String place = node.line() == ConfigNode.NO_LINE ? file : file + ":" + node.line();
+        return new ConfigException(place.isEmpty() ? problem : place + ": " + problem);
     }
 }

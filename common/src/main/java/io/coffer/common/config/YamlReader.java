@@ -41,7 +41,7 @@ final class YamlReader {
 
     static Mapping read(String name, String yaml) throws ConfigException {
         if (yaml.isBlank()) {
-            return new Mapping(1, Map.of());
+            return new Mapping(1, new LinkedHashMap<>());
         }
         try (JsonParser parser = YAMLFactory.builder().build().createParser(ObjectReadContext.empty(), yaml)) {
             return new YamlReader(name, (YAMLParser) parser).document();
@@ -135,7 +135,7 @@ final class YamlReader {
     private Mapping document() throws ConfigException {
         JsonToken first = parser.nextToken();
         if (first == null) {
-            return new Mapping(1, Map.of()); // comments only
+            return new Mapping(1, new LinkedHashMap<>()); // comments only
         }
         ConfigNode root = node(first);
         if (parser.nextToken() != null) {
@@ -143,7 +143,7 @@ final class YamlReader {
         }
         return switch (root) {
             case Mapping mapping -> mapping;
-            case Nothing nothing -> new Mapping(nothing.line(), Map.of());
+            case Nothing nothing -> new Mapping(nothing.line(), new LinkedHashMap<>());
             case Scalar scalar -> throw notMapping(scalar.line());
             case Sequence sequence -> throw notMapping(sequence.line());
         };
@@ -163,7 +163,7 @@ final class YamlReader {
             default ->
                 parser.getString().equals("~")
                         ? new Nothing(line)
-                        : new Scalar(line, plain(parser.getString(), line, false));
+                        : new Scalar(line, plain(parser.getString(), line, false), null);
         };
     }
 

@@ -201,6 +201,20 @@ class ConfigLoaderTest {
         assertThat(load("", Map.of("COFFER_QUIET", word)).quiet()).isEqualTo(meant);
     }
 
+    @ParameterizedTest
+    @CsvSource({"no", "0123", "1e3", "0x10", "1_000", "1:30", "2030-01-31"})
+    void aTextIsKeptAsItIsWritten(String text) throws ConfigException {
+        assertThat(load("disks: [{path: " + text + "}]").disks()).containsExactly(new Disk(text, 100));
+    }
+
+    @Test
+    void aVariableFillsAnEmptySectionButHidesNoWrongOne() throws ConfigException {
+        Map<String, String> variables = Map.of("COFFER_S3_LISTEN", "a:1");
+        assertThat(load("s3:", variables).s3().listen()).isEqualTo(new HostPort("a", 1));
+        assertThatThrownBy(() -> load("s3: 5", variables))
+                .hasMessage("c.yaml:1: s3 is a section of keys, not one value");
+    }
+
     @Test
     void keysWithDotsAreNestedSections() throws ConfigException {
         assertThat(load("""
