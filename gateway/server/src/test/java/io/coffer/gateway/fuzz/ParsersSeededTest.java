@@ -60,6 +60,7 @@ final class ParsersSeededTest {
                         JsonReader.tokens(Fuzzer.bytes(input));
                         JsonReader.tree(Fuzzer.bytes(input));
                         JsonReader.tree(Fuzzer.text(input));
+                        JsonReader.read(Fuzzer.text(input));
                     }),
             new Fuzzer(
                     "policies",

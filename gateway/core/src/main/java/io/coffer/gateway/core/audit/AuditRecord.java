@@ -1,6 +1,5 @@
 package io.coffer.gateway.core.audit;
 
-import io.coffer.gateway.core.json.Json;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import java.util.LinkedHashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A record as it is read from a file, with the fields of docs/operate/audit.md. An omitted field is empty or 0.
@@ -41,27 +41,17 @@ public record AuditRecord(
     /** Empty if the line is damaged or incomplete. */
     static Optional<AuditRecord> parse(String line) {
         try {
-            return JsonReader.read(line) instanceof Json.Members(Map<String, Json> members)
-                    ? Optional.of(of(
-                            texts(members),
-                            members.get("details") instanceof Json.Members(Map<String, Json> details)
-                                    ? texts(details)
-                                    : Map.of()))
-                    : Optional.empty();
+            JsonNode record = JsonReader.read(line);
+            return record.isObject() ? Optional.of(of(texts(record), texts(record.path("details")))) : Optional.empty();
         } catch (JsonException | NumberFormatException e) {
             return Optional.empty();
         }
     }
 
-    private static Map<String, String> texts(Map<String, Json> members) {
+    private static Map<String, String> texts(JsonNode object) {
         Map<String, String> texts = new LinkedHashMap<>();
-        members.forEach((name, value) -> texts.put(
-                name,
-                switch (value) {
-                    case Json.Text(String text) -> text;
-                    case Json.Numeral(String literal) -> literal;
-                    default -> "";
-                }));
+        object.forEachEntry(
+                (name, value) -> texts.put(name, value.isString() || value.isNumber() ? value.asString() : ""));
         return texts;
     }
 

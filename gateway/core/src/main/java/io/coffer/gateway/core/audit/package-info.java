@@ -1,4 +1,8 @@
-/** The audit log of changes and refusals, which is written to files, syslog or a webhook. */
+/**
+ * The audit log of changes and refusals, which is written to files, syslog or a webhook.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.core.audit;
 

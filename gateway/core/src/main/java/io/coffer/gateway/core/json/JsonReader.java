@@ -1,24 +1,24 @@
 package io.coffer.gateway.core.json;
 
 import io.coffer.common.text.SavedText;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.JsonTokenId;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.DoubleNode;
 
 /**
  * Reads all JSON (RFC 8259) that clients send, without any leniency: a repeated name would let two readers understand one document differently. The
@@ -47,15 +47,9 @@ public final class JsonReader {
 
     private JsonReader() {}
 
-    /** Like {@link #read(String)}, but returns a tree that can be changed and written again. */
+    /** Reads a tree that can be changed and written again. The error names the place of the fault, or the repeated name. */
     public static JsonNode tree(String text) throws JsonException {
-        // Only this pass says which name is repeated.
-        read(text);
-        try {
-            return checkedTree(text);
-        } catch (JacksonException e) {
-            throw notJson();
-        }
+        return read(text, UnaryOperator.identity());
     }
 
     /** Reads a tree by the same rules. An empty document is a missing node. The error quotes nothing, so the document may hold secrets. */
@@ -98,25 +92,35 @@ public final class JsonReader {
         return JsonException.malformed("it is not well-formed");
     }
 
-    public static Json read(String text) throws JsonException {
-        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
-            Json value = value(parser, parser.nextToken());
-            if (parser.nextToken() != null) {
-                throw malformed(text, parser.currentTokenLocation());
+    /**
+     * Like {@link #tree(String)}, but {@code asString} returns each number as it was written. A policy compares {@code 1.50} or {@code 1e3} as that text.
+     * The tree is only for reading.
+     */
+    public static JsonNode read(String text) throws JsonException {
+        return read(text, LiteralNumbers::new);
+    }
+
+    private static JsonNode read(String text, UnaryOperator<JsonParser> filter) throws JsonException {
+        JsonParser parser = Trees.MAPPER.createParser(text);
+        try (parser) {
+            if (parser.nextToken() == null) {
+                throw JsonException.malformed("it is empty");
             }
-            return value;
+            return Trees.MAPPER.readTree(filter.apply(parser));
         } catch (StreamConstraintsException e) {
             throw JsonException.overLimit(
                     String.valueOf(e.getMessage()).contains("nesting depth")
                             ? "it is nested too deeply"
                             : "it has a number or a name that is too long");
         } catch (JacksonException e) {
-            throw malformed(text, e.getLocation());
+            throw e.getOriginalMessage().startsWith("Duplicate Object property")
+                    ? JsonException.duplicate(parser.streamReadContext().currentName())
+                    : malformed(text, e.getLocation());
         }
     }
 
     /** @param escapes further characters that may stand behind a backslash and then mean themselves */
-    public static Json read(String text, String escapes) throws JsonException {
+    public static JsonNode read(String text, String escapes) throws JsonException {
         return read(ESCAPED.matcher(text)
                 .replaceAll(pair ->
                         Matcher.quoteReplacement(escapes.contains(pair.group(1)) ? pair.group(1) : pair.group())));
@@ -144,35 +148,32 @@ public final class JsonReader {
         return SavedText.lookAlike(text, at, at + 1);
     }
 
-    private static Json value(JsonParser parser, @Nullable JsonToken token) throws JsonException {
-        return switch (token) {
-            case START_OBJECT -> members(parser);
-            case START_ARRAY -> items(parser);
-            case VALUE_STRING -> new Json.Text(parser.getString());
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new Json.Numeral(parser.getString());
-            case VALUE_TRUE -> new Json.Flag(true);
-            case VALUE_FALSE -> new Json.Flag(false);
-            case VALUE_NULL -> new Json.Nothing();
-            case null, default -> throw JsonException.malformed("it is empty");
-        };
-    }
-
-    private static Json members(JsonParser parser) throws JsonException {
-        Map<String, Json> members = new LinkedHashMap<>();
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
-            String name = parser.currentName();
-            if (members.put(name, value(parser, parser.nextToken())) != null) {
-                throw JsonException.duplicate(name);
-            }
+    /** Presents each number as a finished node, which Jackson puts into the tree as it is. */
+    private static final class LiteralNumbers extends JsonParserDelegate {
+        LiteralNumbers(JsonParser parser) {
+            super(parser);
         }
-        return new Json.Members(members);
-    }
 
-    private static Json items(JsonParser parser) throws JsonException {
-        List<Json> items = new ArrayList<>();
-        for (JsonToken token = parser.nextToken(); token != JsonToken.END_ARRAY; token = parser.nextToken()) {
-            items.add(value(parser, token));
+        @Override
+        public @Nullable JsonToken nextToken() {
+            JsonToken token = super.nextToken();
+            return token != null && token.isNumeric() ? JsonToken.VALUE_EMBEDDED_OBJECT : token;
         }
-        return new Json.Items(items);
+
+        @Override
+        public int currentTokenId() {
+            return currentToken().isNumeric() ? JsonTokenId.ID_EMBEDDED_OBJECT : super.currentTokenId();
+        }
+
+        @Override
+        public JsonNode getEmbeddedObject() {
+            String literal = getString();
+            return new DoubleNode(getDoubleValue()) {
+                @Override
+                protected String _asString() {
+                    return literal;
+                }
+            };
+        }
     }
 }

@@ -3,14 +3,12 @@ package io.coffer.gateway.core.policy;
 import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.json.Json;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the JSON of a policy of any kind. Its errors are MalformedPolicy. */
 final class PolicyDocument {
@@ -40,33 +38,30 @@ final class PolicyDocument {
 
     /** @param bucket the one whose policy it is */
     static Statements read(String text, Kind kind, Resource.InS3 bucket) throws RequestException {
-        Map<String, Json> members = members(text);
-        for (String name : members.keySet()) {
+        JsonNode members = members(text);
+        for (String name : members.propertyNames()) {
             if (!ELEMENTS.contains(name) && !(kind == Kind.IDENTITY && name.equals(MINIO_ID))) {
                 throw Malformed.policy("Unknown field " + Malformed.echo(name));
             }
         }
-        if (members.containsKey("Id") && !(members.get("Id") instanceof Json.Text)) {
+        if (members.has("Id") && !members.get("Id").isString()) {
             throw Malformed.syntax();
         }
-        StatementReader reader = new StatementReader(kind, bucket, hasVariables(members.get("Version")));
+        StatementReader reader = new StatementReader(kind, bucket, hasVariables(members.path("Version")));
         List<Statement> statements = new ArrayList<>();
-        for (Json statement : statements(members.get("Statement"))) {
+        for (JsonNode statement : statements(members.path("Statement"))) {
             statements.add(reader.read(statement, statements.size() + 1));
         }
         return Statements.of(statements);
     }
 
-    private static Map<String, Json> members(String text) throws RequestException {
+    private static JsonNode members(String text) throws RequestException {
         if (!text.stripLeading().startsWith("{")) {
             String unseen = SavedText.lookAlike(text, 0, 1);
             throw Malformed.policy(RequestError.MALFORMED_POLICY.message() + (unseen == null ? "" : ": " + unseen));
         }
         try {
-            if (JsonReader.read(text) instanceof Json.Members(Map<String, Json> members)) {
-                return members;
-            }
-            throw Malformed.syntax();
+            return JsonReader.read(text);
         } catch (JsonException e) {
             String duplicate = e.duplicate();
             if (duplicate != null) {
@@ -77,22 +72,21 @@ final class PolicyDocument {
     }
 
     /** Without a version a policy is of the first, in which variables are plain text. */
-    private static boolean hasVariables(@Nullable Json version) throws RequestException {
-        return switch (version) {
-            case null -> false;
-            case Json.Text(String text) when text.equals(NEWEST_VERSION) -> true;
-            case Json.Text(String text) when text.equals(FIRST_VERSION) -> false;
+    private static boolean hasVariables(JsonNode version) throws RequestException {
+        return switch (version.isMissingNode() ? FIRST_VERSION : version.stringValue("")) {
+            case NEWEST_VERSION -> true;
+            case FIRST_VERSION -> false;
             default -> throw Malformed.policy("The policy must contain a valid version string");
         };
     }
 
-    private static List<Json> statements(@Nullable Json json) throws RequestException {
-        return switch (json) {
-            case null -> throw Malformed.policy("Missing required field Statement");
-            case Json.Items(List<Json> items)
-            when items.isEmpty() -> throw Malformed.policy("Could not parse the policy: Statement is empty!");
-            case Json.Items(List<Json> items) -> items;
-            default -> List.of(json);
-        };
+    private static Iterable<JsonNode> statements(JsonNode json) throws RequestException {
+        if (json.isMissingNode()) {
+            throw Malformed.policy("Missing required field Statement");
+        }
+        if (json.isArray() && json.isEmpty()) {
+            throw Malformed.policy("Could not parse the policy: Statement is empty!");
+        }
+        return StatementReader.oneOrMany(json);
     }
 }

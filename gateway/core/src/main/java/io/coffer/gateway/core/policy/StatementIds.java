@@ -2,13 +2,12 @@ package io.coffer.gateway.core.policy;
 
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.json.Json;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * IAM's rule that the statements of a policy have different ids. It is no part of reading a policy: an id decides nothing, MinIO has no such
@@ -20,11 +19,9 @@ public final class StatementIds {
     /** MalformedPolicyDocument if two statements have one Sid. Other faults are left to the reader of the policy. */
     public static void requireUnique(String document) throws RequestException {
         Set<String> seen = new HashSet<>();
-        for (Json statement : statements(document)) {
-            if (statement instanceof Json.Members(Map<String, Json> members)
-                    && members.get("Sid") instanceof Json.Text(String id)
-                    && !id.isEmpty()
-                    && !seen.add(id)) {
+        for (JsonNode statement : statements(document)) {
+            String id = statement.path("Sid").isString() ? statement.get("Sid").asString() : "";
+            if (!id.isEmpty() && !seen.add(id)) {
                 throw new RequestException(
                         RequestError.MALFORMED_POLICY_DOCUMENT,
                         "The statements of a policy must have different ids, but two have the Sid "
@@ -33,12 +30,9 @@ public final class StatementIds {
         }
     }
 
-    private static List<Json> statements(String document) {
+    private static Iterable<JsonNode> statements(String document) {
         try {
-            return JsonReader.read(document) instanceof Json.Members(Map<String, Json> members)
-                            && members.get("Statement") instanceof Json.Items(List<Json> items)
-                    ? items
-                    : List.of();
+            return StatementReader.oneOrMany(JsonReader.read(document).path("Statement"));
         } catch (JsonException e) {
             return List.of();
         }

@@ -1,7 +1,6 @@
 package io.coffer.gateway.core.policy;
 
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the statements of one policy. Used by one thread. */
 final class StatementReader {
@@ -49,15 +49,15 @@ final class StatementReader {
     }
 
     /** @param number the statement's position in its policy, from 1 */
-    Statement read(Json json, int number) throws RequestException {
-        Map<String, Json> members = members(json);
-        for (String name : members.keySet()) {
+    Statement read(JsonNode json, int number) throws RequestException {
+        JsonNode members = members(json);
+        for (String name : members.propertyNames()) {
             if (!ELEMENTS.contains(name)) {
                 throw Malformed.policy("Unknown field " + Malformed.echo(name));
             }
         }
         String name = "statement " + number;
-        if (members.containsKey("Sid") && !text(members.get("Sid")).isEmpty()) {
+        if (members.has("Sid") && !text(members.get("Sid")).isEmpty()) {
             name += " (" + text(members.get("Sid")) + ")";
         }
         boolean allows = allows(members);
@@ -130,12 +130,12 @@ final class StatementReader {
         }
     }
 
-    private static boolean has(Map<String, Json> members, String name) {
-        return members.containsKey(name) || members.containsKey("Not" + name);
+    private static boolean has(JsonNode members, String name) {
+        return members.has(name) || members.has("Not" + name);
     }
 
-    private static boolean allows(Map<String, Json> members) throws RequestException {
-        Json effect = members.get("Effect");
+    private static boolean allows(JsonNode members) throws RequestException {
+        JsonNode effect = members.get("Effect");
         if (effect == null) {
             throw Malformed.policy("Missing required field Effect");
         }
@@ -148,31 +148,30 @@ final class StatementReader {
     }
 
     /** Whether a statement says what it isn't about; it must say either. */
-    private static boolean excludes(Map<String, Json> members, String name) throws RequestException {
-        boolean excludes = members.containsKey("Not" + name);
-        if (excludes == members.containsKey(name)) {
+    private static boolean excludes(JsonNode members, String name) throws RequestException {
+        boolean excludes = members.has("Not" + name);
+        if (excludes == members.has(name)) {
             throw excludes ? Malformed.syntax() : Malformed.policy("Missing required field " + name);
         }
         return excludes;
     }
 
-    private static Json value(Map<String, Json> members, String name, boolean excluded) {
-        Json value = members.get(excluded ? "Not" + name : name);
-        return value == null ? new Json.Nothing() : value;
+    private static JsonNode value(JsonNode members, String name, boolean excluded) {
+        return members.path(excluded ? "Not" + name : name);
     }
 
-    private List<PrincipalName> principals(Json json) throws RequestException {
-        if (json instanceof Json.Text(String text)) {
-            if (!text.equals("*")) {
-                throw Malformed.principal(text);
+    private List<PrincipalName> principals(JsonNode json) throws RequestException {
+        if (json.isString()) {
+            if (!json.asString().equals("*")) {
+                throw Malformed.principal(json.asString());
             }
             return List.of(new PrincipalName.Everyone());
         }
-        if (!(json instanceof Json.Members(Map<String, Json> types)) || types.isEmpty()) {
+        if (!json.isObject() || json.isEmpty()) {
             throw Malformed.principal("neither * nor a list of accounts");
         }
         List<PrincipalName> principals = new ArrayList<>();
-        for (Map.Entry<String, Json> type : types.entrySet()) {
+        for (Map.Entry<String, JsonNode> type : json.properties()) {
             for (String text : texts(type.getValue())) {
                 boolean federated =
                         kind == PolicyDocument.Kind.TRUST && type.getKey().equals("Federated");
@@ -182,7 +181,7 @@ final class StatementReader {
         return List.copyOf(principals);
     }
 
-    private List<ResourcePattern> resources(Json json) throws RequestException {
+    private List<ResourcePattern> resources(JsonNode json) throws RequestException {
         List<ResourcePattern> resources = new ArrayList<>();
         for (String arn : texts(json)) {
             resources.add(
@@ -205,14 +204,14 @@ final class StatementReader {
         throw Malformed.policy("Action does not apply to any resource(s) in statement");
     }
 
-    private List<Condition> conditions(@Nullable Json json) throws RequestException {
+    private List<Condition> conditions(@Nullable JsonNode json) throws RequestException {
         List<Condition> conditions = new ArrayList<>();
         if (json == null) {
             return conditions;
         }
-        for (Map.Entry<String, Json> block : members(json).entrySet()) {
+        for (Map.Entry<String, JsonNode> block : members(json).properties()) {
             Condition.Form form = Condition.Form.parse(block.getKey());
-            for (Map.Entry<String, Json> entry : members(block.getValue()).entrySet()) {
+            for (Map.Entry<String, JsonNode> entry : members(block.getValue()).properties()) {
                 ConditionKey key = ConditionKey.parse(entry.getKey(), syntax.anyService())
                         .orElseThrow(() -> Malformed.conditionKey(entry.getKey()));
                 List<ValueTest> values = new ArrayList<>();
@@ -241,53 +240,43 @@ final class StatementReader {
         }
     }
 
-    private static Map<String, Json> members(Json json) throws RequestException {
-        if (json instanceof Json.Members(Map<String, Json> members)) {
-            return members;
+    private static JsonNode members(JsonNode json) throws RequestException {
+        if (!json.isObject()) {
+            throw Malformed.syntax();
         }
-        throw Malformed.syntax();
+        return json;
     }
 
-    private static String text(@Nullable Json json) throws RequestException {
-        if (json instanceof Json.Text(String value)) {
-            return value;
+    private static String text(JsonNode json) throws RequestException {
+        if (!json.isString()) {
+            throw Malformed.syntax();
         }
-        throw Malformed.syntax();
+        return json.asString();
+    }
+
+    /** A policy may write a list of one item without the brackets. */
+    static Iterable<JsonNode> oneOrMany(JsonNode json) {
+        return json.isArray() ? json : List.of(json);
     }
 
     /** One text or several, at least one. */
-    private static List<String> texts(Json json) throws RequestException {
-        if (!(json instanceof Json.Items(List<Json> items))) {
-            return List.of(text(json));
-        }
-        if (items.isEmpty()) {
-            throw Malformed.syntax();
-        }
-        List<String> texts = new ArrayList<>(items.size());
-        for (Json item : items) {
+    private static List<String> texts(JsonNode json) throws RequestException {
+        List<String> texts = new ArrayList<>();
+        for (JsonNode item : oneOrMany(json)) {
             texts.add(text(item));
+        }
+        if (texts.isEmpty()) {
+            throw Malformed.syntax();
         }
         return List.copyOf(texts);
     }
 
-    /** The values of a condition, which may be written as what they are. */
-    private static List<String> scalars(Json json) throws RequestException {
-        if (!(json instanceof Json.Items(List<Json> items))) {
-            return List.of(scalar(json));
+    /** The values of a condition, in which numbers and booleans need no quotes. */
+    private static List<String> scalars(JsonNode json) throws RequestException {
+        List<String> scalars = new ArrayList<>();
+        for (JsonNode item : oneOrMany(json)) {
+            scalars.add(item.isNumber() || item.isBoolean() ? item.asString() : text(item));
         }
-        List<String> scalars = new ArrayList<>(items.size());
-        for (Json item : items) {
-            scalars.add(scalar(item));
-        }
-        return List.copyOf(scalars);
-    }
-
-    private static String scalar(Json json) throws RequestException {
-        return switch (json) {
-            case Json.Text(String value) -> value;
-            case Json.Numeral(String literal) -> literal;
-            case Json.Flag(boolean value) -> Boolean.toString(value);
-            case Json.Members _, Json.Items _, Json.Nothing _ -> throw Malformed.syntax();
-        };
+        return scalars;
     }
 }

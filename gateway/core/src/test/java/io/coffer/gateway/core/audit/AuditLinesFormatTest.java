@@ -2,17 +2,16 @@ package io.coffer.gateway.core.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.gateway.core.json.Json;
 import io.coffer.gateway.core.json.JsonReader;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Operators' programs read these lines. */
 class AuditLinesFormatTest {
@@ -73,10 +72,10 @@ class AuditLinesFormatTest {
         String hostile = "é😀\",\"account\":\"root\"}\n{\r\\\u001b[2J\u2028\u202e\u0000";
         String line = line(Events.from("127.0.0.8").target(hostile).refused(403, "AccessDenied", "half \ud83d"));
         assertThat(line.stripTrailing()).doesNotContain("\n", "\r", "\u001b", "\u2028", "\u202e");
-        assertThat(((Json.Members) JsonReader.read(line)).members())
-                .containsEntry("target", new Json.Text(hostile))
-                .containsEntry("why", new Json.Text("half \uFFFD"))
-                .doesNotContainKey("account");
+        JsonNode record = JsonReader.read(line);
+        assertThat(record.path("target").stringValue()).isEqualTo(hostile);
+        assertThat(record.path("why").stringValue()).isEqualTo("half \uFFFD");
+        assertThat(record.has("account")).isFalse();
     }
 
     @Test
@@ -91,7 +90,7 @@ class AuditLinesFormatTest {
         assertThat(format.of(refused))
                 .singleElement()
                 .satisfies(line -> assertThat(line).hasSizeLessThan(48 << 10));
-        assertThat(JsonReader.read(line(refused))).isInstanceOf(Json.Members.class);
+        assertThat(JsonReader.read(line(refused)).isObject()).isTrue();
     }
 
     @ParameterizedTest
@@ -149,12 +148,11 @@ class AuditLinesFormatTest {
         for (byte[] line : format.of(event)) {
             assertThat(line).hasSizeLessThan(48 << 10);
             assertThat(Share.of(line)).isEqualTo(Share.of(event));
-            Json.Members record = (Json.Members) JsonReader.read(new String(line, StandardCharsets.UTF_8));
-            assertThat(record.members()).containsEntry("request", new Json.Text(event.requestId()));
-            ((Json.Members) Objects.requireNonNull(record.members().get("details")))
-                    .members()
-                    .forEach((name, piece) ->
-                            read.merge(name, ((Json.Text) piece).value().replace("…", ""), String::concat));
+            JsonNode record = JsonReader.read(new String(line, StandardCharsets.UTF_8));
+            assertThat(record.path("request").stringValue()).isEqualTo(event.requestId());
+            record.required("details")
+                    .forEachEntry((name, piece) ->
+                            read.merge(name, piece.stringValue().replace("…", ""), String::concat));
         }
         assertThat(read).isEqualTo(event.details());
     }

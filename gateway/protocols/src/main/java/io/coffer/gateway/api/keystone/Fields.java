@@ -4,21 +4,20 @@ import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Ticket;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.RequestBody;
-import io.coffer.gateway.core.json.Json;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An object in the JSON body of a request. Members that nobody asks for are ignored, and so are those that are null, as in Keystone.
  *
  * @param name the object's name in error messages
  */
-record Fields(String name, Map<String, Json> members) {
+record Fields(String name, JsonNode members) {
     private static final int MAX_BODY_BYTES = 16 << 10;
 
     /** Reads a body as JSON whatever its Content-Type says, because curl calls everything a form. */
@@ -36,8 +35,9 @@ record Fields(String name, Map<String, Json> members) {
         String text = all.toString(StandardCharsets.UTF_8);
         ticket.expectTree(client, text.getBytes(StandardCharsets.UTF_8));
         try {
-            if (JsonReader.read(text.startsWith("\uFEFF") ? text.substring(1) : text) instanceof Json.Members object) {
-                return new Fields("request body", object.members());
+            JsonNode document = JsonReader.read(text.startsWith("\uFEFF") ? text.substring(1) : text);
+            if (document.isObject()) {
+                return new Fields("request body", document);
             }
         } catch (JsonException e) {
             // The reader's message may quote a password.
@@ -46,12 +46,12 @@ record Fields(String name, Map<String, Json> members) {
     }
 
     boolean has(String member) {
-        return members.containsKey(member) && !(members.get(member) instanceof Json.Nothing);
+        return members.hasNonNull(member);
     }
 
     Fields object(String member) throws KeystoneException {
-        if (members.get(member) instanceof Json.Members object) {
-            return new Fields(member, object.members());
+        if (members.path(member).isObject()) {
+            return new Fields(member, members.get(member));
         }
         throw KeystoneException.missing(member, name);
     }
@@ -67,13 +67,11 @@ record Fields(String name, Map<String, Json> members) {
 
     /** Empty if the member is missing. A number counts as its digits, because the id of an account looks like one. */
     String optionalText(String member) throws KeystoneException {
-        return switch (members.get(member)) {
-            case null -> "";
-            case Json.Nothing _ -> "";
-            case Json.Text text -> text.value();
-            case Json.Numeral number -> number.literal();
-            case Json.Members _, Json.Items _, Json.Flag _ -> throw KeystoneException.missing(member, name);
-        };
+        JsonNode value = members.path(member);
+        if (value.isContainer() || value.isBoolean()) {
+            throw KeystoneException.missing(member, name);
+        }
+        return has(member) ? value.asString() : "";
     }
 
     /** It may hold a password. */

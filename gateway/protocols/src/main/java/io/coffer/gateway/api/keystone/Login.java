@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.keystone;
 
-import io.coffer.gateway.core.json.Json;
-import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A request for a token, in either version of the API.
@@ -62,13 +61,15 @@ record Login(Proof proof, Reference project) {
     static Login ofVersion3(Fields body) throws KeystoneException {
         Fields auth = body.object("auth");
         Fields identity = auth.object("identity");
-        if (!(identity.members().get("methods") instanceof Json.Items(List<Json> methods)) || methods.isEmpty()) {
+        JsonNode methods = identity.members().path("methods");
+        if (!methods.isArray() || methods.isEmpty()) {
             throw KeystoneException.missing("methods", "identity");
         }
-        if (methods.equals(List.of(new Json.Text("token")))) {
+        String method = methods.size() == 1 ? methods.get(0).stringValue("") : "";
+        if (method.equals("token")) {
             return new Login(new ByToken(identity.object("token").text("id")), scope(auth));
         }
-        if (!methods.equals(List.of(new Json.Text("password")))) {
+        if (!method.equals("password")) {
             throw new KeystoneException(
                     401, "AuthMethodNotSupported", "Attempted to authenticate with an unsupported method.");
         }
@@ -78,8 +79,7 @@ record Login(Proof proof, Reference project) {
     }
 
     private static Reference scope(Fields auth) throws KeystoneException {
-        if (!auth.has("scope")
-                || new Json.Text("unscoped").equals(auth.members().get("scope"))) {
+        if (!auth.has("scope") || "unscoped".equals(auth.members().get("scope").stringValue(""))) {
             return Reference.NONE;
         }
         Fields scope = auth.object("scope");

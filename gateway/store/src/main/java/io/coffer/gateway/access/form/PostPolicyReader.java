@@ -2,7 +2,6 @@ package io.coffer.gateway.access.form;
 
 import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.json.Json;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Reads policies, which are JSON in Base64; their size is bounded with the form's. InvalidPolicyDocument for what is none. */
 final class PostPolicyReader {
@@ -33,30 +33,31 @@ final class PostPolicyReader {
     private PostPolicyReader() {}
 
     static PostPolicy read(String base64) throws RequestException {
-        if (!(json(base64) instanceof Json.Members(Map<String, Json> members))) {
+        JsonNode members = json(base64);
+        if (!members.isObject()) {
             throw invalidJson();
         }
-        for (String name : members.keySet()) {
+        for (String name : members.propertyNames()) {
             if (!name.equals("expiration") && !name.equals("conditions")) {
                 throw FormErrors.invalidPolicy("Unexpected: '" + name.toLowerCase(Locale.ROOT) + "'");
             }
         }
         long expires = expiration(members.get("expiration"));
-        Json conditions = members.get("conditions");
+        JsonNode conditions = members.get("conditions");
         if (conditions == null) {
             throw FormErrors.invalidPolicy("Policy missing conditions.");
         }
-        if (!(conditions instanceof Json.Items(List<Json> items))) {
+        if (!conditions.isArray()) {
             throw FormErrors.invalidPolicy("Invalid 'conditions' value: must be a List.");
         }
-        List<PolicyCondition> read = new ArrayList<>(items.size());
-        for (Json item : items) {
+        List<PolicyCondition> read = new ArrayList<>(conditions.size());
+        for (JsonNode item : conditions) {
             read.add(condition(item));
         }
         return new PostPolicy(expires, read);
     }
 
-    private static Json json(String base64) throws RequestException {
+    private static JsonNode json(String base64) throws RequestException {
         byte[] bytes;
         try {
             // A field may be wrapped into lines.
@@ -75,7 +76,7 @@ final class PostPolicyReader {
         return FormErrors.invalidPolicy("Invalid JSON.");
     }
 
-    private static long expiration(@Nullable Json value) throws RequestException {
+    private static long expiration(@Nullable JsonNode value) throws RequestException {
         if (value == null) {
             throw FormErrors.invalidPolicy("Policy missing expiration.");
         }
@@ -90,39 +91,37 @@ final class PostPolicyReader {
         throw FormErrors.invalidPolicy("Invalid 'expiration' value: '" + text + "'");
     }
 
-    private static String text(Json value) throws RequestException {
-        if (value instanceof Json.Text(String text)) {
-            return text;
+    private static String text(JsonNode value) throws RequestException {
+        if (value.isString()) {
+            return value.asString();
         }
         throw invalidJson();
     }
 
-    private static PolicyCondition condition(Json item) throws RequestException {
-        return switch (item) {
-            case Json.Members(Map<String, Json> members) -> simple(members);
-            case Json.Items(List<Json> items) -> list(items);
-            default -> throw FormErrors.invalidPolicy("Invalid condition test: must be a List or Object.");
-        };
+    private static PolicyCondition condition(JsonNode item) throws RequestException {
+        if (!item.isContainer()) {
+            throw FormErrors.invalidPolicy("Invalid condition test: must be a List or Object.");
+        }
+        return item.isObject() ? simple(item) : list(item);
     }
 
-    private static PolicyCondition simple(Map<String, Json> members) throws RequestException {
+    private static PolicyCondition simple(JsonNode members) throws RequestException {
         if (members.size() != 1) {
             throw FormErrors.invalidPolicy(
                     "Invalid Simple-Condition: Simple-Conditions must have exactly one property specified.");
         }
-        Map.Entry<String, Json> only = members.entrySet().iterator().next();
-        return switch (only.getValue()) {
-            case Json.Text(String value) -> new PolicyCondition.Exact("$" + only.getKey(), value);
-            case Json.Nothing() -> throw invalidJson();
-            default -> throw FormErrors.invalidPolicy("Invalid Simple-Condition: value must be a string.");
-        };
+        Map.Entry<String, JsonNode> only = members.properties().iterator().next();
+        if (!only.getValue().isString() && !only.getValue().isNull()) {
+            throw FormErrors.invalidPolicy("Invalid Simple-Condition: value must be a string.");
+        }
+        return new PolicyCondition.Exact("$" + only.getKey(), text(only.getValue()));
     }
 
-    private static PolicyCondition list(List<Json> items) throws RequestException {
+    private static PolicyCondition list(JsonNode items) throws RequestException {
         if (items.isEmpty()) {
             throw FormErrors.invalidPolicy("Invalid Condition: missing operation identifier.");
         }
-        String operation = text(items.getFirst()).toLowerCase(Locale.ROOT);
+        String operation = text(items.get(0)).toLowerCase(Locale.ROOT);
         boolean known = operation.equals("eq") || operation.equals("starts-with") || operation.equals(LENGTH);
         if (!known) {
             throw FormErrors.invalidPolicy("Invalid Condition: unknown operation '" + operation + "'.");
@@ -130,8 +129,8 @@ final class PostPolicyReader {
         if (items.size() != 3) {
             throw FormErrors.invalidPolicy("Invalid " + operation + ": wrong number of arguments.");
         }
-        Json one = items.get(1);
-        Json other = items.get(2);
+        JsonNode one = items.get(1);
+        JsonNode other = items.get(2);
         if (operation.equals(LENGTH)) {
             return length(number(one), number(other));
         }
@@ -141,10 +140,11 @@ final class PostPolicyReader {
     }
 
     /** As it was written; the same in quotes means the same. */
-    private static String number(Json value) throws RequestException {
-        if (!(value instanceof Json.Numeral(String literal))) {
+    private static String number(JsonNode value) throws RequestException {
+        if (!value.isNumber()) {
             return text(value);
         }
+        String literal = value.asString();
         if (literal.startsWith("-")) {
             throw FormErrors.invalidPolicy("Invalid " + LENGTH + ": sizes must not be negative.");
         }
