@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
 /** The operator's HTTP proxy, and the hosts that are reached without it. Immutable. */
 public final class HttpProxy {
@@ -113,25 +115,24 @@ public final class HttpProxy {
         }
     }
 
-    /** The line with the credentials for the head of a request; empty if there are none. */
-    String authorization() {
-        return user.isEmpty()
-                ? ""
-                : "Proxy-Authorization: Basic "
-                        + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8))
-                        + "\r\n";
+    /** Adds the credentials, if there are any. */
+    void authorize(ClassicHttpRequest request) {
+        if (!user.isEmpty()) {
+            byte[] credentials = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
+            request.addHeader(
+                    "Proxy-Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
+        }
     }
 
     /** Turns a connection to the proxy into one to the target, or closes it. */
     Socket tunnel(Socket socket, String target, int targetPort) throws IOException {
         String authority = (target.contains(":") ? "[" + target + "]" : target) + ":" + targetPort;
+        ClassicHttpRequest request = new BasicClassicHttpRequest("CONNECT", null, null, authority);
+        request.addHeader("Host", authority);
+        authorize(request);
         try {
-            socket.getOutputStream()
-                    .write(("CONNECT " + authority + " HTTP/1.1\r\nHost: " + authority + "\r\n" + authorization()
-                                    + "\r\n")
-                            .getBytes(StandardCharsets.US_ASCII));
-            // No buffer may take bytes that follow the head.
-            WebAnswer answer = new AnswerReader(socket.getInputStream(), WebClient.NO_BODY).read();
+            // In HTTP and TLS the client speaks first, so the buffer of this exchange takes no bytes of the target.
+            WebAnswer answer = new WebExchange(socket).call(request, WebClient.NO_BODY);
             if (!answer.isSuccess()) {
                 throw refusal(answer.status());
             }

@@ -33,10 +33,10 @@ public final class OutboundGuard {
     private final boolean trustsNames;
     private final Map<String, Long> unknownSinceNanos = Caches.ofEntries(MAX_UNKNOWN_NAMES);
 
-    /** @param forwarded whether the other end is the proxy, which needs the whole URL and its credentials in each request */
-    record WebConnection(Socket socket, boolean forwarded, String authorization) {
+    /** @param forwarder the proxy, if it is the other end and so needs the whole URL and its credentials in each request */
+    record WebConnection(Socket socket, @Nullable HttpProxy forwarder) {
         WebConnection(Socket socket) {
-            this(socket, false, "");
+            this(socket, null);
         }
     }
 
@@ -109,9 +109,7 @@ public final class OutboundGuard {
         if (trustsNames) {
             checkIfKnown(host);
             Socket socket = reach(via, timeout);
-            return secure
-                    ? new WebConnection(via.tunnel(socket, host, port))
-                    : new WebConnection(socket, true, via.authorization());
+            return secure ? new WebConnection(via.tunnel(socket, host, port)) : new WebConnection(socket, via);
         }
         return new WebConnection(firstOf(host, timeout, (address, share) -> {
             check(address);

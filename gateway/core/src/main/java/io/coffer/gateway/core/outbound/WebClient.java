@@ -1,28 +1,28 @@
 package io.coffer.gateway.core.outbound;
 
 import io.coffer.common.unit.Durations;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
 /**
  * A small HTTP/1.1 client whose connections pass an {@link OutboundGuard}. The JDK's client cannot be used, because it resolves names and
  * connects by itself. Each call has a connection of its own, follows no redirect, and ends within its time however slowly the server or
  * the resolver answers. Messages of exceptions name the host, but never the path, the query or a header. Thread-safe.
  *
- * <p>Unlike {@link StoreConnections}, it calls the servers of tenants, for which Apache's client would need as much code around it: a proxy's tunnel must lead
- * to the checked address, one limit must cover all interim answers and chunk lines, and no error may quote the server.
+ * <p>Unlike {@link StoreConnections}, it calls the servers of tenants, for which a proxy's tunnel must lead to the checked address. The guard therefore
+ * makes the connection, and Apache's library only speaks HTTP on it.
  */
 public final class WebClient {
     /** As the longest body, it has the body of every answer ignored. */
@@ -69,9 +69,9 @@ public final class WebClient {
             throw new IOException("an address must begin with http:// or https:// and name a host, but no user");
         }
         URI ascii = URI.create(uri.toASCIIString());
-        String head = head(method, ascii, headers, body.length);
+        ClassicHttpRequest request = request(method, ascii, headers, body);
         // Interrupting a virtual thread closes the socket that it waits for.
-        FutureTask<WebAnswer> call = new FutureTask<>(() -> exchange(method, ascii, head, body));
+        FutureTask<WebAnswer> call = new FutureTask<>(() -> exchange(ascii, request));
         Thread.ofVirtual().name("outbound-http").start(call);
         try {
             return call.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -89,45 +89,44 @@ public final class WebClient {
         }
     }
 
-    private WebAnswer exchange(String method, URI uri, String head, byte[] body) throws IOException {
+    private WebAnswer exchange(URI uri, ClassicHttpRequest request) throws IOException {
         String host = HttpProxy.unbracketed(uri.getHost());
         int port = uri.getPort() >= 0 ? uri.getPort() : isSecure(uri) ? 443 : 80;
         OutboundGuard.WebConnection connection = guard.connectWeb(host, port, isSecure(uri), timeout);
-        String start = method + " " + (connection.forwarded() ? "http://" + uri.getRawAuthority() : "");
+        HttpProxy forwarder = connection.forwarder();
+        if (forwarder != null) {
+            request.setPath("http://" + uri.getRawAuthority() + request.getPath());
+            forwarder.authorize(request);
+        }
         try (Socket plain = connection.socket();
                 Socket socket = isSecure(uri) ? trust.secure(plain, host) : plain) {
-            OutputStream out = socket.getOutputStream();
-            out.write((start + head + connection.authorization() + "\r\n").getBytes(StandardCharsets.US_ASCII));
-            out.write(body);
-            out.flush();
-            WebAnswer answer =
-                    new AnswerReader(new BufferedInputStream(socket.getInputStream()), maxAnswerBytes).read();
-            if (connection.forwarded() && answer.status() == HttpProxy.CREDENTIALS_REQUIRED) {
+            WebAnswer answer = new WebExchange(socket).call(request, maxAnswerBytes);
+            if (forwarder != null && answer.status() == HttpProxy.CREDENTIALS_REQUIRED) {
                 throw HttpProxy.refusal(answer.status());
             }
             return answer;
         }
     }
 
-    /** The head of a request from its path on, without the empty line. */
-    private static String head(String method, URI uri, Map<String, String> headers, int length) throws IOException {
-        StringBuilder head = new StringBuilder()
-                .append(uri.getRawPath().isEmpty() ? "/" : uri.getRawPath())
-                .append(uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery())
-                .append(" HTTP/1.1\r\nHost: ")
-                .append(uri.getRawAuthority())
-                .append("\r\nUser-Agent: Coffer\r\nConnection: close\r\n");
+    private static ClassicHttpRequest request(String method, URI uri, Map<String, String> headers, byte[] body)
+            throws IOException {
+        String target = (uri.getRawPath().isEmpty() ? "/" : uri.getRawPath())
+                + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
+        ClassicHttpRequest request = new BasicClassicHttpRequest(method, null, null, target);
+        request.addHeader("Host", uri.getRawAuthority());
+        request.addHeader("User-Agent", "Coffer");
+        request.addHeader("Connection", "close");
         if (method.equals("POST")) {
-            head.append("Content-Length: ").append(length).append("\r\n");
+            request.addHeader("Content-Length", body.length);
+            request.setEntity(new ByteArrayEntity(body, null));
         }
         for (Map.Entry<String, String> header : headers.entrySet()) {
-            String line = header.getKey() + ": " + header.getValue();
-            if (!line.chars().allMatch(c -> c >= ' ' && c <= '~')) {
+            if (!(header.getKey() + header.getValue()).chars().allMatch(c -> c >= ' ' && c <= '~')) {
                 throw new IOException("a header of the request has a character that is not visible ASCII");
             }
-            head.append(line).append("\r\n");
+            request.addHeader(header.getKey(), header.getValue());
         }
-        return head.toString();
+        return request;
     }
 
     private static boolean isSecure(URI uri) {

@@ -3,7 +3,11 @@ package io.coffer.gateway.core.outbound;
 import io.coffer.common.suite.Fuzzer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Socket;
 import java.util.List;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
 /** The answers of a tenant's webhook. */
 public final class AnswerFuzzer {
@@ -15,7 +19,23 @@ public final class AnswerFuzzer {
                     "HTTP/1.0 200\nA: b\n\nhello"),
             64 << 10,
             IOException.class,
-            input -> new AnswerReader(new ByteArrayInputStream(Fuzzer.bytes(input)), 64 << 10).read());
+            input -> read(Fuzzer.bytes(input), 64 << 10));
 
     private AnswerFuzzer() {}
+
+    static WebAnswer read(byte[] answer, int maxBodyBytes) throws IOException {
+        try (Socket socket = new Socket() {
+            @Override
+            public InputStream getInputStream() {
+                return new ByteArrayInputStream(answer);
+            }
+
+            @Override
+            public OutputStream getOutputStream() {
+                return OutputStream.nullOutputStream();
+            }
+        }) {
+            return new WebExchange(socket).call(new BasicClassicHttpRequest("GET", "/"), maxBodyBytes);
+        }
+    }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.suite.Fuzzer;
 import io.coffer.gateway.core.outbound.ScriptedServer.Script;
 import io.coffer.gateway.core.policy.IpRange;
 import io.coffer.gateway.core.tls.TlsIdentity;
@@ -138,6 +139,11 @@ class OutboundTest {
                 "HTTP/1.1 200 OK\r\n\r\nsecretsecret",
                 "HTTP/1.1 200 OK\r\nContent-Length: 7\r\n\r\nsecret",
                 "HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\nsecret",
+                "HTTP/1.1 200 OK\r\nContent-Length: secret\r\n\r\n",
+                "HTTP/1.1 200 OK\r\nTransfer-Encoding: secret\r\n\r\n",
+                "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nsecret\r\n",
+                "HTTP/1.1 200 OK\r\nsecret\r\n\r\n",
+                "HTTP/1.1 200 OK\r\nA: secret\r\n",
                 "SSH-2.0-secret\r\n"
             })
     void anAnswerThatIsTooLongOrBrokenFailsAndIsNotRepeated(String answer) throws Exception {
@@ -146,6 +152,22 @@ class OutboundTest {
                     .isInstanceOf(IOException.class)
                     .hasMessageStartingWith("the answer")
                     .hasMessageNotContaining("secret");
+        }
+    }
+
+    @Test
+    void oneLimitCoversAllHeadersInterimAnswersAndChunkLines() throws Exception {
+        String filler = "a".repeat(40_000);
+        String head = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\nA: " + filler + "\r\n" + "B: b\r\n".repeat(200)
+                + "\r\n";
+        assertThat(AnswerFuzzer.read(Fuzzer.bytes(head + "0\r\n\r\n"), 10).header("a"))
+                .contains(filler);
+        for (String answer : List.of(
+                "HTTP/1.1 100 Continue\r\n\r\n".repeat(2000) + head + "0\r\n\r\n",
+                head + "1;" + filler + "\r\na\r\n0\r\n\r\n",
+                head + "0\r\nA: " + filler + "\r\n\r\n")) {
+            assertThatThrownBy(() -> AnswerFuzzer.read(Fuzzer.bytes(answer), 10))
+                    .hasMessage("the headers of the answer are longer than 65536 bytes");
         }
     }
 
