@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects and parses request heads strictly (RFC 9112): only CRLF line ends, no folding, no white space before a colon, and one
  * framing header. It refuses a head at the first invalid byte, without waiting for the end. Netty's decoder is not used because it
- * tolerates some of these errors and reads ahead into the next request. Used by one event loop.
+ * tolerates some of these errors; see {@code docs/internals/decisions/0087-http-requests-by-hand.md}. Used by one event loop.
  */
 final class HeadParser {
     private static final int INITIAL_BYTES = 1024;
