@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 
-/** Signs requests to this or any other S3 endpoint with signature version 4. Thread-safe. */
+/**
+ * Signs requests to this or any other S3 endpoint with signature version 4. The SDK's signer is not used, because loading it adds a tenth to the
+ * processor time of a command, and more without the class cache. Thread-safe.
+ */
 public final class RequestSigner {
     /** The value of {@code x-amz-content-sha256} for an unsigned body. */
     public static final String UNSIGNED_PAYLOAD = PayloadDeclaration.UNSIGNED;
