@@ -374,8 +374,7 @@ export const de: typeof en = {
     AGREED: "Der Bucket wird bei Bedarf geteilt, auch wenn Clients Objekte umbenennen oder zusammensetzen.",
     OFF_RENAMES:
       "Clients benennen hier Objekte um oder setzen sie zusammen. Die betroffenen Partitionen werden nicht automatisch geteilt.",
-    OFF_OLD_BUCKET:
-      "Der Bucket ist älter als die Erfassung von Umbenennungen und wird nicht automatisch geteilt.",
+    OFF_OLD_BUCKET: "Der Bucket ist älter als die Erfassung von Umbenennungen und wird nicht automatisch geteilt.",
     OFF_KEPT_WHOLE: "Dieser Bucket bleibt ungeteilt: Seine Partitionen werden nicht weiter geteilt.",
     OFF_SINGLE_NODE: "Ein einzelner Knoten teilt keine Buckets.",
     UNKNOWN: "Der Zustand ist unbekannt, weil eine Metadatengruppe ihn nicht gemeldet hat.",

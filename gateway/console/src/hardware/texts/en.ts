@@ -359,8 +359,7 @@ export const en = {
     UNTIL_RENAME: "The bucket is cut when necessary, unless clients rename or compose objects before then.",
     AGREED: "The bucket is cut when necessary, even if clients rename or compose objects.",
     OFF_RENAMES: "Clients rename or compose objects here, so the partitions that they use are not cut automatically.",
-    OFF_OLD_BUCKET:
-      "The bucket is older than the record of renames, so it is not cut automatically.",
+    OFF_OLD_BUCKET: "The bucket is older than the record of renames, so it is not cut automatically.",
     OFF_KEPT_WHOLE: "This bucket is kept whole, so its partitions are not cut.",
     OFF_SINGLE_NODE: "A single-node deployment never cuts buckets.",
     UNKNOWN: "The state is unknown, because a metadata group has not reported it.",
