@@ -1,8 +1,7 @@
 package io.coffer.common.config;
 
-import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.text.SavedText;
-import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.Map;
@@ -41,13 +40,8 @@ public record ConfigSource(String name, String yaml, Map<String, String> environ
 
     public static ConfigSource ofFile(String path, Map<String, String> environment, Set<String> otherVariables)
             throws ConfigException {
-        File file = new File(path).getAbsoluteFile();
-        String directory = file.getParent();
-        if (directory == null) {
-            throw new ConfigException(path + " is no file");
-        }
         try {
-            byte[] content = RealFileSystem.at(directory).readSmall(file.getName(), MAX_FILE_BYTES);
+            byte[] content = GivenFile.read(path, MAX_FILE_BYTES);
             return new ConfigSource(path, SavedText.decodeLeniently(content), environment, otherVariables);
         } catch (FileNotFoundException e) {
             throw new ConfigException("no configuration file " + path);

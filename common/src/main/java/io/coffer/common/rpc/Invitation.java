@@ -1,6 +1,7 @@
 package io.coffer.common.rpc;
 
 import io.coffer.common.seal.Sealer;
+import io.coffer.common.text.SecretText;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -24,6 +25,7 @@ public final class Invitation {
 
     private static final int ID_BYTES = 6;
     private static final int SECRET_BYTES = 32;
+    private static final int CHARACTERS = 100;
     private static final Pattern FORM = Pattern.compile("([0-9a-f]{12})\\.([A-Za-z0-9_-]{43})\\.([A-Za-z0-9_-]{43})");
 
     private final String id;
@@ -67,9 +69,14 @@ public final class Invitation {
 
     /** @throws IllegalArgumentException if it is none; the message doesn't repeat it */
     public static Invitation parse(String text) {
-        Matcher form = FORM.matcher(text.strip());
+        Matcher form = FORM.matcher(SecretText.strip(text));
         if (!form.matches()) {
-            throw new IllegalArgumentException("not a join token: it is ID.SECRET.FINGERPRINT, as it was printed");
+            int length = SecretText.strip(text).length();
+            throw new IllegalArgumentException(
+                    "not a join token: it is ID.SECRET.FINGERPRINT, as it was printed, but this one has "
+                            + (length == CHARACTERS
+                                    ? "a wrong character"
+                                    : length + " characters instead of " + CHARACTERS));
         }
         Base64.Decoder base64 = Base64.getUrlDecoder();
         return new Invitation(form.group(1), base64.decode(form.group(2)), base64.decode(form.group(3)));

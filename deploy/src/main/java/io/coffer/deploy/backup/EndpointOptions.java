@@ -2,10 +2,10 @@ package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.BackupKey;
-import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.io.GivenFile;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -21,7 +21,6 @@ import picocli.CommandLine.Spec;
 /** The options that lead to a backup location in another store. */
 public class EndpointOptions {
     private static final int MAX_KEY_BYTES = 4096;
-    private static final int MAX_BUNDLE_BYTES = 4 << 20;
 
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
@@ -92,7 +91,7 @@ public class EndpointOptions {
     /** The certificates in a PEM file, without any private key. They travel as text, since the server that writes may be on another host. */
     private static String authorities(File file) throws IOException {
         String found = CERTIFICATE
-                .matcher(SavedText.decodeLeniently(content(file, MAX_BUNDLE_BYTES)))
+                .matcher(new String(GivenFile.pem(file.getPath()), StandardCharsets.UTF_8))
                 .results()
                 .map(MatchResult::group)
                 .collect(Collectors.joining("\n"));
@@ -102,16 +101,8 @@ public class EndpointOptions {
         return found;
     }
 
-    private static byte[] content(File file, int limit) throws IOException {
-        File absolute = file.getAbsoluteFile();
-        if (!absolute.isFile()) {
-            throw new IOException("there is no file " + file);
-        }
-        return RealFileSystem.at(absolute.getParent()).readSmall(absolute.getName(), limit);
-    }
-
     private static String read(File file) throws IOException {
-        byte[] content = content(file, MAX_KEY_BYTES);
+        byte[] content = GivenFile.read(file.getPath(), MAX_KEY_BYTES);
         if (BackupKey.isEmpty(content)) {
             // An empty key stands for backups that are not encrypted.
             throw new BackupException("the key file " + file + " is empty: write a passphrase into it");

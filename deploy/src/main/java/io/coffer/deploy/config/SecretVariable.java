@@ -1,7 +1,6 @@
 package io.coffer.deploy.config;
 
-import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SecretText;
+import io.coffer.common.io.GivenFile;
 import java.io.File;
 import java.io.IOException;
 import java.util.Map;
@@ -38,8 +37,7 @@ public final class SecretVariable {
             return plain;
         }
         try {
-            byte[] saved = RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_BYTES);
-            return SecretText.decode(saved);
+            return GivenFile.text(file.getPath(), MAX_BYTES);
         } catch (IOException e) {
             throw new StartException("can't read " + file + ", which " + name + FILE + " names: " + e.getMessage(), e);
         }

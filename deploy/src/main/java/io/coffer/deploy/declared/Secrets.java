@@ -1,6 +1,6 @@
 package io.coffer.deploy.declared;
 
-import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.text.SecretText;
 import java.io.File;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * Reads the values that a file gives inline, by a variable or by another file.
  *
- * @param directory that of the declaring file, for relative paths
+ * @param directory the base of relative paths: that of the declaring file, or the working directory for a pipe
  */
 record Secrets(Map<String, String> environment, File directory) {
     /** Enough for the certificates of several authorities. */
@@ -29,14 +29,13 @@ record Secrets(Map<String, String> environment, File directory) {
 
     private String ofFile(String path) {
         File file = new File(path).isAbsolute() ? new File(path) : new File(directory, path);
-        Declaration.require(file.isFile(), "there is no file " + file);
+
         try {
-            String value = SecretText.decode(
-                    RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_BYTES));
+            String value = GivenFile.text(file.getPath(), MAX_BYTES);
             Declaration.require(!value.isEmpty(), "the file " + file + " is empty");
             return value;
         } catch (IOException e) {
-            throw new IllegalArgumentException("the file " + file + " cannot be read: " + e.getMessage(), e);
+            throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.coffer.deploy.declared;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.unit.Durations;
 import java.io.File;
 import java.io.IOException;
@@ -40,7 +41,7 @@ public final class StateFile {
     /** @throws IOException with one line that names the fault */
     public static StateFile read(String path, Map<String, String> environment) throws IOException {
         File file = new File(path).getAbsoluteFile();
-        if (!file.isFile()) {
+        if (!file.exists()) {
             throw new IOException("there is no file " + path);
         }
         try {
@@ -49,7 +50,7 @@ public final class StateFile {
             StateFile state = new StateFile(
                     path,
                     declaration,
-                    new Secrets(environment, new File(String.valueOf(file.getParent()))),
+                    new Secrets(environment, new File(GivenFile.isPipe(path) ? "." : String.valueOf(file.getParent()))),
                     warningAbout(source));
             state.items(ROOT, _ -> false, true);
             return state;

@@ -2,20 +2,17 @@ package io.coffer.deploy.hardware;
 
 import io.coffer.common.hardware.Condition;
 import io.coffer.common.hardware.Sensor;
-import io.coffer.common.text.SecretText;
+import io.coffer.common.io.GivenFile;
 import io.coffer.deploy.config.HardwareConfig;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import io.coffer.gateway.core.outbound.PooledClient;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -47,13 +44,13 @@ final class Redfish implements SensorSource, AutoCloseable {
     Redfish(HardwareConfig.Redfish config, Duration limit) throws IOException {
         this.address = URI.create(config.address());
         this.limit = limit;
-        try (InputStream file = Files.newInputStream(Path.of(config.passwordFile()))) {
-            String password = SecretText.decode(file.readNBytes(MAX_PASSWORD_BYTES));
+        try {
+            String password = GivenFile.text(config.passwordFile(), MAX_PASSWORD_BYTES);
             this.authorization = "Basic "
                     + Base64.getEncoder()
                             .encodeToString((config.user() + ":" + password).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new IOException("redfish.password-file cannot be read: " + e, e);
+            throw new IOException("redfish.password-file cannot be read: " + e.getMessage(), e);
         }
         this.client = new PooledClient(Trust.ofFile(config.caFile()), limit);
     }
@@ -174,7 +171,7 @@ final class Redfish implements SensorSource, AutoCloseable {
                     HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES),
                     Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())));
         } catch (IOException e) {
-            throw new IOException(resource + " cannot be read: " + e, e);
+            throw new IOException(resource + " cannot be read: " + e.getMessage(), e);
         }
         if (response.statusCode() == 401) {
             throw new IOException(address + " refuses the Redfish user or password");

@@ -1,14 +1,11 @@
 package io.coffer.deploy.node;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.io.FileSystem;
-import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.NodeIdentity;
-import io.coffer.common.text.SecretText;
 import io.coffer.deploy.config.NodeConfig;
 import io.coffer.deploy.config.StartException;
-import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.Optional;
@@ -38,9 +35,7 @@ final class ConfiguredToken {
         if (config.tokenFile().isEmpty()) {
             return config.token();
         }
-        File file = new File(config.tokenFile()).getAbsoluteFile();
-        FileSystem directory = RealFileSystem.at(String.valueOf(file.getParent()));
-        return SecretText.decode(directory.readSmall(file.getName(), MAX_BYTES));
+        return GivenFile.text(config.tokenFile(), MAX_BYTES);
     }
 
     /** A token shows that a cluster exists. A token file that is missing does not, because all metaservers may share one template. */

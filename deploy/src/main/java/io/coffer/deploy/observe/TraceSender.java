@@ -1,7 +1,6 @@
 package io.coffer.deploy.observe;
 
-import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SecretText;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.trace.Tracing;
 import io.coffer.common.trace.otlp.OtlpTracer;
 import io.coffer.deploy.config.ProgramVersion;
@@ -9,7 +8,6 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.config.TraceHeaders;
 import io.coffer.deploy.config.TracingConfig;
 import io.coffer.gateway.core.outbound.Trust;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -84,10 +82,8 @@ public final class TraceSender implements AutoCloseable {
     }
 
     private static Map<String, String> read(String name) throws IOException {
-        File file = new File(name).getAbsoluteFile();
         try {
-            return TraceHeaders.parse(SecretText.decode(
-                    RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_HEADER_BYTES)));
+            return TraceHeaders.parse(GivenFile.text(name, MAX_HEADER_BYTES));
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(name + " cannot be read: " + e.getMessage(), e);
         }

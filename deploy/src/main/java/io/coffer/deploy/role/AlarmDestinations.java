@@ -1,8 +1,6 @@
 package io.coffer.deploy.role;
 
-import io.coffer.common.io.DirectoryNames;
-import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SecretText;
+import io.coffer.common.io.GivenFile;
 import io.coffer.deploy.config.AlarmsConfig;
 import io.coffer.deploy.config.OutboundConfig;
 import io.coffer.deploy.config.StartException;
@@ -56,14 +54,7 @@ final class AlarmDestinations {
         if (file.isEmpty()) {
             return () -> value;
         }
-        Destination.Credential saved = () -> {
-            try {
-                String path = DirectoryNames.canonical(file).substring(1);
-                return SecretText.decode(RealFileSystem.at("/").readSmall(path, MAX_SECRET_BYTES));
-            } catch (IOException e) {
-                throw new IOException(file + " cannot be read: " + e, e);
-            }
-        };
+        Destination.Credential saved = () -> GivenFile.text(file, MAX_SECRET_BYTES);
         saved.get();
         return saved;
     }

@@ -2,8 +2,8 @@ package io.coffer.deploy.role;
 
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SecretText;
 import io.coffer.common.time.Ticker;
 import io.coffer.deploy.config.AuditConfig;
 import io.coffer.deploy.config.OutboundConfig;
@@ -89,8 +89,9 @@ public final class AuditDestinations {
             }
         } else {
             FileSystem root = RealFileSystem.at("/");
-            root.createDirectories(fromRoot(config.directory()));
-            directory = root.subdirectory(fromRoot(config.directory()));
+            String path = DirectoryNames.canonical(config.directory()).substring(1);
+            root.createDirectories(path);
+            directory = root.subdirectory(path);
         }
         return new FileSink(directory, config.maxSize().bytes(), config.keep());
     }
@@ -101,25 +102,18 @@ public final class AuditDestinations {
             return () -> trust;
         }
         SyslogSink.Tls tls = () -> trust.showing(
-                TlsIdentity.load(RealFileSystem.at("/"), fromRoot(config.certificate()), fromRoot(config.key()))
-                        .keyManagers());
+                TlsIdentity.ofFiles(config.certificate(), config.key()).keyManagers());
         tls.load();
         return tls;
     }
 
     private static AuditSink webhook(AuditConfig.Webhook config, OutboundGuard guard) throws IOException {
-        WebhookSink.Token token = config.tokenFile().isEmpty() ? config::token : () -> read(config.tokenFile());
+        WebhookSink.Token token = config.tokenFile().isEmpty()
+                ? config::token
+                : () -> GivenFile.text(config.tokenFile(), MAX_TOKEN_BYTES);
         token.get();
         WebClient client =
                 new WebClient(guard, Trust.ofSection(config.ca(), config.caFile()), config.timeout(), MAX_ANSWER_BYTES);
         return new WebhookSink(client, URI.create(config.url()), token);
-    }
-
-    private static String read(String file) throws IOException {
-        return SecretText.decode(RealFileSystem.at("/").readSmall(fromRoot(file), MAX_TOKEN_BYTES));
-    }
-
-    private static String fromRoot(String path) throws IOException {
-        return DirectoryNames.canonical(path).substring(1);
     }
 }

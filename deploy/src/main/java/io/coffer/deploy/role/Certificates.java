@@ -71,12 +71,12 @@ final class Certificates implements TlsSource {
     }
 
     /** Links are followed when the file is read: who renews a certificate may have them point to another one. */
-    static String belowRoot(String path) {
+    private static String belowRoot(String path) {
         return new File(path).getAbsoluteFile().toURI().normalize().getPath().substring(1);
     }
 
     private static TlsIdentity given(TlsConfig tls) throws IOException {
-        return TlsIdentity.load(RealFileSystem.at("/"), belowRoot(tls.certificate()), belowRoot(tls.key()));
+        return TlsIdentity.ofFiles(tls.certificate(), tls.key());
     }
 
     private static List<HostCertificate> inDirectory(TlsConfig tls) throws IOException {

@@ -1,5 +1,6 @@
 package io.coffer.deploy.role;
 
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.text.SecretText;
@@ -74,14 +75,18 @@ public final class EncryptionRoots {
     }
 
     public static RootKey local(String where, String base64, SecureRandom random) throws StartException {
+        String cause;
         try {
-            return new LocalRootKey(ClusterKey.of(Base64.getDecoder().decode(base64.strip())), random);
-        } catch (IllegalArgumentException e) {
-            throw new StartException(
-                    where + " isn't an encryption key: it has " + ClusterKey.BYTES
-                            + " bytes in base64 (openssl rand -base64 32 makes one)",
-                    e);
+            byte[] key = Base64.getDecoder().decode(SecretText.strip(base64));
+            if (key.length == ClusterKey.BYTES) {
+                return new LocalRootKey(ClusterKey.of(key), random);
+            }
+            cause = key.length == 0 ? "it is empty" : "it has " + key.length + " bytes";
+        } catch (IllegalArgumentException _) {
+            cause = "it is not one word in base64";
         }
+        throw new StartException(where + " isn't an encryption key, because " + cause + ". A key has "
+                + ClusterKey.BYTES + " bytes in base64 (openssl rand -base64 32 makes one)");
     }
 
     private static RootKey vault(VaultConfig config) throws StartException {
@@ -120,8 +125,7 @@ public final class EncryptionRoots {
     }
 
     public static String content(String file) throws IOException {
-        byte[] saved = directory(file).readSmall(new File(file).getName(), MAX_FILE_BYTES);
-        return SecretText.decode(saved);
+        return GivenFile.text(file, MAX_FILE_BYTES);
     }
 
     private static RealFileSystem directory(String file) {

@@ -1,7 +1,6 @@
 package io.coffer.deploy.role;
 
-import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.io.GivenFile;
 import io.coffer.deploy.config.ListenConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.config.TlsConfig;
@@ -11,7 +10,6 @@ import java.io.IOException;
 
 /** Reads the files that the section {@code federation} names. */
 public final class FederationFiles {
-    private static final int MAX_BYTES = 1 << 20;
 
     private FederationFiles() {}
 
@@ -22,10 +20,7 @@ public final class FederationFiles {
             throw new StartException("federation.certificates needs tls.enabled or s3.listen.https");
         }
         try {
-            return Sources.load(
-                    settings,
-                    path -> SavedText.toUtf8(
-                            RealFileSystem.at("/").readSmall(Certificates.belowRoot(path), MAX_BYTES)));
+            return Sources.load(settings, GivenFile::pem);
         } catch (IOException e) {
             throw new StartException("can't use a file of the section federation: " + e.getMessage(), e);
         }

@@ -135,6 +135,22 @@ public record ShareConfig(
         return shares;
     }
 
+    public ShareConfig withCaFile(String file) {
+        return new ShareConfig(
+                endpoint,
+                region,
+                file,
+                bucket,
+                prefix,
+                accessKey,
+                secretKey,
+                readOnly,
+                smbUsers,
+                nfsClients,
+                exportId,
+                domain);
+    }
+
     /** The content of the share's file. */
     public String yaml() throws ConfigException {
         Object[] values = {

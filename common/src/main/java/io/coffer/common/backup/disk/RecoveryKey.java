@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -21,6 +22,14 @@ public final class RecoveryKey {
     private static final int BYTES = 28;
     private static final int CHECK_BYTES = 2;
     private static final String PREFIX = "COFFER";
+
+    private static final int CHARACTERS = 48;
+
+    /** Matches before the prefix, so that a label such as "Coffer key" does not hide the key after it. */
+    private static final Pattern CANDIDATE =
+            Pattern.compile("(?=C[O0]FFER((?:[^A-Z0-9]*+[A-Z0-9]){" + CHARACTERS + "})(?![A-Z0-9]))");
+
+    private static final Pattern PRINTED = Pattern.compile(PREFIX + "(-\\w{6}){8}(?![\\w-])");
 
     private final byte[] secret;
 
@@ -35,29 +44,49 @@ public final class RecoveryKey {
     }
 
     /**
-     * Reads a key regardless of case, spaces, hyphens and quotes. Digits that the text never has stand for the letters that they resemble.
+     * Finds a key in a text, regardless of labels, case, spaces, hyphens and line breaks. Digits that the text never has stand for the letters that they resemble.
      *
      * @throws IllegalArgumentException if the text is no key; the message does not repeat it
      */
     public static RecoveryKey parse(String text) {
         // People also save the whole output of the command that has shown it.
-        Matcher printed = Pattern.compile(PREFIX + "(-\\w{6}){8}(?![\\w-])").matcher(text);
-        String letters = (printed.find() ? printed.group() : text)
-                .toUpperCase(Locale.ROOT)
-                .replaceAll("[^A-Z0-9]", "")
+        Matcher printed = PRINTED.matcher(text);
+        String capitals = (printed.find() ? printed.group() : text).toUpperCase(Locale.ROOT);
+        return CANDIDATE
+                .matcher(capitals)
+                .results()
+                .flatMap(found -> checked(letters(found.group(1))).stream())
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(cause(capitals)));
+    }
+
+    private static String letters(String capitals) {
+        return capitals.replaceAll("[^A-Z0-9]", "")
                 .replace('0', 'O')
                 .replace('1', 'I')
                 .replace('8', 'B');
-        if (!letters.matches(PREFIX + "[A-Z2-7]{48}")) {
-            throw new IllegalArgumentException(
-                    "this is not a recovery key, which is " + PREFIX + " and eight groups of six letters and digits");
+    }
+
+    private static Optional<RecoveryKey> checked(String letters) {
+        if (letters.contains("9")) {
+            return Optional.empty();
         }
-        byte[] bytes = Base32.decode(letters.substring(PREFIX.length()));
+        byte[] bytes = Base32.decode(letters);
         RecoveryKey key = new RecoveryKey(Arrays.copyOf(bytes, BYTES));
-        if (!Arrays.equals(bytes, key.withChecksum())) {
-            throw new IllegalArgumentException("the recovery key is mistyped: compare it with its original");
+        return Arrays.equals(bytes, key.withChecksum()) ? Optional.of(key) : Optional.empty();
+    }
+
+    private static String cause(String capitals) {
+        String letters = letters(capitals);
+        int prefix = letters.lastIndexOf(PREFIX);
+        int count = letters.length() - prefix - PREFIX.length();
+        if (prefix >= 0 && count == CHARACTERS) {
+            return "the recovery key is mistyped: compare it with its original";
         }
-        return key;
+        return "this is not a recovery key, which is " + PREFIX + " and eight groups of six letters and digits: "
+                + (prefix < 0
+                        ? "the word " + PREFIX + " is missing"
+                        : count + " letters and digits follow that word instead of " + CHARACTERS);
     }
 
     private byte[] withChecksum() {

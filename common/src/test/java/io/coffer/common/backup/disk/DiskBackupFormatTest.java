@@ -59,7 +59,19 @@ final class DiskBackupFormatTest {
         assertThat(RecoveryKey.parse("It is shown only once:\n\n" + TEXT + "\n\nStore it."))
                 .isEqualTo(KEY);
         assertThatThrownBy(() -> RecoveryKey.parse(TEXT.replace("-A", "-C"))).hasMessageContaining("mistyped");
-        assertThatThrownBy(() -> RecoveryKey.parse(TEXT.substring(1))).hasMessageContaining("not a recovery key");
+        assertThatThrownBy(() -> RecoveryKey.parse(TEXT.substring(1)))
+                .hasMessageEndingWith("the word COFFER is missing");
+        assertThatThrownBy(() -> RecoveryKey.parse("Coffer key: " + TEXT.substring(0, TEXT.length() - 7)))
+                .hasMessageEndingWith("42 letters and digits follow that word instead of 48");
+        for (String form : new String[] {
+            TEXT.toLowerCase(Locale.ROOT),
+            TEXT.replace('-', '\u2013'),
+            TEXT.replace('-', ' '),
+            TEXT.substring(0, 30) + "\r\n  " + TEXT.substring(30)
+        }) {
+            assertThat(RecoveryKey.parse("Coffer recovery key: " + form + "\nStored in 2030."))
+                    .isEqualTo(KEY);
+        }
         assertThat(KEY.toString()).doesNotContain(TEXT.substring(7, 13));
     }
 

@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.cluster;
 
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.unit.MemoryBudget;
+import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.migration.MigrationNotice;
 import io.coffer.deploy.node.RemovedNodeExit;
@@ -108,6 +109,8 @@ final class NodeProcess {
         if (!node.isCombined()) {
             RoleVariables.narrow(builder.environment(), node.role());
         }
+        // A file would take precedence over the given value, and may be a pipe that this process has emptied.
+        environment.keySet().forEach(name -> builder.environment().remove(name + SecretVariable.FILE));
         builder.environment().putAll(environment);
         builder.environment().put(MemoryBudget.VARIABLE, (memory.bytes() >> 20) + "MiB");
         builder.redirectInput(new File("/dev/null"));

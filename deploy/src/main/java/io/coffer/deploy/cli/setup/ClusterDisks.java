@@ -8,6 +8,7 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
@@ -129,7 +130,7 @@ sealed interface ClusterDisks extends AutoCloseable {
         }
         key = key.isPresent() ? key : RootCredentials.given(unit.variables());
         if (config.tls().enabled() && Files.isRegularFile(Path.of(certificate))) {
-            trust = Trust.ofPemAndSystem(Files.readAllBytes(Path.of(certificate)));
+            trust = Trust.ofPemAndSystem(GivenFile.pem(certificate));
         }
         HostPort bound = config.admin().address();
         String address = (config.tls().enabled() ? "https://" : "http://")

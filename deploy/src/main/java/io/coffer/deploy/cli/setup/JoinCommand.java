@@ -2,20 +2,17 @@ package io.coffer.deploy.cli.setup;
 
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.rpc.HostCheck;
 import io.coffer.common.rpc.HostClient;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.rpc.NodeIdentity;
-import io.coffer.common.text.SecretText;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.recovery.ReturningHost;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,16 +61,16 @@ public final class JoinCommand extends HostCommand {
             throw new IllegalArgumentException("give the line or --line-file, not both");
         }
         String text = lineFile != null
-                ? read(Path.of(lineFile).toAbsolutePath())
+                ? read(lineFile)
                 : words.isEmpty() ? SecretVariable.value(machine.environment(), VARIABLE) : String.join(" ", words);
         return text.isBlank() ? Optional.empty() : Optional.of(JoinLine.parse(text));
     }
 
-    private static String read(Path file) throws StartException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return SecretText.decode(in.readNBytes(MAX_LINE_BYTES));
+    private static String read(String file) throws StartException {
+        try {
+            return GivenFile.text(file, MAX_LINE_BYTES);
         } catch (IOException e) {
-            throw new StartException("can't read the line from " + file + ": " + e, e);
+            throw new StartException("can't read the line: " + e.getMessage(), e);
         }
     }
 

@@ -1,12 +1,14 @@
 package io.coffer.deploy.cli.setup;
 
 import io.coffer.common.config.ConfigException;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.share.Daemon;
 import io.coffer.deploy.share.Domain;
 import io.coffer.deploy.share.ShareConfig;
 import io.coffer.deploy.share.StateDirectory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -71,7 +73,8 @@ final class ShareHost {
 
     void add(String name, ShareConfig share) throws SetupException, ConfigException, IOException, InterruptedException {
         Path file = ShareConfig.file(directory, name);
-        String yaml = share.yaml();
+        boolean piped = GivenFile.isPipe(share.caFile());
+        String yaml = (piped ? share.withCaFile(copyOfAuthority(name).toString()) : share).yaml();
         if (managesService
                 && !machine.programs()
                         .run("systemctl", "show", "--property=LoadState", "--value", UNIT)
@@ -83,8 +86,19 @@ final class ShareHost {
             throw new SetupException("a check has failed; nothing was changed");
         }
         dialogue.change("Writing " + file);
+        if (piped) {
+            HostFiles.write(
+                    copyOfAuthority(name),
+                    new String(GivenFile.pem(share.caFile()), StandardCharsets.UTF_8),
+                    "rw-------");
+        }
         HostFiles.write(file, yaml, "rw-------");
         restartService();
+    }
+
+    /** The service cannot read a pipe again, so its content is kept beside the share's file. */
+    private Path copyOfAuthority(String name) {
+        return Path.of(ShareConfig.file(directory, name).toAbsolutePath() + ".pem");
     }
 
     void remove(String name) throws SetupException, ConfigException, IOException, InterruptedException {
@@ -94,6 +108,7 @@ final class ShareHost {
         }
         dialogue.change("Removing " + file);
         Files.delete(file);
+        Files.deleteIfExists(copyOfAuthority(name));
         if (managesService && ShareConfig.loadAll(directory).isEmpty()) {
             dialogue.change("Stopping and disabling " + UNIT);
             machine.programs().run("systemctl", "disable", "--now", UNIT);
@@ -203,7 +218,10 @@ final class ShareHost {
             }
         }
         try {
-            if (managesService && !share.caFile().isEmpty() && machine.hidesFromServices(Path.of(share.caFile()))) {
+            if (managesService
+                    && !share.caFile().isEmpty()
+                    && !GivenFile.isPipe(share.caFile())
+                    && machine.hidesFromServices(Path.of(share.caFile()))) {
                 return dialogue.failed(
                         "share",
                         "%s: copy %s to a place such as /etc/ssl, because %s"

@@ -1,7 +1,6 @@
 package io.coffer.deploy.cli.admin.client;
 
-import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SavedText;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.config.RootCredentials;
@@ -24,7 +23,6 @@ import picocli.CommandLine.Spec;
 /** The options that name a store and the caller's key, and their defaults from the environment, the working directory and the host. */
 public final class Connection {
     private static final String DEFAULT_SERVER = "http://127.0.0.1:9001";
-    private static final int MAX_PEM_BYTES = 1 << 20;
 
     private final Map<String, String> environment;
     private final File working;
@@ -212,10 +210,8 @@ public final class Connection {
         if (ca == null && trustedFile().isEmpty()) {
             return Optional.empty();
         }
-        File file = new File(trustedFile()).getAbsoluteFile();
         try {
-            return Optional.of(SavedText.toUtf8(
-                    RealFileSystem.portable(file.getParent()).readSmall(file.getName(), MAX_PEM_BYTES)));
+            return Optional.of(GivenFile.pem(trustedFile()));
         } catch (IOException e) {
             throw unreadableCertificates(e);
         }

@@ -1,11 +1,10 @@
 package io.coffer.deploy.cli.admin.config;
 
-import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.GivenFile;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.gateway.feature.branding.Logo;
-import java.io.File;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.Map;
@@ -93,9 +92,8 @@ public final class BrandingCommand extends Noun {
         if (path.isEmpty()) {
             return "";
         }
-        File file = new File(path).getAbsoluteFile();
         try {
-            byte[] image = RealFileSystem.at(file.getParent()).readSmall(file.getName(), Logo.MAX_BYTES);
+            byte[] image = GivenFile.read(path, Logo.MAX_BYTES);
             return "data:;base64," + Base64.getEncoder().encodeToString(image);
         } catch (IOException e) {
             throw new AdminFailure("cannot read the logo " + path + ": " + e.getMessage());

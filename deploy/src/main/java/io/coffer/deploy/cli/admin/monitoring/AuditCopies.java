@@ -1,9 +1,6 @@
 package io.coffer.deploy.cli.admin.monitoring;
 
-import io.coffer.common.backup.StorageInput;
-import io.coffer.common.io.OpenMode;
-import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.io.StorageFile;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.audit.ChainCheck;
 import java.io.BufferedInputStream;
@@ -40,19 +37,11 @@ final class AuditCopies {
             check.read("standard input", lines(System.in));
             return;
         }
-        File file = new File(name).getCanonicalFile();
-        if (file.isDirectory()) {
+        if (new File(name).isDirectory()) {
             throw new IOException("it is a directory, so give its files, as in " + new File(name, "*"));
         }
-        if (!file.isFile()) {
-            throw new IOException(
-                    new File(name).exists()
-                            ? "it is not a regular file, so send it to standard input and give -"
-                            : "there is no such file");
-        }
-        try (StorageFile opened = RealFileSystem.portable(file.getParent()).open(file.getName(), OpenMode.READ);
-                BufferedReader lines = lines(new StorageInput(opened))) {
-            check.read(name, lines);
+        try (InputStream file = GivenFile.open(name)) {
+            check.read(name, lines(file));
         }
     }
 

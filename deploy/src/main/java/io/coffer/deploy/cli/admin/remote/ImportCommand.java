@@ -1,6 +1,6 @@
 package io.coffer.deploy.cli.admin.remote;
 
-import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
@@ -9,7 +9,6 @@ import io.coffer.deploy.cli.minio.ImportReport;
 import io.coffer.deploy.cli.minio.MinioExport;
 import io.coffer.deploy.cli.minio.MinioImport;
 import io.coffer.deploy.client.StoreClient;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -122,13 +121,8 @@ public final class ImportCommand extends Noun {
     }
 
     private static MinioExport read(String name) throws AdminFailure {
-        File file = new File(name).getAbsoluteFile();
-        if (!file.isFile()) {
-            throw new AdminFailure("there is no file " + name);
-        }
         try {
-            return MinioExport.read(
-                    RealFileSystem.at(file.getParent()).readSmall(file.getName(), MinioExport.MAX_BYTES));
+            return MinioExport.read(GivenFile.read(name, MinioExport.MAX_BYTES));
         } catch (IOException e) {
             throw new AdminFailure("can't import " + name + ": " + e.getMessage());
         }

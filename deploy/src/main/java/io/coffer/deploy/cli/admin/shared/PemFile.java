@@ -1,9 +1,8 @@
 package io.coffer.deploy.cli.admin.shared;
 
-import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.text.SavedText;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
-import java.io.File;
 import java.io.IOException;
 
 /** Reads certificates and keys for a request. */
@@ -18,11 +17,10 @@ public final class PemFile {
         if (name.isEmpty()) {
             return "";
         }
-        File file = new File(name).getAbsoluteFile();
+
         String text;
         try {
-            text = SavedText.decodeLeniently(RealFileSystem.at(String.valueOf(file.getParent()))
-                            .readSmall(file.getName(), MAX_PEM_BYTES))
+            text = SavedText.decodeLeniently(GivenFile.read(name, MAX_PEM_BYTES))
                     .strip();
         } catch (IOException e) {
             throw new AdminFailure("can't read " + name + ": " + e.getMessage());

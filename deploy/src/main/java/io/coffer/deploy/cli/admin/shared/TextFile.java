@@ -1,9 +1,8 @@
 package io.coffer.deploy.cli.admin.shared;
 
-import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.text.SecretText;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
-import java.io.File;
 import java.io.IOException;
 
 /** Reads a short text that a command names, such as a policy. The server checks its content. */
@@ -18,12 +17,10 @@ public final class TextFile {
      * @param noun names the content in messages
      */
     public static String read(String name, String noun) throws AdminFailure {
-        File file = new File(name).getAbsoluteFile();
+
         String text;
         try {
-            byte[] bytes = name.equals("-")
-                    ? System.in.readNBytes(MAX_BYTES + 1)
-                    : RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_BYTES);
+            byte[] bytes = name.equals("-") ? System.in.readNBytes(MAX_BYTES + 1) : GivenFile.read(name, MAX_BYTES);
             if (bytes.length > MAX_BYTES) {
                 throw new AdminFailure("the " + noun + " has more than " + MAX_BYTES + " bytes");
             }

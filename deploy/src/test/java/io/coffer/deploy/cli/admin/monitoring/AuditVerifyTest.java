@@ -54,7 +54,7 @@ class AuditVerifyTest extends AdminCommandFixture {
         assertThat(run("audit", "verify", "--json", third, first, second.toString(), first + "x"))
                 .isOne();
         assertThat(out.toString())
-                .contains("\"problemCount\":3", "lack record 2", "second cannot be read", "no such file");
+                .contains("\"problemCount\":3", "lack record 2", "second cannot be read", "there is no file");
         assertThat(run("audit", "verify", directory.toString())).isOne();
         assertThat(out.toString()).contains(directory + "/*", "Give the original lines");
     }

@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.admin.protection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.backup.disk.RecoveryKey;
+import io.coffer.common.io.Fifo;
 import io.coffer.deploy.cli.admin.AdminCommandFixture;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,15 @@ final class RecoveryKeyCommandTest extends AdminCommandFixture {
         assertThat(run("recovery-key", "create", "--bare")).isZero();
         assertThat(out.toString()).isEqualTo(key + "\n");
         assertThat(err.toString()).contains("recovery-key confirm").doesNotContain(key);
+    }
+
+    @Test
+    void aKeyIsReadFromAPipe() throws Exception {
+        answers.put("POST /v1/recovery-key/confirm", "{\"replaced\":false}");
+        String pipe = Fifo.with(working.resolve("pipe"), ("Recovery key: " + key).getBytes(StandardCharsets.UTF_8));
+
+        assertThat(run("recovery-key", "confirm", "--key-file", pipe)).isZero();
+        assertThat(requests).containsExactly("POST /v1/recovery-key/confirm {\"key\":\"" + key + "\"}");
     }
 
     @Test

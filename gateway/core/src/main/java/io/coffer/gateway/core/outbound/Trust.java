@@ -1,12 +1,11 @@
 package io.coffer.gateway.core.outbound;
 
+import io.coffer.common.io.GivenFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -51,14 +50,14 @@ public final class Trust {
         if (caFile.isEmpty()) {
             return SYSTEM;
         }
-        try (InputStream pem = Files.newInputStream(Path.of(caFile))) {
-            List<Certificate> authorities = parse(pem);
+        try {
+            List<Certificate> authorities = parse(new ByteArrayInputStream(GivenFile.pem(caFile)));
             if (authorities.isEmpty()) {
                 throw new GeneralSecurityException("it holds no certificate");
             }
             return of(authorities);
         } catch (IOException | GeneralSecurityException e) {
-            throw new IOException("the certificate authorities in " + caFile + " cannot be read: " + e, e);
+            throw new IOException("the certificate authorities in " + caFile + " cannot be read: " + e.getMessage(), e);
         }
     }
 

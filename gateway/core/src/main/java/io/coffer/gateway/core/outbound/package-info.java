@@ -1,7 +1,7 @@
 /**
  * Connections to identity providers, webhooks and other S3 stores, kept out of the networks that are forbidden to them.
  *
- * <p>May use: AWS SDK, java.nio.file.
+ * <p>May use: AWS SDK.
  */
 @NullMarked
 package io.coffer.gateway.core.outbound;

@@ -1,6 +1,7 @@
 package io.coffer.gateway.core.tls;
 
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.GivenFile;
 import io.coffer.common.text.SavedText;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
@@ -111,7 +112,12 @@ public final class TlsIdentity implements TlsSource {
         return made;
     }
 
-    /** A given identity. */
+    /** The identity in the files that two settings name. */
+    public static TlsIdentity ofFiles(String certificateFile, String keyFile) throws IOException {
+        return new TlsIdentity(GivenFile.pem(certificateFile), GivenFile.pem(keyFile));
+    }
+
+    /** The identity in two files of a directory. */
     public static TlsIdentity load(FileSystem directory, String certificateFile, String keyFile) throws IOException {
         return new TlsIdentity(
                 SavedText.toUtf8(directory.readSmall(certificateFile, MAX_PEM_BYTES)),
