@@ -1,5 +1,7 @@
 package io.coffer.common.backup;
 
+import io.coffer.common.text.SecretText;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -50,8 +52,8 @@ public final class BackupKey {
     }
 
     /**
-     * A file with a passphrase does what the passphrase does, whichever editor saved it: line ends behind it don't count, and text with a
-     * byte-order mark is converted to plain UTF-8. Such a file also opens a repository that was made with its unconverted bytes, or without the blanks at its end.
+     * A file with a passphrase does what the passphrase does, whichever editor saved it: text is converted to plain UTF-8, and loses the
+     * white space around it. The file also opens a repository that was made with that white space, or with the unconverted bytes.
      */
     public static BackupKey ofFile(byte[] content) throws BackupException {
         if (isEmpty(content)) {
@@ -60,9 +62,9 @@ public final class BackupKey {
         byte[] raw = withoutLineEnds(content);
         byte[] converted = withoutLineEnds(converted(content));
         byte[] trimmed = withoutTrailing(" \t\r\n", converted);
-        List<byte[]> secrets = new ArrayList<>(List.of(converted));
-        for (byte[] other : List.of(raw, trimmed)) {
-            if (other.length > 0 && !Arrays.equals(other, converted)) {
+        List<byte[]> secrets = new ArrayList<>(List.of(stripped(converted)));
+        for (byte[] other : List.of(converted, raw, trimmed)) {
+            if (other.length > 0 && secrets.stream().noneMatch(one -> Arrays.equals(one, other))) {
                 secrets.add(other);
             }
         }
@@ -84,6 +86,15 @@ public final class BackupKey {
             length--;
         }
         return Arrays.copyOf(content, length);
+    }
+
+    /** Every byte of a binary key counts. */
+    private static byte[] stripped(byte[] content) {
+        try {
+            return SecretText.decode(content).getBytes(StandardCharsets.UTF_8);
+        } catch (IOException _) {
+            return content;
+        }
     }
 
     /** Only well-formed text is converted, so that a binary key that happens to begin with a byte-order mark stays as hard to guess. */
@@ -109,7 +120,7 @@ public final class BackupKey {
     /**
      * The secret for a new repository. Not to be changed.
      *
-     * @throws BackupException if the file has a byte-order mark and no text
+     * @throws BackupException if the file has only a byte-order mark or white space
      */
     byte[] secret() throws BackupException {
         if (secrets.getFirst().length == 0) {

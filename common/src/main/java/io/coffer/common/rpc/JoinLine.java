@@ -1,6 +1,7 @@
 package io.coffer.common.rpc;
 
 import io.coffer.common.config.HostPort;
+import io.coffer.common.text.SecretText;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,7 +20,8 @@ public record JoinLine(List<HostPort> metaservers, Invitation token) {
      * @throws IllegalArgumentException if it is none; the message never repeats the token
      */
     public static JoinLine parse(String text) {
-        String[] words = text.strip().replaceFirst("^coffer\\s+join\\s+", "").split("\\s+", -1);
+        String[] words =
+                SecretText.strip(text).replaceFirst("^coffer\\s+join\\s+", "").split("\\s+", -1);
         if (words.length != 2 || !words[0].contains(":")) {
             throw new IllegalArgumentException(
                     "not a join line: it is '" + COMMAND + "HOST:PORT TOKEN', as it was printed");

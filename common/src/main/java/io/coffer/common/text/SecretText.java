@@ -2,6 +2,7 @@ package io.coffer.common.text;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** The one rule for secrets: the white space around a secret is not part of it. */
 public final class SecretText {
@@ -9,6 +10,15 @@ public final class SecretText {
 
     public static String strip(String given) {
         return SavedText.stripAllSpaces(given);
+    }
+
+    /**
+     * The secrets to try against one that is stored elsewhere, or that an earlier release stored with its white space: the stripped one, and
+     * then the given one if it differs.
+     */
+    public static List<String> candidates(String given) {
+        String stripped = strip(given);
+        return stripped.isEmpty() || stripped.equals(given) ? List.of(given) : List.of(stripped, given);
     }
 
     /** The secret in the content of a file. */

@@ -196,10 +196,15 @@ final class BackupRepositoryTest {
         BackupRepository.open(target, passphrase("correct horse"), OWNER, environment);
         BackupKey padded = BackupKey.ofFile("correct horse \t\r\n".getBytes(StandardCharsets.UTF_8));
         assertOpens(target, padded);
-        assertThat(padded.secret())
-                .as("for new backups, as in earlier releases")
-                .asString()
-                .isEqualTo("correct horse \t");
+        assertThat(padded.secret()).asString().isEqualTo("correct horse");
+    }
+
+    @Test
+    void aRepositoryThatWasMadeWithWhiteSpaceOpens() throws Exception {
+        BackupRepository.open(target, passphrase(" correct horse "), OWNER, environment);
+        BackupKey padded = BackupKey.ofFile(" correct horse \n".getBytes(StandardCharsets.UTF_8));
+        assertOpens(target, padded);
+        assertThat(padded.secret()).as("for a new repository").asString().isEqualTo("correct horse");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.coffer.deploy.backup;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.BackupKey;
 import io.coffer.common.io.GivenFile;
+import io.coffer.common.text.SecretText;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -66,8 +67,8 @@ public class EndpointOptions {
 
     BackupPlace.Access access(Map<String, String> environment) throws IOException {
         String where = endpoint == null ? environment.getOrDefault("AWS_ENDPOINT_URL", "") : endpoint;
-        String accessKey = environment.getOrDefault("AWS_ACCESS_KEY_ID", "");
-        String secretKey = environment.getOrDefault("AWS_SECRET_ACCESS_KEY", "");
+        String accessKey = SecretText.strip(environment.getOrDefault("AWS_ACCESS_KEY_ID", ""));
+        String secretKey = SecretText.strip(environment.getOrDefault("AWS_SECRET_ACCESS_KEY", ""));
         if (where.isEmpty() || accessKey.isEmpty() || secretKey.isEmpty()) {
             throw new ParameterException(
                     command.commandLine(),
@@ -84,7 +85,7 @@ public class EndpointOptions {
                 region,
                 accessKey,
                 secretKey,
-                environment.getOrDefault("AWS_SESSION_TOKEN", ""),
+                SecretText.strip(environment.getOrDefault("AWS_SESSION_TOKEN", "")),
                 bundle.isEmpty() || !where.startsWith("https:") ? "" : authorities(new File(bundle)));
     }
 

@@ -1,6 +1,7 @@
 package io.coffer.deploy.client;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.request.QueryParameters;
@@ -40,8 +41,8 @@ public final class StoreClient implements AutoCloseable {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final int NOT_IMPLEMENTED = 501;
 
-    /** An ended session, the permanent key, and a new session. */
-    private static final int MAX_SIGNERS = 3;
+    /** An ended session, both forms of the permanent key, and a new session. */
+    private static final int MAX_SIGNERS = 4;
 
     /** Refusals that are about the key, the clock or the region. */
     private static final Set<String> FATAL = Set.of(
@@ -58,6 +59,9 @@ public final class StoreClient implements AutoCloseable {
 
     /** The target with the key or session that signs now. */
     private Target signing;
+
+    /** Whether the store has refused the secret without the white space around it. */
+    private boolean keepsSpaces;
 
     private enum Protocol {
         S3,
@@ -191,7 +195,7 @@ public final class StoreClient implements AutoCloseable {
     public Answer sealed(String method, String call, Map<String, String> query, Object document) throws IOException {
         return unlessFatal(repeating(() -> {
             if (bodyKey == null) {
-                bodyKey = BodyKey.create(BodyKey.Algorithm.PBKDF2_AES, signing.secretKey(), random);
+                bodyKey = BodyKey.create(BodyKey.Algorithm.PBKDF2_AES, secretKey(), random);
             }
             return ask(
                     Protocol.MINIO,
@@ -212,7 +216,7 @@ public final class StoreClient implements AutoCloseable {
     }
 
     public JsonNode unseal(Answer answer) throws IOException {
-        return json(BodyKey.of(answer.body(), signing.secretKey())
+        return json(BodyKey.of(answer.body(), secretKey())
                 .flatMap(key -> key.open(answer.body()))
                 .orElseThrow(() -> new IOException(target + " gave an answer that cannot be unsealed")));
     }
@@ -248,7 +252,17 @@ public final class StoreClient implements AutoCloseable {
 
     /** Whether a refused call has another signer by now. This may ask for a one-time code. */
     public boolean mayRepeat(int attempt, String errorCode) throws IOException {
+        if (errorCode.equals("SignatureDoesNotMatch") && !secretKey().equals(signing.secretKey())) {
+            keepsSpaces = true;
+            bodyKey = null;
+            return true;
+        }
         return attempt < MAX_SIGNERS && target.sessions().recoverFrom(errorCode);
+    }
+
+    /** The form of the secret that signs now. */
+    public String secretKey() {
+        return keepsSpaces ? signing.secretKey() : SecretText.strip(signing.secretKey());
     }
 
     private void followSession() {
@@ -297,7 +311,7 @@ public final class StoreClient implements AutoCloseable {
         }
         RequestSigner signer = new RequestSigner(
                 signing.accessKey(),
-                Secret.of(signing.secretKey()),
+                Secret.of(secretKey()),
                 protocol == Protocol.MINIO ? "" : target.region(),
                 protocol == Protocol.API ? AdminService.SIGNING_SERVICE : "s3");
         return signer.httpRequest(

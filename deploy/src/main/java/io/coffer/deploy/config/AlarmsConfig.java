@@ -1,6 +1,7 @@
 package io.coffer.deploy.config;
 
 import io.coffer.common.config.HostPort;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.outbound.WebClient;
 import io.coffer.gateway.feature.alert.MailDestination;
@@ -56,6 +57,7 @@ public record AlarmsConfig(String name, Duration criticalAfter, Duration warning
         }
 
         public Email {
+            password = SecretText.strip(password);
             Trust.checkSection(ca, caFile);
             to = List.copyOf(to);
             if (server.isEmpty() != to.isEmpty() || server.isEmpty() != from.isEmpty()) {
@@ -102,6 +104,7 @@ public record AlarmsConfig(String name, Duration criticalAfter, Duration warning
         }
 
         public Webhook {
+            token = SecretText.strip(token);
             Trust.checkSection(ca, caFile);
             if (!url.isEmpty() && !canAsk(url)) {
                 throw new IllegalArgumentException("url must be like https://chat.example.org/hooks/1, without a user");

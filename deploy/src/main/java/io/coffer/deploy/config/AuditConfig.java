@@ -1,5 +1,6 @@
 package io.coffer.deploy.config;
 
+import io.coffer.common.text.SecretText;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.outbound.WebClient;
@@ -101,6 +102,7 @@ public record AuditConfig(File file, Syslog syslog, Webhook webhook, int refusal
         }
 
         public Webhook {
+            token = SecretText.strip(token);
             Trust.checkSection(ca, caFile);
             if (!isEmptyOr(url, WebClient::canAsk)) {
                 throw new IllegalArgumentException("url must be like https://logs.example.org/coffer, without a user");

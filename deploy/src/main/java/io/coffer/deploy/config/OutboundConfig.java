@@ -1,5 +1,6 @@
 package io.coffer.deploy.config;
 
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.core.outbound.HttpProxy;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.policy.IpRange;
@@ -53,6 +54,7 @@ public record OutboundConfig(List<String> forbidden, List<String> allowedForTena
         }
 
         public Proxy {
+            password = SecretText.strip(password);
             except = List.copyOf(except);
             if (!url.isEmpty()) {
                 var _ = new HttpProxy(url, user, password, except);

@@ -3,6 +3,7 @@ package io.coffer.deploy.config;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The key pair of the root account. It comes from the environment, or is generated at the first start and stored in a file that only its owner can read.
  *
+ * @param secretKey as it is given, with any white space around it
  * @param made whether it was made just now, to be printed this once
  */
 public record RootCredentials(String accessKey, String secretKey, boolean made) {
@@ -143,7 +145,7 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     public static Optional<RootCredentials> given(Map<String, String> environment) throws StartException {
         Variables names = OWN.areIn(environment) ? OWN : OF_MINIO;
         String access = SecretVariable.value(environment, names.access);
-        String secret = SecretVariable.value(environment, names.secret);
+        String secret = SecretVariable.asGiven(environment, names.secret);
         if (access.isEmpty() != secret.isEmpty()) {
             throw new StartException(names.access + " and " + names.secret + " go together");
         }
@@ -203,7 +205,7 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     }
 
     public void save(FileSystem keys, String file) throws IOException {
-        String content = "access-key: " + accessKey + "\nsecret-key: " + secretKey + "\n";
+        String content = "access-key: " + accessKey + "\nsecret-key: " + SecretText.strip(secretKey) + "\n";
         keys.replace(file, content.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -215,9 +217,10 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     public boolean replaceKept(FileSystem keys) throws IOException {
         boolean other = keys.exists(FILE)
                 && parse(keys.readSmall(FILE, MAX_FILE_BYTES))
-                        .filter(kept -> kept.accessKey.equals(accessKey) && kept.secretKey.equals(secretKey))
+                        .filter(kept ->
+                                kept.accessKey.equals(accessKey) && kept.secretKey.equals(SecretText.strip(secretKey)))
                         .isEmpty();
-        if (other && secretKey.matches("\\S+")) {
+        if (other && SecretText.strip(secretKey).matches("\\S+")) {
             save(keys);
         } else if (other) {
             // The file cannot hold a secret with spaces.

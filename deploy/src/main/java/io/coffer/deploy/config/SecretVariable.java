@@ -1,6 +1,7 @@
 package io.coffer.deploy.config;
 
 import io.coffer.common.io.GivenFile;
+import io.coffer.common.text.SecretText;
 import java.io.File;
 import java.io.IOException;
 import java.util.Map;
@@ -31,6 +32,11 @@ public final class SecretVariable {
      * @throws StartException if it is only in a file that can't be read
      */
     public static String value(Map<String, String> environment, String name) throws StartException {
+        return SecretText.strip(asGiven(environment, name));
+    }
+
+    /** The same with the white space of the variable, for a secret key of which {@link SecretText#candidates} are tried. */
+    public static String asGiven(Map<String, String> environment, String name) throws StartException {
         String plain = environment.getOrDefault(name, "");
         File file = file(environment, name);
         if (file == null || !file.exists() && !plain.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.coffer.deploy.config;
 
+import io.coffer.common.text.SecretText;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
@@ -24,6 +25,7 @@ public record VaultConfig(
     }
 
     public VaultConfig {
+        token = SecretText.strip(token);
         if (!address.isEmpty()) {
             HttpAddress.require("address", address, "https://vault:8200");
             if (token.isEmpty() == tokenFile.isEmpty()) {

@@ -18,7 +18,9 @@ record Secrets(Map<String, String> environment, File directory) {
 
     /** Empty if none of the three is given. A fault is an {@link IllegalArgumentException} that does not quote the value. */
     Optional<String> read(Optional<String> inline, Optional<String> variable, Optional<String> file) {
-        return inline.or(() -> variable.map(this::ofVariable)).or(() -> file.map(this::ofFile));
+        return inline.map(SecretText::strip)
+                .or(() -> variable.map(this::ofVariable))
+                .or(() -> file.map(this::ofFile));
     }
 
     private String ofVariable(String name) {

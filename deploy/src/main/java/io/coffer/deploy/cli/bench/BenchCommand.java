@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.bench;
 
+import io.coffer.common.text.SecretText;
 import io.coffer.common.unit.DataSize;
 import io.coffer.common.unit.Durations;
 import io.coffer.deploy.cli.Progress;
@@ -298,11 +299,11 @@ public final class BenchCommand implements Callable<Integer> {
 
     private String credential(@Nullable String given, String variable, String other, String option) {
         if (given != null) {
-            return given;
+            return SecretText.strip(given);
         }
         String value = System.getenv(variable) != null ? System.getenv(variable) : System.getenv(other);
         require(value != null, "give " + option + ", or set " + variable);
-        return value == null ? "" : value;
+        return value == null ? "" : SecretText.strip(value);
     }
 
     private void require(boolean holds, String otherwise) {

@@ -248,7 +248,7 @@ public final class PodCommand implements Callable<Integer> {
                                     Map.of("role", "metaserver", "ttl", TOKEN_LIFE, "sealFor", name), "tokens")
                             .path("token")
                             .asString("");
-                    return Invitation.open(sealed, root.secretKey(), name, random)
+                    return Invitation.open(sealed, client.secretKey(), name, random)
                             .text();
                 } catch (GeneralSecurityException e) {
                     tell.accept(admin.toString(), "the answer of " + admin + " is not sealed with the root key");

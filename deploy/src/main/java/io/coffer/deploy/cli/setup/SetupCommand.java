@@ -5,6 +5,7 @@ import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.metadata.cluster.HostConfigurations;
+import io.coffer.common.text.SecretText;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.protection.RecoveryKeyCommand;
@@ -171,7 +172,7 @@ public final class SetupCommand extends HostCommand {
                     "/etc/coffer/node.env sets the root key: remove these lines, and give the variables to this command instead");
         }
         Optional<RootCredentials> given = RootCredentials.own(machine.environment());
-        if (given.isPresent() && !given.get().secretKey().matches("\\S+")) {
+        if (given.isPresent() && !SecretText.strip(given.get().secretKey()).matches("\\S+")) {
             throw new IllegalArgumentException(RootCredentials.SECRET_VARIABLE + " must not contain spaces");
         }
         return given;

@@ -29,8 +29,7 @@ final class OwnPassword {
 
     static int change(Invocation admin) throws AdminFailure {
         PasswordPrompt prompt = new PasswordPrompt();
-        Map<String, Object> change =
-                Noun.given("oldPassword", prompt.read("Present password"), "password", prompt.readNew());
+        Map<String, Object> change = Noun.given("oldPassword", prompt.readPresent(), "password", prompt.readNew());
         try (AdminClient client = admin.client()) {
             boolean enrolled =
                     client.get("session").at("/secondFactor/enrolled").asBoolean(false);

@@ -103,7 +103,7 @@ public final class UserCommand extends Noun {
             return OwnPassword.change(admin);
         }
         PasswordPrompt prompt = new PasswordPrompt();
-        String old = change ? prompt.read("Present password") : "";
+        String old = change ? prompt.readPresent() : "";
         Map<String, Object> body = new HashMap<>(given("password", prompt.readNew(), "oldPassword", old));
         if (temporary) {
             body.put("temporary", true);

@@ -59,6 +59,11 @@ public final class AdminClient implements AutoCloseable {
         return getWith(Map.of(), path);
     }
 
+    /** The form of the secret that has signed the last call. */
+    public String secretKey() {
+        return store.secretKey();
+    }
+
     /** Waits longer for the answers to the following calls. */
     public void waitUpTo(Duration patience) {
         store.waitUpTo(patience);

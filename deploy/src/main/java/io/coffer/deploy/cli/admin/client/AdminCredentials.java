@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin.client;
 
+import io.coffer.common.text.SecretText;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.StartException;
@@ -9,6 +10,12 @@ import org.jspecify.annotations.Nullable;
 /** The key that a command signs with. Missing values are empty; only temporary keys have a session token. */
 record AdminCredentials(String accessKey, String secretKey, String sessionToken) {
     static final AdminCredentials NONE = new AdminCredentials("", "", "");
+
+    /** The secret key keeps its white space, because {@code StoreClient} tries both forms. */
+    AdminCredentials {
+        accessKey = SecretText.strip(accessKey);
+        sessionToken = SecretText.strip(sessionToken);
+    }
 
     /** Those of Coffer's own variables: an ordinary key, or else the root key pair under its own names or MinIO's. */
     static AdminCredentials ofCoffer(Map<String, String> environment) throws AdminFailure {
@@ -34,7 +41,7 @@ record AdminCredentials(String accessKey, String secretKey, String sessionToken)
     private static String first(Map<String, String> environment, String... variables) throws AdminFailure {
         try {
             for (String variable : variables) {
-                String value = SecretVariable.value(environment, variable);
+                String value = SecretVariable.asGiven(environment, variable);
                 if (!value.isEmpty()) {
                     return value;
                 }

@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin.shared;
 
 import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import java.io.BufferedReader;
 import java.io.Console;
@@ -9,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads passwords from the terminal without showing them, or else line by line from standard input. Arguments would be seen by all users of the host. */
 public final class PasswordPrompt {
+    private static final String NONE_GIVEN = "no password was given: type it, or write it as a line to standard input";
+
     private final @Nullable Console terminal = terminal();
     private @Nullable BufferedReader lines;
 
@@ -28,6 +31,22 @@ public final class PasswordPrompt {
     }
 
     public String read(String prompt) throws AdminFailure {
+        String secret = SecretText.strip(readAsGiven(prompt));
+        if (secret.isEmpty()) {
+            throw new AdminFailure(NONE_GIVEN);
+        }
+        if (secret.indexOf(SavedText.NO_CHARACTER) >= 0) {
+            throw new AdminFailure("the input isn't in UTF-8");
+        }
+        return secret;
+    }
+
+    /** The server compares it with a stored password, which may have white space around it. */
+    public String readPresent() throws AdminFailure {
+        return readAsGiven("Present password");
+    }
+
+    private String readAsGiven(String prompt) throws AdminFailure {
         String password;
         if (terminal != null) {
             char[] typed = terminal.readPassword("%s: ", prompt);
@@ -43,7 +62,7 @@ public final class PasswordPrompt {
             }
         }
         if (password == null || password.isEmpty()) {
-            throw new AdminFailure("no password was given: type it, or write it as a line to standard input");
+            throw new AdminFailure(NONE_GIVEN);
         }
         return password;
     }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.acme;
 
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.outbound.WebClient;
 import io.coffer.gateway.feature.domain.DomainException;
@@ -55,6 +56,7 @@ public record AcmeSettings(
     }
 
     public AcmeSettings {
+        eabSecret = SecretText.strip(eabSecret);
         Trust.checkSection(ca, caFile);
         directory = directory.strip();
         email = email.strip();

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.config;
 
+import io.coffer.common.text.SecretText;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.core.audit.Redaction;
 import java.util.regex.Matcher;
@@ -44,6 +45,9 @@ public record SettingKey(
 
     /** A value as it is stored. A duration such as {@code 2 minutes} gets its plain spelling. */
     String stored(String value) {
+        if (isSecret()) {
+            return SecretText.strip(value);
+        }
         if (!PLAIN_DURATION.matcher(defaultValue).matches()
                 || PLAIN_DURATION.matcher(value.strip()).matches()) {
             return value;

@@ -105,6 +105,23 @@ final class SftpLoginsTest {
     }
 
     @Test
+    void whiteSpaceAroundASecretKeyDoesNotCount() throws Exception {
+        store.gateway
+                .identities()
+                .keys()
+                .create(
+                        Caller.GATEWAY,
+                        tenants.id(),
+                        "",
+                        new AccessKeys.Wanted("scanner", "the secret ", "", "", "", 0, true));
+
+        for (String given : List.of("the secret ", "the secret", " the secret\n")) {
+            assertThat(byPassword("scanner", given)).isEqualTo("example.com");
+        }
+        assertThatThrownBy(() -> byPassword("scanner", "thesecret")).isInstanceOf(RequestException.class);
+    }
+
+    @Test
     void neitherAnAccountNorAKeyHidesAPersonOfTheDirectory() throws Exception {
         useTheDirectory();
         assertThat(byKey(ANN)).isEqualTo("example.com");

@@ -29,10 +29,10 @@ public record Credential(
         return barred.isEmpty();
     }
 
-    /** This or the previous one, if it is enabled, signs now and has this secret. The account may be disabled all the same. */
+    /** This or the previous one, if it is enabled, signs now and has this secret, apart from the white space around it. The account may be disabled all the same. */
     public Optional<Credential> provenBy(Secret given, long nowMillis) {
         return signing(nowMillis).stream()
-                .filter(one -> one.enabled() && one.secret.equals(given))
+                .filter(one -> one.enabled() && one.secret.stripped().equals(given.stripped()))
                 .findFirst();
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.auth;
 
+import io.coffer.common.text.SecretText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
@@ -27,6 +28,11 @@ public final class Secret {
     /** For the few protocols that need the secret itself. */
     public String reveal() {
         return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** A secret of white space alone stays, so that an empty one never equals it. */
+    Secret stripped() {
+        return of(SecretText.candidates(reveal()).getFirst());
     }
 
     boolean is(String text) {

@@ -4,6 +4,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.seal.Hmacs;
 import io.coffer.common.seal.Sealer;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.safeguard.JsonValue;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -176,7 +177,7 @@ public final class Devices {
     }
 
     private static String plain(String code) {
-        return code.replace(" ", "").replace("-", "").toUpperCase(Locale.ROOT);
+        return SecretText.strip(code).replace(" ", "").replace("-", "").toUpperCase(Locale.ROOT);
     }
 
     /** Whether this is an unused recovery code. It stays unused. */

@@ -1,6 +1,7 @@
 package io.coffer.gateway.access.federation;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.UriEncoding;
@@ -89,7 +90,7 @@ record CodeFlow(ConfiguredProvider provider, Sources sources) {
         Map<String, String> headers = new HashMap<>(
                 Map.of("Content-Type", "application/x-www-form-urlencoded", "Accept", "application/json"));
         String file = client().clientSecretFile();
-        String secret = file.isEmpty() ? client().clientSecret() : sources.secretIn(file);
+        String secret = SecretText.strip(file.isEmpty() ? client().clientSecret() : sources.secretIn(file));
         if (!secret.isEmpty()) {
             String pair = UriEncoding.component(client().clientId()) + ':' + UriEncoding.component(secret);
             headers.put(

@@ -247,7 +247,7 @@ final class Directory implements AutoCloseable {
             return false;
         }
         try (DirectoryServers.Conversation own = servers.begin("", "")) {
-            own.ask(connection -> connection.bind(entry.dn(), password));
+            own.ask(connection -> DirectoryServers.bind(connection, entry.dn(), password));
             return true;
         } catch (LDAPException e) {
             if (REFUSALS.contains(e.getResultCode())) {

@@ -1,11 +1,13 @@
 package io.coffer.gateway.access.federation;
 
+import com.unboundid.ldap.sdk.BindResult;
 import com.unboundid.ldap.sdk.ExtendedResult;
 import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPConnectionOptions;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.extensions.StartTLSExtendedRequest;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.core.outbound.OutboundGuard;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
@@ -103,7 +105,7 @@ final class DirectoryServers {
             LDAPConnection opened = connect(servers.get(index));
             try {
                 if (!bindDn.isEmpty()) {
-                    opened.bind(bindDn, password);
+                    bind(opened, bindDn, password);
                 }
             } catch (LDAPException e) {
                 opened.close();
@@ -169,5 +171,18 @@ final class DirectoryServers {
             cause = cause.getCause();
         }
         return new IOException(e.getResultCode().getName() + " (" + cause.getMessage() + ")", e);
+    }
+
+    /** A directory may keep white space around a password, so the given form is tried if the stripped one is wrong. */
+    static BindResult bind(LDAPConnection connection, String dn, String password) throws LDAPException {
+        List<String> candidates = SecretText.candidates(password);
+        try {
+            return connection.bind(dn, candidates.getFirst());
+        } catch (LDAPException e) {
+            if (candidates.size() == 1 || !e.getResultCode().equals(ResultCode.INVALID_CREDENTIALS)) {
+                throw e;
+            }
+            return connection.bind(dn, candidates.getLast());
+        }
     }
 }

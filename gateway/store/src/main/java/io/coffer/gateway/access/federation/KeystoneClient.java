@@ -4,6 +4,7 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.seal.Hmacs;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -23,6 +24,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -192,18 +194,24 @@ final class KeystoneClient implements Measured {
     }
 
     String logIn() throws IOException {
+        List<String> passwords = SecretText.candidates(sources.keystonePassword());
+        WebAnswer first = logIn(passwords.getFirst());
+        WebAnswer answer = passwords.size() > 1 && first.status() == 401 ? logIn(passwords.getLast()) : first;
+        return answer.header("X-Subject-Token")
+                .filter(_ -> answer.isSuccess())
+                .orElseThrow(() -> new IOException(
+                        "it has answered the login of " + settings.user() + " with status " + answer.status()));
+    }
+
+    private WebAnswer logIn(String password) throws IOException {
         ObjectNode request = JsonNodeFactory.instance.objectNode();
         ObjectNode auth = request.putObject("auth");
         ObjectNode identity = auth.putObject("identity");
         identity.putArray("methods").add("password");
         inDomain(identity.putObject("password").putObject("user"), settings.user())
-                .put("password", sources.keystonePassword());
+                .put("password", password);
         inDomain(auth.putObject("scope").putObject("project"), settings.project());
-        WebAnswer answer = web.post(uri("/auth/tokens?nocatalog"), JSON, utf8(request.toString()));
-        return answer.header("X-Subject-Token")
-                .filter(_ -> answer.isSuccess())
-                .orElseThrow(() -> new IOException(
-                        "it has answered the login of " + settings.user() + " with status " + answer.status()));
+        return web.post(uri("/auth/tokens?nocatalog"), JSON, utf8(request.toString()));
     }
 
     private ObjectNode inDomain(ObjectNode thing, String name) {

@@ -1,9 +1,11 @@
 package io.coffer.gateway.access.federation;
 
+import io.coffer.common.text.SavedText;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -102,9 +104,10 @@ public final class Sources {
         return file.isEmpty() ? settings.keystone().password() : secretIn(file);
     }
 
+    /** Spaces stay, for {@link SecretText#candidates}. */
     String secretIn(String file) throws IOException {
-        String password = new String(files.read(file), StandardCharsets.UTF_8).replaceFirst("[\\r\\n]+\\z", "");
-        if (password.isEmpty()) {
+        String password = SavedText.decode(ByteBuffer.wrap(files.read(file))).replaceFirst("[\\r\\n]+\\z", "");
+        if (SecretText.strip(password).isEmpty()) {
             throw new IOException(file + " holds no password");
         }
         return password;

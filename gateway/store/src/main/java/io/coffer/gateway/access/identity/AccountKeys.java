@@ -9,6 +9,7 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.core.error.RequestException;
@@ -96,7 +97,7 @@ public final class AccountKeys {
 
     /**
      * Makes this the root account's own key, as an operator gives it at the start, and takes back the one given before. Keys that
-     * were made for the account otherwise stay. Idempotent.
+     * were made for the account otherwise stay. A secret that is already stored with its white space stays too, because clients sign with it. Idempotent.
      *
      * @throws RefusedException ACCESS_KEY_EXISTS if it is another account's or a user's; then nothing is changed
      */
@@ -105,14 +106,18 @@ public final class AccountKeys {
         requireNobodyElses(root, accessKey);
         boolean there = false;
         for (AccessKey key : keys(root)) {
-            if (key.accessKey().equals(accessKey) && key.enabled() && !key.isLimited() && opensTo(key, secretKey)) {
+            if (key.accessKey().equals(accessKey)
+                    && key.enabled()
+                    && !key.isLimited()
+                    && SecretText.candidates(secretKey).stream().anyMatch(one -> opensTo(key, one))) {
                 there = true;
             } else if (key.accessKey().equals(accessKey) || key.isRootKey()) {
                 metadata.submit(new AccountCommand.DeleteAccessKey(key.accessKey()));
             }
         }
         if (!there) {
-            createKey(root, new NewKey(accessKey, secretKey), AccessKey.ROOT_KEY);
+            createKey(
+                    root, new NewKey(accessKey, SecretText.candidates(secretKey).getFirst()), AccessKey.ROOT_KEY);
         }
     }
 

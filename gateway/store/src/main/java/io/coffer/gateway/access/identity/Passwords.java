@@ -6,6 +6,7 @@ import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.Password;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.factor.Devices;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Turns;
@@ -56,7 +57,8 @@ public final class Passwords {
     }
 
     /** A password that a change can give to a user. PasswordPolicyViolation if it is too short or too long. */
-    public Password hash(Caller caller, String password, boolean resetRequired) throws RequestException {
+    public Password hash(Caller caller, String given, boolean resetRequired) throws RequestException {
+        String password = SecretText.strip(given);
         if (password.length() < MIN_LENGTH || password.length() > MAX_LENGTH) {
             throw new RequestException(
                     RequestError.PASSWORD_POLICY_VIOLATION,
@@ -209,7 +211,7 @@ public final class Passwords {
                 return stored.tried(clock.millis());
             });
             String hash = require(in.apply(tried)).hash();
-            if (!PasswordHash.matches(hash, password)) {
+            if (SecretText.candidates(password).stream().noneMatch(one -> PasswordHash.matches(hash, one))) {
                 throw wrong("the password is wrong");
             }
             return keeper.note(stored -> {
@@ -223,7 +225,7 @@ public final class Passwords {
 
     private RequestException refuse(Party sender, String password, String why) throws RequestException {
         try (Turns.Turn _ = hashing.enter(sender)) {
-            PasswordHash.of(password, random);
+            SecretText.candidates(password).forEach(one -> PasswordHash.of(one, random));
             return wrong(why);
         }
     }

@@ -48,6 +48,19 @@ final class DirectoryTest {
     }
 
     @Test
+    void aPasswordIsTriedWithoutAndWithTheWhiteSpaceAroundIt() throws Exception {
+        fake.addPerson("ann", new Attribute("userPassword", " padded "));
+
+        try (Directory directory = open(fake.settings("a"))) {
+            Directory.Entry ann = directory.findByName("ann").orElseThrow();
+            assertThat(directory.accepts(ann, " secret\n")).isTrue();
+            assertThat(directory.accepts(ann, " padded ")).isTrue();
+            assertThat(directory.accepts(ann, "padded")).isFalse();
+            assertThat(directory.accepts(ann, " ")).as("no anonymous bind").isFalse();
+        }
+    }
+
+    @Test
     void namesAreValuesAndNeverSyntax() throws Exception {
         String odd = "b*b (%d) $1\\ ü";
         fake.addPerson(odd);

@@ -86,6 +86,19 @@ final class AccessKeysTest extends IdentityFixture {
     }
 
     @Test
+    void aRootSecretLosesItsWhiteSpaceUnlessItIsStoredWithIt() throws Exception {
+        AccountKeys accounts = new AccountKeys(
+                new MetadataService(group, clock, Random::new, Duration.ofMillis(50)), sealer, new SecureRandom());
+        accounts.ensureRootKey(root.id(), "first", "first-secret\n");
+        assertThat(sign(there, "first", "first-secret", "").account()).isEqualTo(root);
+
+        here.keys()
+                .create(OPERATOR, root.id(), "", new AccessKeys.Wanted("older", "older-secret ", "", "", "", 0, true));
+        accounts.ensureRootKey(root.id(), "older", "older-secret ");
+        assertThat(sign(there, "older", "older-secret ", "").account()).isEqualTo(root);
+    }
+
+    @Test
     void theKeyOfAPairingKeepsTheDescriptionByWhichItIsDeleted() throws Exception {
         AccountKeys accounts = new AccountKeys(
                 new MetadataService(group, clock, Random::new, Duration.ofMillis(50)), sealer, new SecureRandom());

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.auth.SessionTokens;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.core.error.RequestError;
+import java.security.SecureRandom;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,27 @@ final class PasswordsTest extends IdentityFixture {
         here.passwords().set(OPERATOR, ann, "the second", false);
         assertThat(here.sessions().bearer(token)).isEmpty();
         assertRefused(RequestError.ACCESS_DENIED, () -> here.passwords().verify(Party.of(lab), ann, "the first"));
+    }
+
+    @Test
+    void whiteSpaceAroundAPasswordDoesNotCount() throws Exception {
+        User ann = here.passwords().set(OPERATOR, user(lab, "ann"), " the first\r\n", false);
+
+        for (String given : new String[] {"the first", "\u00a0the first\n"}) {
+            assertThat(here.passwords().verify(Party.of(lab), ann, given).id()).isEqualTo(ann.id());
+        }
+        assertRefused(RequestError.ACCESS_DENIED, () -> here.passwords().verify(Party.of(lab), ann, "thefirst"));
+        assertRefused(
+                RequestError.PASSWORD_POLICY_VIOLATION, () -> here.passwords().set(OPERATOR, ann, "short    ", false));
+    }
+
+    @Test
+    void aPasswordThatWasStoredWithWhiteSpaceStillWorks() throws Exception {
+        Password stored = new Password(PasswordHash.of("the first ", new SecureRandom()), now, false, 0, 0, 0);
+        User ann = here.entities().change(OPERATOR, user(lab, "ann"), user -> user.withPassword(stored));
+
+        assertThat(here.passwords().verify(Party.of(lab), ann, "the first ").id())
+                .isEqualTo(ann.id());
     }
 
     /** The hash is from Argon2's reference implementation. */

@@ -10,6 +10,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.text.SecretText;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -223,7 +224,7 @@ final class BackupOperations {
     }
 
     private BackupOrder order(AdminRequest request, boolean takeOver) throws AdminException, RequestException {
-        String sessionToken = request.optional("sessionToken");
+        String sessionToken = SecretText.strip(request.optional("sessionToken"));
         String authorities = request.optional("authorities");
         return new BackupOrder(
                 request.required("location"),
@@ -231,8 +232,8 @@ final class BackupOperations {
                 takeOver,
                 request.optional("endpoint"),
                 request.optional("region"),
-                request.optional("accessKey"),
-                request.optional("secretKey"),
+                SecretText.strip(request.optional("accessKey")),
+                SecretText.strip(request.optional("secretKey")),
                 request.optional("node"),
                 sessionToken,
                 authorities);

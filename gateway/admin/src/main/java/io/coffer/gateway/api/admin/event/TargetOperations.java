@@ -4,6 +4,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.change.ChangeLogsReply;
+import io.coffer.common.text.SecretText;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -202,8 +203,8 @@ final class TargetOperations {
         TargetSecrets secrets = new TargetSecrets(
                 request.required("url"),
                 request.optional("user"),
-                request.optional("password"),
-                request.optional("signingSecret").strip(),
+                SecretText.strip(request.optional("password")),
+                SecretText.strip(request.optional("signingSecret")),
                 request.optional("ca").strip(),
                 request.optional("certificate").strip(),
                 request.optional("key").strip());

@@ -186,7 +186,7 @@ public final class PairRoutes {
     }
 
     private void start(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Remote peer = site(request, "endpoint", "ca", request.required("accessKey"));
+        Remote peer = site(request, "endpoint", "ca", SecretText.strip(request.required("accessKey")));
         Remote admin = site(request, "admin", "ca", peer.accessKey());
         Remote self = site(request, "address", "addressCa", peer.accessKey());
         try {

@@ -9,6 +9,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.text.SavedText;
 import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -238,7 +239,7 @@ public final class RemoteRoutes {
     }
 
     private static String text(AdminRequest request, String name, String before) throws AdminException {
-        return request.has(name) ? request.optional(name).strip() : before;
+        return request.has(name) ? SavedText.stripAllSpaces(request.optional(name)) : before;
     }
 
     private void remove(AdminRequest request) throws AdminException, RefusedException, RequestException {

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Password;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.access.browser.PendingSignIns;
@@ -129,7 +130,8 @@ record SignIns(AdminParts parts, Federation federation, BrowserSessions browsers
 
     private SignedIn withKey(AdminRequest request) throws AdminException, RequestException {
         request.browser().event().detail("method", "key");
-        return browsers.withKey(request.required("accessKey"), Secret.of(request.required("secretKey")));
+        return browsers.withKey(
+                SecretText.strip(request.required("accessKey")), Secret.of(request.required("secretKey")));
     }
 
     private SignedIn withPassword(AdminRequest request) throws AdminException, RequestException {
@@ -162,7 +164,7 @@ record SignIns(AdminParts parts, Federation federation, BrowserSessions browsers
         }
         // That session has shown that the account is enabled. Its token never leaves the gateway.
         String next = request.optional("newPassword");
-        if (next.isEmpty() || next.equals(password)) {
+        if (next.isEmpty() || SecretText.strip(next).equals(SecretText.strip(password))) {
             throw new AdminException(
                     403, "PasswordChangeRequired", "this password must be replaced by a different one");
         }

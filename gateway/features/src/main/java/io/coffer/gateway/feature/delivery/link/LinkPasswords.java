@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.delivery.link;
 
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.identity.PasswordHash;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Turns;
@@ -14,6 +15,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +68,7 @@ final class LinkPasswords {
         enter(tries.lock);
         try {
             requireTryLeft(tries, address, visitor.nowMillis());
-            if (!isRight(link, tries, sender, password)) {
+            if (!isRight(link, tries, sender, SecretText.candidates(password))) {
                 tries.wrong++;
                 tries.wrongByAddress.merge(address, 1, Integer::sum);
                 throw required(link, "The password is wrong.").because("a wrong password for the link " + link.id());
@@ -123,6 +125,16 @@ final class LinkPasswords {
             long seconds = Math.ceilDiv(tries.windowMillis + WINDOW.toMillis() - nowMillis, 1000);
             throw new RequestException(RequestError.TOO_MANY_TRIES).withHeader("Retry-After", Long.toString(seconds));
         }
+    }
+
+    private boolean isRight(ListedLink link, Tries tries, Party sender, List<String> candidates)
+            throws RequestException {
+        for (String password : candidates) {
+            if (isRight(link, tries, sender, password)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isRight(ListedLink link, Tries tries, Party sender, String password) throws RequestException {

@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.iam.sts;
 
 import io.coffer.common.metadata.identity.Session;
+import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Identities;
@@ -122,7 +123,7 @@ public final class StsActions {
 
     private QueryResult assumeRoleWithWebIdentity(QueryCall call) throws RequestException {
         Parameters parameters = call.parameters();
-        String token = parameters.required("WebIdentityToken");
+        String token = SecretText.strip(parameters.required("WebIdentityToken"));
         if (token.length() > MAX_WEB_IDENTITY_TOKEN) {
             throw parameters.invalid(
                     "WebIdentityToken", "Member must have length less than or equal to " + MAX_WEB_IDENTITY_TOKEN);
