@@ -1,7 +1,6 @@
 package io.coffer.common.backup;
 
-import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
-import org.bouncycastle.crypto.params.Argon2Parameters;
+import io.coffer.common.seal.Argon2;
 
 /**
  * How much work Argon2id has with a passphrase, so that trying many takes long.
@@ -16,7 +15,7 @@ record PassphraseCost(int memoryKib, int passes, int lanes) {
     static final PassphraseCost LEAST = new PassphraseCost(8, 1, 1);
 
     /** More isn't asked for by any release; a damaged or forged header could ask for anything. */
-    private static final int MAX_MEMORY_KIB = 1 << 20;
+    private static final int MAX_MEMORY_KIB = 64 << 10;
 
     private static final int MAX_PASSES = 64;
     private static final int MAX_LANES = 64;
@@ -31,16 +30,6 @@ record PassphraseCost(int memoryKib, int passes, int lanes) {
     }
 
     byte[] derive(byte[] secret, byte[] salt, int bytes) {
-        Argon2BytesGenerator generator = new Argon2BytesGenerator();
-        generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
-                .withVersion(Argon2Parameters.ARGON2_VERSION_13)
-                .withMemoryAsKB(memoryKib)
-                .withIterations(passes)
-                .withParallelism(lanes)
-                .withSalt(salt)
-                .build());
-        byte[] derived = new byte[bytes];
-        generator.generateBytes(secret, derived);
-        return derived;
+        return new Argon2(memoryKib, passes, lanes).derive(secret, salt, bytes);
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.minio;
 
+import io.coffer.common.seal.Argon2;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -38,6 +39,9 @@ public final class BodyKey {
 
     private static final int PBKDF2_ROUNDS = 8_192;
 
+    /** The protocol fixes these costs. */
+    private static final Argon2 ARGON2 = new Argon2(64 << 10, 1, 4);
+
     /** How the key is derived, and which cipher uses it. */
     public enum Algorithm {
         ARGON2_AES(0),
@@ -68,7 +72,7 @@ public final class BodyKey {
         this.key = new SecretKeySpec(
                 algorithm == Algorithm.PBKDF2_AES
                         ? pbkdf2(secret, salt)
-                        : OffHeapArgon2.derive(secret.getBytes(StandardCharsets.UTF_8), salt, KEY_BYTES),
+                        : ARGON2.derive(secret.getBytes(StandardCharsets.UTF_8), salt, KEY_BYTES),
                 algorithm == Algorithm.ARGON2_CHACHA ? "ChaCha20" : "AES");
     }
 

@@ -1,7 +1,7 @@
 /**
  * The health routes and the admin protocol of MinIO, with which its tools manage users, groups, policies and keys.
  *
- * <p>May use: Jackson, Bouncy Castle.
+ * <p>May use: Jackson.
  */
 @NullMarked
 package io.coffer.gateway.api.minio;

@@ -9,11 +9,8 @@ import io.coffer.gateway.access.share.Turns;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
-import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
-import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,25 +58,6 @@ final class BodyKeyTest {
         byte[] sealed = key.seal(data, random);
         assertThat(sealed).hasSize(HEADER + length + 16 * fragments);
         assertThat(BodyKey.of(sealed, "secret").orElseThrow().open(sealed)).contains(data);
-    }
-
-    @Test
-    void theDerivationAgreesWithTheLibrary() {
-        byte[] secret = new byte[200];
-        byte[] salt = new byte[32];
-        new Random(1).nextBytes(secret);
-        new Random(2).nextBytes(salt);
-        Argon2BytesGenerator library = new Argon2BytesGenerator();
-        library.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
-                .withVersion(Argon2Parameters.ARGON2_VERSION_13)
-                .withIterations(1)
-                .withMemoryAsKB(65_536)
-                .withParallelism(4)
-                .withSalt(salt)
-                .build());
-        byte[] expected = new byte[32];
-        library.generateBytes(secret, expected);
-        assertThat(OffHeapArgon2.derive(secret, salt, expected.length)).isEqualTo(expected);
     }
 
     @Test

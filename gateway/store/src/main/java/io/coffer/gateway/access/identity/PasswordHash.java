@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.identity;
 
+import io.coffer.common.seal.Argon2;
 import io.coffer.gateway.access.share.Computation;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -7,8 +8,6 @@ import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.Base64;
 import java.util.regex.Pattern;
-import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
-import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /** Argon2id with 19 MiB and two passes, written as a PHC string, which names its own parameters. */
 public final class PasswordHash {
@@ -46,16 +45,8 @@ public final class PasswordHash {
 
     /** Keyboards compose the same letters in different ways, so the password is normalised first. */
     private static String compute(String password, byte[] salt, int memoryKib, int passes) {
-        Argon2BytesGenerator argon = new Argon2BytesGenerator();
-        argon.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
-                .withVersion(Argon2Parameters.ARGON2_VERSION_13)
-                .withMemoryAsKB(memoryKib)
-                .withIterations(passes)
-                .withParallelism(1)
-                .withSalt(salt)
-                .build());
-        byte[] hash = new byte[HASH_BYTES];
-        argon.generateBytes(Normalizer.normalize(password, Normalizer.Form.NFC).getBytes(StandardCharsets.UTF_8), hash);
+        byte[] secret = Normalizer.normalize(password, Normalizer.Form.NFC).getBytes(StandardCharsets.UTF_8);
+        byte[] hash = new Argon2(memoryKib, passes, 1).derive(secret, salt, HASH_BYTES);
         Base64.Encoder base64 = Base64.getEncoder().withoutPadding();
         return "$argon2id$v=19$m=" + memoryKib + ",t=" + passes + ",p=1$" + base64.encodeToString(salt) + "$"
                 + base64.encodeToString(hash);

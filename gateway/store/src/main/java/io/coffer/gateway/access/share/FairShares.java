@@ -77,7 +77,7 @@ public record FairShares(
 
     private static final int REPLICATIONS = (int) Math.max(64, MemoryBudget.PROCESS.buffers(512));
 
-    /** A smaller heap has room for only one hash of a password at a time. */
+    /** A process with a smaller heap has little memory, so it hashes one password at a time. */
     private static final long HEAP_FOR_TWO_HASHES = 384L << 20;
 
     private static final int WINDOWS_PART_OF_HEAP = 16;

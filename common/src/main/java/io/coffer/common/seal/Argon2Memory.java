@@ -1,4 +1,4 @@
-package io.coffer.gateway.api.minio;
+package io.coffer.common.seal;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -8,41 +8,47 @@ import java.nio.ByteOrder;
 import org.bouncycastle.crypto.digests.Blake2bDigest;
 
 /**
- * Argon2id of RFC 9106 with the costs that MinIO's protocol fixes: one pass over 64 MiB in four lanes. The library would keep that memory on the heap,
- * where a small budget has no room for it. Used once.
+ * One computation of Argon2id (RFC 9106), outside the heap. Bouncy Castle keeps its blocks on the heap, where the smallest budget has no room
+ * for 64 MiB beside a full load. The tests compare the two.
  */
-final class OffHeapArgon2 {
-    private static final int LANES = 4;
+final class Argon2Memory {
+
     private static final int SLICES = 4;
-    private static final int BLOCKS = 65_536;
-    private static final int LANE_BLOCKS = BLOCKS / LANES;
-    private static final int SEGMENT_BLOCKS = LANE_BLOCKS / SLICES;
+
     private static final int BLOCK_BYTES = 1024;
     private static final int WORDS = BLOCK_BYTES / Long.BYTES;
-    private static final int PASSES = 1;
+
     private static final int VERSION = 0x13;
     private static final int TYPE = 2;
     private static final int DIGEST_BYTES = 64;
     private static final long LOW_HALF = 0xffff_ffffL;
 
+    private final int lanes;
+    private final int passes;
+    private final int segmentBlocks;
+    private final int laneBlocks;
     private final MemorySegment memory;
     private final long[] mixed = new long[WORDS];
 
-    private OffHeapArgon2(MemorySegment memory) {
-        this.memory = memory;
+    private Argon2Memory(Argon2 cost, Arena arena) {
+        lanes = cost.lanes();
+        passes = cost.passes();
+        segmentBlocks = cost.memoryKib() / (SLICES * lanes);
+        laneBlocks = SLICES * segmentBlocks;
+        memory = arena.allocate((long) lanes * laneBlocks * BLOCK_BYTES, Long.BYTES);
     }
 
     /** @param length at most 64 */
-    static byte[] derive(byte[] secret, byte[] salt, int length) {
+    static byte[] derive(Argon2 cost, byte[] secret, byte[] salt, int length) {
         byte[] seed = digest(
                 DIGEST_BYTES,
-                numbers(LANES, length, BLOCKS, PASSES, VERSION, TYPE, secret.length),
+                numbers(cost.lanes(), length, cost.memoryKib(), cost.passes(), VERSION, TYPE, secret.length),
                 secret,
                 numbers(salt.length),
                 salt,
                 numbers(0, 0));
         try (Arena arena = Arena.ofConfined()) {
-            long[] last = new OffHeapArgon2(arena.allocate((long) BLOCKS * BLOCK_BYTES, Long.BYTES)).fill(seed);
+            long[] last = new Argon2Memory(cost, arena).fill(seed);
             ByteBuffer bytes = ByteBuffer.allocate(BLOCK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
             bytes.asLongBuffer().put(last);
             return digest(length, numbers(length), bytes.array());
@@ -51,50 +57,60 @@ final class OffHeapArgon2 {
 
     /** Returns the exclusive or of the last blocks of all lanes. */
     private long[] fill(byte[] seed) {
-        for (int lane = 0; lane < LANES; lane++) {
+        for (int lane = 0; lane < lanes; lane++) {
             write(firstBlock(seed, 0, lane), lane, 0);
             write(firstBlock(seed, 1, lane), lane, 1);
         }
-        for (int slice = 0; slice < SLICES; slice++) {
-            for (int lane = 0; lane < LANES; lane++) {
-                fillSegment(lane, slice);
+        for (int pass = 0; pass < passes; pass++) {
+            for (int slice = 0; slice < SLICES; slice++) {
+                for (int lane = 0; lane < lanes; lane++) {
+                    fillSegment(pass, lane, slice);
+                }
             }
         }
         long[] sum = new long[WORDS];
         long[] block = new long[WORDS];
-        for (int lane = 0; lane < LANES; lane++) {
-            read(block, lane, LANE_BLOCKS - 1);
+        for (int lane = 0; lane < lanes; lane++) {
+            read(block, lane, laneBlocks - 1);
             xor(sum, block);
         }
         return sum;
     }
 
-    /** The references of the first half of the slices do not depend on the secret. */
-    private void fillSegment(int lane, int slice) {
-        int start = slice * SEGMENT_BLOCKS;
-        int first = slice == 0 ? 2 : 0;
-        boolean isIndependent = slice < SLICES / 2;
+    /** The references of the first half of the first pass do not depend on the secret. */
+    private void fillSegment(int pass, int lane, int slice) {
+        int start = slice * segmentBlocks;
+        boolean isFirst = pass == 0 && slice == 0;
+        int first = isFirst ? 2 : 0;
+        boolean isIndependent = pass == 0 && slice < SLICES / 2;
+        // A block may refer to the finished segments, of which a later pass has three, beginning after this one.
+        int finished = pass == 0 ? start : laneBlocks - segmentBlocks;
+        int oldest = pass == 0 ? 0 : start + segmentBlocks;
         long[] addresses = new long[WORDS];
         long[] other = new long[WORDS];
         long[] block = new long[WORDS];
-        read(block, lane, start + first - 1);
-        for (int index = first; index < SEGMENT_BLOCKS; index++) {
+        read(block, lane, Math.floorMod(start + first - 1, laneBlocks));
+        for (int index = first; index < segmentBlocks; index++) {
             if (isIndependent && (index == first || index % WORDS == 0)) {
                 addresses = addresses(lane, slice, index / WORDS + 1);
             }
             long random = isIndependent ? addresses[index % WORDS] : block[0];
-            int otherLane = slice == 0 ? lane : (int) ((random >>> Integer.SIZE) % LANES);
-            long choices = otherLane == lane ? start + index - 1 : start - (index == 0 ? 1 : 0);
+            int otherLane = isFirst ? lane : (int) ((random >>> Integer.SIZE) % lanes);
+            long choices = otherLane == lane ? finished + index - 1 : finished - (index == 0 ? 1 : 0);
             long square = ((random & LOW_HALF) * (random & LOW_HALF)) >>> Integer.SIZE;
-            read(other, otherLane, (int) (choices - 1 - ((choices * square) >>> Integer.SIZE)));
+            read(other, otherLane, (int) ((oldest + choices - 1 - ((choices * square) >>> Integer.SIZE)) % laneBlocks));
             xor(block, other);
             compress(block);
+            if (pass > 0) {
+                read(other, lane, start + index);
+                xor(block, other);
+            }
             write(block, lane, start + index);
         }
     }
 
     private long[] addresses(int lane, int slice, int counter) {
-        long[] input = {0, lane, slice, BLOCKS, PASSES, TYPE, counter};
+        long[] input = {0, lane, slice, (long) lanes * laneBlocks, passes, TYPE, counter};
         long[] block = new long[WORDS];
         System.arraycopy(input, 0, block, 0, input.length);
         compress(block);
@@ -129,16 +145,22 @@ final class OffHeapArgon2 {
         mix(at + step + 1, b, c + 1, d + step);
     }
 
-    private void mix(int a, int b, int c, int d) {
-        addAndRotate(a, b, d, 32);
-        addAndRotate(c, d, b, 24);
-        addAndRotate(a, b, d, 16);
-        addAndRotate(c, d, b, 63);
+    private void mix(int atA, int atB, int atC, int atD) {
+        long a = add(mixed[atA], mixed[atB]);
+        long d = Long.rotateRight(mixed[atD] ^ a, 32);
+        long c = add(mixed[atC], d);
+        long b = Long.rotateRight(mixed[atB] ^ c, 24);
+        a = add(a, b);
+        d = Long.rotateRight(d ^ a, 16);
+        c = add(c, d);
+        mixed[atA] = a;
+        mixed[atB] = Long.rotateRight(b ^ c, 63);
+        mixed[atC] = c;
+        mixed[atD] = d;
     }
 
-    private void addAndRotate(int sum, int added, int rotated, int bits) {
-        mixed[sum] += mixed[added] + 2 * (mixed[sum] & LOW_HALF) * (mixed[added] & LOW_HALF);
-        mixed[rotated] = Long.rotateRight(mixed[rotated] ^ mixed[sum], bits);
+    private static long add(long x, long y) {
+        return x + y + 2 * (x & LOW_HALF) * (y & LOW_HALF);
     }
 
     private static void xor(long[] into, long[] other) {
@@ -155,8 +177,8 @@ final class OffHeapArgon2 {
         MemorySegment.copy(block, 0, memory, ValueLayout.JAVA_LONG, offset(lane, index), WORDS);
     }
 
-    private static long offset(int lane, int index) {
-        return ((long) lane * LANE_BLOCKS + index) * BLOCK_BYTES;
+    private long offset(int lane, int index) {
+        return ((long) lane * laneBlocks + index) * BLOCK_BYTES;
     }
 
     /** The first half of each digest of a chain, and the whole of the last one. */
