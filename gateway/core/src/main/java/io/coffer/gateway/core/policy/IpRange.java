@@ -18,9 +18,7 @@ public final class IpRange {
 
     private static final int NARROW_IPV6_BITS = 32;
 
-    private static final IpRange PRIVATE_172 = new IpRange(new byte[] {(byte) 172, 16, 0, 0}, 12);
-    private static final IpRange PRIVATE_192 = new IpRange(new byte[] {(byte) 192, (byte) 168, 0, 0}, 16);
-    private static final IpRange PRIVATE_10 = new IpRange(new byte[] {10, 0, 0, 0}, 8);
+    /** The only private range that is wider than those limits. */
     private static final IpRange PRIVATE_IPV6 =
             new IpRange(new byte[] {(byte) 0xfc, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0}, 7);
 
@@ -133,13 +131,7 @@ public final class IpRange {
 
     /** Whether who may come from anywhere in it is still a limited circle. */
     boolean isNarrow() {
-        if (bits >= (prefix.length == IPV4_BYTES ? NARROW_IPV4_BITS : NARROW_IPV6_BITS)) {
-            return true;
-        }
-        return isWithin(PRIVATE_10) || isWithin(PRIVATE_172) || isWithin(PRIVATE_192) || isWithin(PRIVATE_IPV6);
-    }
-
-    private boolean isWithin(IpRange other) {
-        return bits >= other.bits && other.contains(prefix);
+        return bits >= (prefix.length == IPV4_BYTES ? NARROW_IPV4_BITS : NARROW_IPV6_BITS)
+                || (bits >= PRIVATE_IPV6.bits && PRIVATE_IPV6.contains(prefix));
     }
 }
