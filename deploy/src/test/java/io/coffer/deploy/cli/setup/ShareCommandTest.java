@@ -4,18 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
+import io.coffer.common.io.Fifo;
 import io.coffer.common.io.MemoryTempDirFactory;
+import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.share.ShareConfig;
 import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
+import io.coffer.gateway.core.tls.TlsIdentity;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -166,6 +170,20 @@ final class ShareCommandTest {
         String[] words = line.split("\\|");
         assertThat(add(words[0], Arrays.copyOfRange(words, 1, words.length))).startsWith("2 ");
         assertThat(root.resolve("etc")).doesNotExist();
+    }
+
+    @Test
+    void anAuthorityFromAPipeIsKeptForTheService() throws Exception {
+        TlsIdentity.loadOrMake(RealFileSystem.at(root.toString()), List.of("localhost"), Instant.now());
+        byte[] pem = Files.readAllBytes(root.resolve(TlsIdentity.CERTIFICATE_FILE));
+
+        assertThat(add("scans", "--smb-user", "alice", "--ca-file", Fifo.with(root.resolve("pipe"), pem)))
+                .startsWith("0 ");
+
+        Path kept = Path.of(shares().get("scans").caFile());
+        assertThat(kept).isRegularFile().hasBinaryContent(pem);
+        assertThat(run("remove", "scans")).startsWith("0 ");
+        assertThat(kept).doesNotExist();
     }
 
     @Test
