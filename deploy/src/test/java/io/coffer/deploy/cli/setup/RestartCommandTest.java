@@ -20,7 +20,7 @@ final class RestartCommandTest extends AdminCommandFixture {
                     """.formatted(host.root.resolve("node"), host.ports.get("rpc")));
             host.pretendToRun();
 
-            FakeHost.Run refused = host.restart();
+            FakeHost.Run refused = host.restart("--wait", "0s");
 
             assertThat(refused.err())
                     .startsWith("coffer: this host was not restarted: this store has cluster version 7")

@@ -19,7 +19,7 @@ final class UpgradeCommandTest extends AdminCommandFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"upgrade check", "upgrade check --json", "upgrade next", "upgrade next h1 --wait 1h"})
+    @ValueSource(strings = {"upgrade check", "upgrade check --json", "upgrade next", "upgrade next h1 --wait 10s"})
     void anOlderStoreGetsNoRollingUpgrade(String command) {
         answers.put("GET /v1/upgrade", "{\"version\":" + (KnownVersions.SERVED - 1) + "}");
 
