@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.AccountId;
@@ -15,6 +16,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterId;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
 import io.coffer.common.metadata.cluster.NodeCommand.RemoveNode;
@@ -45,39 +47,31 @@ final class ClusterUpgradeTest {
 
     @Test
     @Tag(Suite.CI)
-    void theVersionRisesWhenEveryNodeKnowsItAndReachesEveryMember() throws Exception {
+    void anOlderClusterRunsNoJobUntilItIsMigratedWhichOnlyARunningOlderNodePrevents() throws Exception {
         try (MetaCluster cluster = new MetaCluster(directory, 1)) {
             cluster.versions = new KnownVersions(KnownVersions.FIRST, KnownVersions.FIRST);
-            cluster.start(0);
-            cluster.awaitMembers(2, 0);
-            cluster.start(1);
-            cluster.start(2);
-            cluster.awaitMembers(2, 0, 1, 2);
-            cluster.start(3);
+            for (int i = 0; i < 4; i++) {
+                cluster.start(i);
+            }
             try (RemoteMetadataClient client = cluster.client()) {
+                await().atMost(Servers.PATIENCE).until(() -> map(client).nodes().size() == 4);
                 assertThat(version(client)).isEqualTo(KnownVersions.FIRST);
                 assertNamesWait(client);
                 cluster.versions = KnownVersions.OWN;
                 for (int i = 0; i < 2; i++) {
                     cluster.stop(i);
                     cluster.start(i);
-                    cluster.awaitMembers(2, 0, 1, 2);
                 }
-                String stays = "the cluster stays at version 1: ";
                 cluster.stop(3);
-                awaitRefusal(client, stays + "metaserver meta-2 knows version 1 alone, metaserver meta-3 is away");
-                assertThat(version(client)).isEqualTo(KnownVersions.FIRST);
+                awaitRefusal(client, "the cluster stays at version 1: metaserver meta-2 knows version 1 alone");
+                assertThat(map(client).groups()).containsOnlyKeys(GroupId.SYSTEM);
 
-                // A dataserver that is away doesn't count, nor does a node that was removed.
-                Node away = new Node(new NodeId(new UUID(9, 9)), "s/r/away", "");
-                MetaCluster.tell(client, GroupId.SYSTEM, new RegisterNode(away));
-                MetaCluster.tell(client, GroupId.SYSTEM, new SetNodeState(away.id(), Node.State.DOWN));
-                MetaCluster.tell(client, GroupId.SYSTEM, new RemoveNode(cluster.node(3)));
                 cluster.stop(2);
                 cluster.start(2);
-                await().atMost(Servers.PATIENCE).until(() -> refusal(client).isEmpty());
+                awaitRefusal(client, "");
                 assertThat(version(client)).isEqualTo(NEWEST);
 
+                cluster.awaitMembers(2, 0, 1, 2);
                 for (int i = 0; i < 3; i++) {
                     startBackground(cluster.server(i));
                 }
@@ -89,6 +83,34 @@ final class ClusterUpgradeTest {
                 cluster.start(1, directory.resolve("new-disk"));
                 cluster.awaitMembers(2, 0, 1, 2);
                 awaitVersions(cluster, 0, 1, 2);
+            }
+        }
+    }
+
+    @Test
+    void aServingClusterWaitsForAnAbsentMetaserverButNotForADataserver() throws Exception {
+        try (MetaCluster cluster = new MetaCluster(directory, 1)) {
+            cluster.start(0);
+            cluster.awaitMembers(2, 0);
+            try (RemoteMetadataClient client = cluster.client()) {
+                Node dataserver = new Node(new NodeId(new UUID(9, 9)), "s/r/away", "");
+                Node metaserver = new Node(
+                        new NodeId(new UUID(9, 8)),
+                        Node.Role.METASERVER,
+                        "gone",
+                        "s/r/gone",
+                        "127.0.0.1:" + MetaCluster.freePort(),
+                        "127.0.0.1:" + MetaCluster.freePort(),
+                        Node.State.UP,
+                        false);
+                for (Node away : List.of(dataserver, metaserver)) {
+                    MetaCluster.tell(client, GroupId.SYSTEM, new RegisterNode(away));
+                    MetaCluster.tell(client, GroupId.SYSTEM, new SetNodeState(away.id(), Node.State.DOWN));
+                }
+                awaitRefusal(client, "the cluster stays at version " + NEWEST + ": metaserver gone is away");
+
+                MetaCluster.tell(client, GroupId.SYSTEM, new RemoveNode(metaserver.id()));
+                awaitRefusal(client, "");
             }
         }
     }
@@ -144,6 +166,11 @@ final class ClusterUpgradeTest {
                         .allSatisfy(group -> assertThat(group.version()).isEqualTo(NEWEST));
             }
         });
+    }
+
+    private static ClusterMap map(MetadataClient client) throws RefusedException {
+        return MetaCluster.ask(client, GroupId.SYSTEM, new ClusterQuery.GetClusterMap())
+                .map();
     }
 
     private static int version(MetadataClient client) throws RefusedException {

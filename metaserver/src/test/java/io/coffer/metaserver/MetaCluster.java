@@ -166,7 +166,7 @@ final class MetaCluster implements AutoCloseable {
                 open(host.node, number, host.rpcPort, host.raftPort, seeds(), at, settings, versions, dismissals::add);
     }
 
-    /** A real node needs a token of the founded cluster. One that registered earlier could keep the cluster at version 1, which splits no group. */
+    /** A real node needs a token of the founded cluster. */
     private void awaitFoundation() {
         MetaServer founder = hosts.size() == 1 && hosts.containsKey(0) ? server(0) : null;
         if (founder != null) {

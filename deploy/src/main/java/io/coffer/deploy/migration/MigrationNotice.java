@@ -3,19 +3,19 @@ package io.coffer.deploy.migration;
 import io.coffer.common.cluster.KnownVersions;
 import java.io.File;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The message of a process that finds an older store. */
 public final class MigrationNotice {
-    /** The words by which a log shows that its process waits for a migration. */
-    public static final String MARK = "serves nothing until it is migrated";
+    private static final String OLDER = "the store is at cluster version ";
+    private static final String ADVICE = ". This command shows the plan, and asks before it changes anything: ";
 
     private MigrationNotice() {}
 
     /** For a process that has the directories which the command needs. */
     public static String withCommand(int version, List<String> directories) {
-        return of(version) + ". This command shows the plan, and asks before it changes anything: "
-                + command(directories);
+        return of(version) + ADVICE + command(directories);
     }
 
     /** For a gateway or a dataserver. */
@@ -24,8 +24,15 @@ public final class MigrationNotice {
     }
 
     private static String of(int version) {
-        return "the store is at cluster version %d, and %s to version %d"
-                .formatted(version, MARK, KnownVersions.SERVED);
+        return OLDER + version + ", and serves nothing until it is migrated to version " + KnownVersions.SERVED;
+    }
+
+    /** Finds the notice {@link #withCommand} in the log of a process. */
+    public static Optional<String> in(String log) {
+        return log.lines()
+                .filter(line -> line.contains(OLDER) && line.contains(ADVICE))
+                .map(line -> line.substring(line.indexOf(OLDER)).strip())
+                .findFirst();
     }
 
     /** The command as a shell takes it, in any working directory. */

@@ -22,7 +22,9 @@ public record MigrationPlan(int from) {
             new Change(
                     KnownVersions.RELEASE_0_4,
                     "In policies, aws:MultiFactorAuthPresent is true only after a one-time code."),
-            new Change(KnownVersions.RELEASE_0_5, "Rollbacks give objects their earlier dates and locks."));
+            new Change(
+                    KnownVersions.RELEASE_0_5,
+                    "Rollbacks give objects their earlier dates and locks, and a quota on bytes alone allows at least a million entries."));
 
     /** A change that begins with a cluster version. */
     private record Change(int version, String sentence) {}

@@ -28,7 +28,7 @@ final class QuotaRestoreTest extends RestoreFixture {
         store(COPIES, put("k", extent(COPIES)), 0, 1, 2);
         Quota quota;
         try (TestGroup system = openSystem()) {
-            for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.RELEASE_0_4; version++) {
+            for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.SERVED; version++) {
                 system.tell(new ClusterCommand.RaiseClusterVersion(version));
                 group.tell(new RaiseGroupVersion(version));
             }

@@ -197,13 +197,13 @@ final class RewrittenRestoreTest extends RestoreFixture {
 
     /** An earlier release would return the first bytes of the pack. */
     @Test
-    void aBackupFromBeforeTheUpgradeGetsTheVersionOfItsPacks() throws Exception {
+    void aBackupOfAnOlderVersionIsMigratedAndFindsItsLaterPacks() throws Exception {
         pack(put("a", extent(COPIES)), put("b", extent(COPIES)), 7, 6, 5, 4, 3);
 
         assertThat(restore()).isEmpty();
 
-        assertThat(restored.ask(new ClusterQuery.GetClusterId()).version()).isEqualTo(KnownVersions.RELEASE_0_3);
-        assertThat(restored.store(GROUP).version()).isEqualTo(KnownVersions.RELEASE_0_3);
+        assertThat(restored.ask(new ClusterQuery.GetClusterId()).version()).isEqualTo(KnownVersions.SERVED);
+        assertThat(restored.store(GROUP).version()).isEqualTo(KnownVersions.SERVED);
     }
 
     @Test

@@ -167,10 +167,9 @@ final class NodeProcess {
 
     /** Only a process that has just been started counts, because the log keeps the notice after a migration. */
     private void requireMigrated() throws IOException, StartException {
-        int notice = started == null ? -1 : log().indexOf(MigrationNotice.MARK);
-        if (notice >= 0) {
-            throw new StartException("the processes keep running, but the cluster "
-                    + log().substring(notice).lines().findFirst().orElseThrow());
+        Optional<String> notice = started == null ? Optional.empty() : MigrationNotice.in(log());
+        if (notice.isPresent()) {
+            throw new StartException("the processes wait, because " + notice.get());
         }
     }
 

@@ -1,5 +1,5 @@
 /**
- * The commands {@code coffer setup}, {@code coffer join}, {@code coffer disk} and {@code coffer restart}, which check a host, prepare its disks, and configure and start its service.
+ * The commands {@code coffer setup}, {@code coffer join}, {@code coffer disk}, {@code coffer restart} and {@code coffer migrate}, which check a host, prepare its disks and its store, and configure and start its service.
  *
  * <p>May use: picocli, Jackson, java.nio.file.
  */

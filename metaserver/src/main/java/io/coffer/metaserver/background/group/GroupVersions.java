@@ -4,7 +4,6 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
@@ -33,22 +32,12 @@ public final class GroupVersions implements Step {
         this.groups = groups;
     }
 
-    /**
-     * Gives a cluster that is being founded the newest version at once: there is no earlier release to go back to. If there is a node already that
-     * doesn't know it, the cluster begins with the first one.
-     */
+    /** Gives a cluster that is being founded the newest version at once: there is no earlier release to go back to. */
     public static void begin(Calls calls, KnownVersions versions)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         ClusterIdReply known = calls.ask(GroupId.SYSTEM, new GetClusterId());
         if (known.cluster() == null && known.version() < versions.newest()) {
-            try {
-                calls.tell(GroupId.SYSTEM, new RaiseClusterVersion(versions.newest()));
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.VERSION_TOO_LOW) {
-                    throw e;
-                }
-                LOG.info("cannot raise the version of the new cluster yet: {}", e.detail());
-            }
+            calls.tell(GroupId.SYSTEM, new RaiseClusterVersion(versions.newest()));
         }
     }
 
