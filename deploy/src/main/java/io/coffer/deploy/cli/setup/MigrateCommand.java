@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
 public final class MigrateCommand implements Callable<Integer> {
     private static final String ROOT = "root";
 
-    private final Machine machine = Machine.local();
+    private final Machine machine;
 
     @Parameters(
             arity = "0..*",
@@ -60,6 +60,14 @@ public final class MigrateCommand implements Callable<Integer> {
 
     @Mixin
     private DialogueOptions dialogueOptions = new DialogueOptions();
+
+    public MigrateCommand() {
+        this(Machine.local());
+    }
+
+    MigrateCommand(Machine machine) {
+        this.machine = machine;
+    }
 
     @Override
     public Integer call() throws InterruptedException {

@@ -143,6 +143,10 @@ final class FakeHost implements AutoCloseable {
         return run(new CommandLine(new RestartCommand(machine())), options);
     }
 
+    Run migrate(String... words) {
+        return run(new CommandLine(new MigrateCommand(machine())), words);
+    }
+
     Run admin(String... words) {
         return run(
                 new AdminCommand(
