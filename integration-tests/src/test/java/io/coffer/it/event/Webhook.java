@@ -39,7 +39,11 @@ public final class Webhook implements AutoCloseable {
     }
 
     public Webhook(InetAddress address) throws IOException {
-        server = HttpServer.create(new InetSocketAddress(address, 0), 128);
+        this(new InetSocketAddress(address, 0));
+    }
+
+    public Webhook(InetSocketAddress address) throws IOException {
+        server = HttpServer.create(address, 128);
         server.createContext("/", exchange -> {
             try (exchange) {
                 String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);

@@ -47,13 +47,14 @@ public final class RawRequest {
     private @Nullable String payloadHash;
     private String region = "us-east-1";
     private String service = "s3";
-    private Duration clockError = Duration.ZERO;
+    private Duration clockError;
 
     RawRequest(Store store, URI endpoint, String method, String target) {
         this.store = store;
         this.endpoint = endpoint;
         this.method = method;
         this.target = target;
+        this.clockError = store.clockError();
     }
 
     /** A header whose value is sent as UTF-8. */

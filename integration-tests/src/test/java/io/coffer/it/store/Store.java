@@ -1,6 +1,8 @@
 package io.coffer.it.store;
 
 import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,9 +11,11 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.http.auth.spi.signer.HttpSigner;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.auth.scheme.S3AuthSchemeProvider;
 
 /** A running store, and ways to talk to it. Test classes get it as a parameter and share it; each uses buckets of its own. */
 public final class Store implements AutoCloseable {
@@ -22,6 +26,7 @@ public final class Store implements AutoCloseable {
     private final String accessKey;
     private final String secretKey;
     private final String accountId;
+    private final Duration clockError;
     private final S3Client s3;
 
     /** Talks to the store whose interfaces these are. */
@@ -30,25 +35,50 @@ public final class Store implements AutoCloseable {
     }
 
     private Store(URI endpoint, URI admin, String accessKey, String secretKey, String accountId) {
-        this(endpoint, admin, accessKey, secretKey, accountId, AwsRetryStrategy.doNotRetry());
+        this(endpoint, admin, accessKey, secretKey, accountId, AwsRetryStrategy.doNotRetry(), Duration.ZERO);
     }
 
     /** The same to a client that repeats what failed, as stock clients do. */
     public Store repeating() {
-        return new Store(endpoint, admin, accessKey, secretKey, accountId, AwsRetryStrategy.standardRetryStrategy());
+        return new Store(
+                endpoint, admin, accessKey, secretKey, accountId, AwsRetryStrategy.standardRetryStrategy(), clockError);
+    }
+
+    /** The same to a client that signs for a store whose clock is wrong by this much. */
+    public Store withClockError(Duration error) {
+        return new Store(endpoint, admin, accessKey, secretKey, accountId, AwsRetryStrategy.doNotRetry(), error);
+    }
+
+    /** The same store to the owner of another key. */
+    public Store withKey(String access, String secret) {
+        return new Store(endpoint, admin, access, secret, "", AwsRetryStrategy.doNotRetry(), clockError);
     }
 
     private Store(
-            URI endpoint, URI admin, String accessKey, String secretKey, String accountId, RetryStrategy repeats) {
+            URI endpoint,
+            URI admin,
+            String accessKey,
+            String secretKey,
+            String accountId,
+            RetryStrategy repeats,
+            Duration clockError) {
         this.endpoint = endpoint;
         this.admin = admin;
         this.accessKey = accessKey;
         this.secretKey = secretKey;
         this.accountId = accountId;
+        this.clockError = clockError;
+        Clock clock = Clock.offset(Clock.systemUTC(), clockError);
         this.s3 = S3Client.builder()
                 .endpointOverride(endpoint)
                 .region(Region.US_EAST_1)
                 .credentialsProvider(credentials())
+                .authSchemeProvider(request ->
+                        S3AuthSchemeProvider.defaultProvider().resolveAuthScheme(request).stream()
+                                .map(scheme -> scheme.toBuilder()
+                                        .putSignerProperty(HttpSigner.SIGNING_CLOCK, clock)
+                                        .build())
+                                .toList())
                 .forcePathStyle(true)
                 .httpClientBuilder(Apache5HttpClient.builder())
                 .overrideConfiguration(client -> client.retryStrategy(repeats))
@@ -57,6 +87,11 @@ public final class Store implements AutoCloseable {
 
     public URI endpoint() {
         return endpoint;
+    }
+
+    /** The difference between the store's clock and that of this machine. */
+    public Duration clockError() {
+        return clockError;
     }
 
     public URI adminEndpoint() {

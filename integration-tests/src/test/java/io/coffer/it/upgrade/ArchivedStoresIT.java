@@ -52,7 +52,7 @@ class ArchivedStoresIT {
 
         try (StoreProcess process = start(CofferCommand.program(), directory);
                 Store store = client(process)) {
-            OneOfEach.writeCompactly(store, "new");
+            OneOfEach.write(store, "new", OneOfEach.Size.COMPACT);
             for (String name : List.of(BEFORE_A_STOP, BEFORE_A_KILL)) {
                 assertThat(answers(store, name)).containsExactlyElementsOf(Files.readAllLines(directory.resolve(name)));
             }
@@ -66,7 +66,7 @@ class ArchivedStoresIT {
         for (String name : List.of(BEFORE_A_STOP, BEFORE_A_KILL)) {
             try (StoreProcess process = start(program, directory);
                     Store store = client(process)) {
-                OneOfEach.writeCompactly(store, name);
+                OneOfEach.write(store, name, OneOfEach.Size.COMPACT);
                 Files.write(directory.resolve(name), answers(store, name));
                 if (name.equals(BEFORE_A_STOP)) {
                     assertThat(process.stop()).as(process.output()).isZero();
@@ -76,9 +76,7 @@ class ArchivedStoresIT {
     }
 
     private static List<String> answers(Store store, String name) {
-        return OneOfEach.read(store, name).entrySet().stream()
-                .flatMap(answer -> answer.toString().lines())
-                .toList();
+        return OneOfEach.answers(store, name);
     }
 
     private static StoreProcess start(Path program, Path directory) throws Exception {

@@ -1,80 +1,51 @@
 package io.coffer.it.upgrade;
 
+import static io.coffer.it.upgrade.TestData.LARGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.it.store.RawResponse;
-import io.coffer.it.store.Store;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Writes the kinds of stored data that cluster version 6 has added. */
-final class DataOfVersion6 extends WrittenData {
-    private static final int LARGE = 300_000;
+/** The kinds of stored data that cluster version 6 has added. */
+final class DataOfVersion6 {
+    /** The event that {@link #writeEvent} leaves. */
+    static final String EVENT = "ObjectCreated:Put announced";
+
     private static final int SMALL = 20_000;
     private static final int PACKED_OBJECTS = 24;
     private static final String SSH_KEY =
             "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIP2z7Xetty+CSSwqojVxqXcA2LVyhStM8rmObDE4AtQ1";
 
+    private DataOfVersion6() {}
+
     /** Writes the kinds that any store can have. */
-    DataOfVersion6(Store writer) throws Exception {
-        super(writer);
-        settings();
-        quota();
-        searchIndex();
-        inventory();
-    }
+    static void write(TestData data) throws Exception {
+        data.bucket("limited");
+        data.admin("rate-limit set --bucket limited --reads 54321");
+        data.admin("price set --currency EUR --storage 0.25");
+        data.admin("branding set --name Strongbox");
+        data.admin("job pause bucket-purge");
+        data.admin("user create ann");
+        data.send("POST", "accounts/-/users/ann/ssh-keys", Map.of("publicKey", SSH_KEY));
 
-    private void settings() throws Exception {
-        bucket("limited");
-        setting("rate-limit set --bucket limited --reads 54321", "rate-limit list", "54321");
-        setting("price set --currency EUR --storage 0.25", "price list", "EUR");
-        setting("branding set --name Strongbox", "branding show", "Strongbox");
-        setting("job pause bucket-purge", "job show bucket-purge", "PAUSED");
-        admin(writer, "user create ann");
-        send("POST", "accounts/-/users/ann/ssh-keys", Map.of("publicKey", SSH_KEY));
-        checks.add(store -> assertThat(admin(store, "ssh-key list ann")).hasSize(1));
-    }
+        data.bucket("full");
+        data.put("full", "only", SMALL);
+        data.admin("quota set --bucket full --objects 1");
 
-    private void quota() throws Exception {
-        bucket("full");
-        put("full", "only", SMALL, "STANDARD");
-        admin(writer, "quota set --bucket full --objects 1");
-        Check refuses = store -> await().untilAsserted(() -> {
-            RawResponse answer = store.request("PUT", "/full/more").body("more").send();
-            store.request("DELETE", "/full/more").send();
-            assertThat(answer.text()).contains("QuotaExceeded");
-        });
-        refuses.run(writer);
-        checks.add(refuses);
-    }
-
-    private void searchIndex() throws Exception {
-        bucket("indexed");
-        admin(writer, "search enable indexed");
+        data.bucket("indexed");
+        data.admin("search enable indexed");
         for (String colour : List.of("red", "blue")) {
-            writer.s3()
+            data.s3()
                     .putObject(
                             put -> put.bucket("indexed").key(colour).tagging("colour=" + colour), RequestBody.empty());
         }
-        Check finds = store -> await().untilAsserted(() -> {
-            RawResponse found = store.request("GET", "/indexed?coffer-search=&tag=colour%3Dred")
-                    .send();
-            assertThat(found.header("x-coffer-search-indexed")).isEqualTo("true");
-            assertThat(found.text()).contains("<Key>red</Key>").doesNotContain("<Key>blue</Key>");
-        });
-        finds.run(writer);
-        checks.add(finds);
-    }
 
-    private void inventory() throws Exception {
-        bucket("reports");
-        writer.s3()
+        data.bucket("reports");
+        data.s3()
                 .putBucketInventoryConfiguration(put -> put.bucket("indexed")
                         .id("daily")
                         .inventoryConfiguration(inventory -> inventory
@@ -84,105 +55,137 @@ final class DataOfVersion6 extends WrittenData {
                                 .schedule(schedule -> schedule.frequency("Daily"))
                                 .destination(to -> to.s3BucketDestination(bucket ->
                                         bucket.bucket("arn:aws:s3:::reports").format("CSV")))));
-        checks.add(store ->
-                assertThat(admin(store, "inventory list indexed").toString()).contains("daily", "reports"));
+        check(data);
     }
 
-    /** Leaves the event of an upload to {@code notifying/announced} in the change log, if the webhook refuses it. */
-    void addEvent(String webhook) throws Exception {
-        bucket("notifying");
+    static void check(TestData data) {
+        assertThat(data.get("rate-limits").toString()).contains("54321");
+        assertThat(data.get("prices").toString()).contains("EUR");
+        assertThat(data.get("branding").toString()).contains("Strongbox");
+        assertThat(data.get("jobs/bucket-purge").toString()).contains("PAUSED");
+        assertThat(data.get("accounts/-/users/ann/ssh-keys").path("items")).hasSize(1);
+        assertThat(data.get("buckets/indexed/inventories").toString()).contains("daily", "reports");
+
+        data.expect("full", "only", SMALL);
+        await().untilAsserted(() -> {
+            RawResponse answer =
+                    data.store().request("PUT", "/full/more").body("more").send();
+            data.store().request("DELETE", "/full/more").send();
+            assertThat(answer.text()).contains("QuotaExceeded");
+        });
+        await().untilAsserted(() -> {
+            RawResponse found = data.store()
+                    .request("GET", "/indexed?coffer-search=&tag=colour%3Dred")
+                    .send();
+            assertThat(found.header("x-coffer-search-indexed")).isEqualTo("true");
+            assertThat(found.text()).contains("<Key>red</Key>").doesNotContain("<Key>blue</Key>");
+        });
+    }
+
+    /** Leaves the {@link #EVENT} in the change log, if the webhook refuses it. */
+    static void writeEvent(TestData data, String webhook) throws Exception {
+        data.bucket("notifying");
         String target =
-                admin(writer, "event set-target hook " + webhook).path("arn").asString();
-        writer.s3()
+                data.admin("event set-target hook " + webhook).path("arn").asString();
+        data.s3()
                 .putBucketNotificationConfiguration(put -> put.bucket("notifying")
                         .skipDestinationValidation(true)
                         .notificationConfiguration(rules -> rules.queueConfigurations(
                                 rule -> rule.queueArn(target).eventsWithStrings("s3:ObjectCreated:*"))));
-        put("notifying", "announced", 1, "STANDARD");
+        data.put("notifying", "announced", 1);
     }
 
-    /** Moves an object to a tier at another store, replicates a bucket to that store, and adopts one from it. */
-    void addRemote(Store remote) throws Exception {
-        send(
+    /** Moves an object to a tier, replicates a bucket, and adopts one. The remote is the store itself, so that an archive needs no second one. */
+    static void writeRemotes(TestData data) throws Exception {
+        data.send(
                 "PUT",
                 "remotes/far",
                 Map.of(
                         "endpoint",
-                        remote.endpoint().toString(),
+                        ArchivedStore.ENDPOINT,
                         "accessKey",
-                        remote.accessKey(),
+                        data.store().accessKey(),
                         "secretKey",
-                        remote.secretKey()));
+                        data.store().secretKey()));
 
-        remote.s3().createBucket(create -> create.bucket("tier"));
-        admin(writer, "tier add WARM --at far/tier");
-        bucket("tiered");
-        put("tiered", "warm", LARGE, "WARM");
-        await().until(() -> remote.s3().listObjectsV2(list -> list.bucket("tier")).contents().stream()
+        data.bucket("tier");
+        data.admin("tier add WARM --at far/tier");
+        data.bucket("tiered");
+        data.s3()
+                .putObject(
+                        put -> put.bucket("tiered").key("warm").storageClass("WARM"), TestData.content("warm", LARGE));
+        await().until(() -> data.s3().listObjectsV2(list -> list.bucket("tier")).contents().stream()
                         .anyMatch(object -> object.size() >= LARGE)
-                && admin(writer, "tier backlog").path("queuedKeys").asInt() == 0);
+                && data.admin("tier backlog").path("queuedKeys").asInt() == 0);
 
-        for (Store store : List.of(writer, remote)) {
-            store.s3().createBucket(create -> create.bucket("replicated").objectLockEnabledForBucket(true));
-            store.s3().createBucket(create -> create.bucket("adopted"));
+        for (String bucket : List.of("replicated", "replica")) {
+            data.s3().createBucket(create -> create.bucket(bucket).objectLockEnabledForBucket(true));
         }
-        admin(writer, "replication start replicated far/replicated");
-        put("replicated", "sent", LARGE, "STANDARD");
-        Check replicates = store -> {
-            String key = store.freshName();
-            store.s3().putObject(put -> put.bucket("replicated").key(key), RequestBody.empty());
-            await().ignoreExceptions().until(() -> admin(store, "replication verify replicated --content") != null);
-            assertThat(remote.request("HEAD", "/replicated/" + key).send().status())
-                    .isEqualTo(200);
-        };
-        checks.add(replicates);
+        data.admin("replication start replicated far/replica");
+        data.put("replicated", "sent", LARGE);
 
-        remote.s3().putObject(put -> put.bucket("adopted").key("old"), RequestBody.fromBytes(bytes("old", LARGE)));
-        admin(writer, "adopt start far/adopted");
-        expect("adopted", "old", LARGE);
-        checks.add(store ->
-                assertThat(admin(store, "adopt status adopted").toString()).contains("far"));
+        data.bucket("origin");
+        data.bucket("adopted");
+        data.put("origin", "old", LARGE);
+        data.send("PUT", "buckets/adopted/adoption", Map.of("source", "far/origin"));
+        checkRemotes(data);
+    }
+
+    static void checkRemotes(TestData data) {
+        data.expect("tiered", "warm", LARGE);
+        data.expect("replicated", "sent", LARGE);
+        String key = data.store().freshName();
+        data.put("replicated", key, SMALL);
+        await().ignoreExceptions().untilAsserted(() -> {
+            data.expect("replica", "sent", LARGE);
+            data.expect("replica", key, SMALL);
+        });
+        data.expect("adopted", "old", LARGE);
+        assertThat(data.get("buckets/adopted/adoption").toString()).contains("far");
     }
 
     /** Converts a bucket to an erasure code, and waits until its small objects are packed. The store needs three disks and a short {@code pack-after}. */
-    void addPacks() throws Exception {
-        admin(writer, "protection create copies --large replica-2 --small replica-2");
-        admin(writer, "protection create coded --large ec-2+1 --small replica-2");
-        writer.s3()
+    static void writePacks(TestData data) throws Exception {
+        data.admin("protection create copies --large replica-2 --small replica-2");
+        data.admin("protection create coded --large ec-2+1 --small replica-2");
+        data.s3()
                 .createBucket(create -> create.bucket("packed")
                         .overrideConfiguration(more -> more.putHeader("x-coffer-protection", "copies")));
-        await().ignoreExceptions().untilAsserted(() -> put("packed", "large", 4 * LARGE, "STANDARD"));
+        await().ignoreExceptions().untilAsserted(() -> data.put("packed", "large", 4 * LARGE));
         for (int i = 0; i < PACKED_OBJECTS; i++) {
-            put("packed", "small-" + i, SMALL, "STANDARD");
+            data.put("packed", "small-" + i, SMALL);
         }
-        admin(writer, "protection convert packed coded");
-        Check isConverted = store ->
-                assertThat(admin(store, "protection conversions").toString()).contains("DONE");
-        await().untilAsserted(() -> isConverted.run(writer));
-        await().untilAsserted(() ->
-                assertThat(metrics()).containsPattern("(?m)^coffer_packing_rewritten_bytes_total\\S* [1-9]"));
-        checks.add(isConverted);
+        data.admin("protection convert packed coded");
+        await().untilAsserted(() -> checkPacks(data));
+        await().untilAsserted(() -> assertThat(
+                        data.store().admin("GET", "/metrics").anonymous().send().text())
+                .containsPattern("(?m)^coffer_packing_rewritten_bytes_total\\S* [1-9]"));
+    }
+
+    static void checkPacks(TestData data) {
+        assertThat(data.get("protection/conversions").toString()).contains("DONE");
+        data.expect("packed", "large", 4 * LARGE);
+        for (int i = 0; i < PACKED_OBJECTS; i++) {
+            data.expect("packed", "small-" + i, SMALL);
+        }
     }
 
     /** Cuts a bucket into two metadata groups, which only a cluster does. */
-    void addSplit() throws Exception {
-        bucket("split");
-        put("split", "left", LARGE, "STANDARD");
-        put("split", "right", LARGE, "STANDARD");
-        admin(writer, "bucket split split middle");
-        checks.add(store -> {
-            assertThat(admin(store, "bucket partitions split").findValuesAsString("startKey"))
-                    .contains("middle");
-            assertThat(store.s3().listObjectsV2(list -> list.bucket("split")).contents())
-                    .extracting(S3Object::key)
-                    .containsExactly("left", "right");
-        });
+    static void writeSplit(TestData data) throws Exception {
+        data.bucket("split");
+        data.put("split", "left", LARGE);
+        data.put("split", "right", LARGE);
+        data.admin("bucket split split middle");
+        await().untilAsserted(() -> checkSplit(data));
     }
 
-    private String metrics() throws IOException {
-        try (InputStream metrics =
-                writer.adminEndpoint().resolve("/metrics").toURL().openStream()) {
-            return new String(metrics.readAllBytes(), StandardCharsets.UTF_8);
-        }
+    static void checkSplit(TestData data) {
+        assertThat(data.get("buckets/split/partitions").findValuesAsString("startKey"))
+                .contains("middle");
+        assertThat(data.s3().listObjectsV2(list -> list.bucket("split")).contents())
+                .extracting(S3Object::key)
+                .containsExactly("left", "right");
+        data.expect("split", "left", LARGE);
+        data.expect("split", "right", LARGE);
     }
 }

@@ -52,16 +52,38 @@ final class OneOfEach {
     private List<Store> gateways;
     private final String plain;
     private final String locked;
+    private final Size size;
     private final int large;
-
-    /** The number of bytes after which the content of an object repeats itself. */
-    private final int period;
 
     private int turn;
 
-    private OneOfEach(List<Store> gateways, String name, int large, int period) {
-        this.large = large;
-        this.period = period;
+    /** How much space the objects take in an archive of the store. */
+    enum Size {
+        FULL(300_000, PART_BYTES),
+
+        /** The content of the objects repeats itself. */
+        COMPACT(70_000, 1009),
+
+        /** The same for a cluster without an encryption key, which takes only the keys of customers. */
+        WITHOUT_KEY(70_000, 1009),
+
+        /** For a store that encrypts everything. The objects are small, and the completed upload has one part. */
+        TINY(10_000, 1009);
+
+        private final int large;
+
+        /** The number of bytes after which the content of an object repeats itself. */
+        private final int period;
+
+        Size(int large, int period) {
+            this.large = large;
+            this.period = period;
+        }
+    }
+
+    private OneOfEach(List<Store> gateways, String name, Size size) {
+        this.size = size;
+        this.large = size.large;
         this.gateways = gateways;
         this.plain = name + "-plain";
         this.locked = name + "-locked";
@@ -69,17 +91,19 @@ final class OneOfEach {
 
     /** @param name begins the names of the buckets */
     static OneOfEach write(List<Store> gateways, String name) {
-        return write(new OneOfEach(gateways, name, 300_000, PART_BYTES));
+        return write(new OneOfEach(gateways, name, Size.FULL));
     }
 
-    /** The same with objects that take little space in an archive of the store. */
-    static OneOfEach writeCompactly(Store store, String name) {
-        return write(new OneOfEach(List.of(store), name, 70_000, 1009));
+    static OneOfEach write(Store store, String name, Size size) {
+        return write(new OneOfEach(List.of(store), name, size));
     }
 
-    /** Reads the buckets that were written under a name. */
-    static SortedMap<String, String> read(Store store, String name) {
-        return new OneOfEach(List.of(store), name, 0, 0).read(List.of(store));
+    /** Reads the buckets that were written under a name, and returns the lines that an archive keeps. */
+    static List<String> answers(Store store, String name) {
+        return new OneOfEach(List.of(store), name, Size.FULL)
+                .read(List.of(store)).entrySet().stream()
+                        .flatMap(answer -> answer.toString().lines())
+                        .toList();
     }
 
     private static OneOfEach write(OneOfEach made) {
@@ -96,6 +120,10 @@ final class OneOfEach {
 
     private Store next() {
         return gateways.get(turn++ % gateways.size());
+    }
+
+    private Instant now() {
+        return Instant.now().plus(gateways.getFirst().clockError());
     }
 
     private S3Client s3() {
@@ -136,8 +164,8 @@ final class OneOfEach {
     private byte[] bytes(int length) {
         byte[] bytes = new byte[length];
         new Random(length).nextBytes(bytes);
-        for (int i = period; i < length; i++) {
-            bytes[i] = bytes[i - period];
+        for (int i = size.period; i < length; i++) {
+            bytes[i] = bytes[i - size.period];
         }
         return bytes;
     }
@@ -195,8 +223,10 @@ final class OneOfEach {
 
     private void putEncrypted() {
         for (int length : new int[] {100, large}) {
-            put(plain, "sealed-" + length, length, put -> put.serverSideEncryption(ServerSideEncryption.AES256));
-            put(plain, "kms-" + length, length, put -> put.serverSideEncryption(ServerSideEncryption.AWS_KMS));
+            if (size != Size.WITHOUT_KEY) {
+                put(plain, "sealed-" + length, length, put -> put.serverSideEncryption(ServerSideEncryption.AES256));
+                put(plain, "kms-" + length, length, put -> put.serverSideEncryption(ServerSideEncryption.AWS_KMS));
+            }
             put(
                     plain,
                     CUSTOMERS + length,
@@ -215,7 +245,10 @@ final class OneOfEach {
                     .uploadId();
             List<CompletedPart> parts = new ArrayList<>();
             // Only a completion asks for the least size of a part.
-            for (int length : new int[] {key.equals("unfinished") ? 100 : PART_BYTES, large}) {
+            List<Integer> lengths = key.equals("unfinished")
+                    ? List.of(100, large)
+                    : size == Size.TINY ? List.of(large) : List.of(PART_BYTES, large);
+            for (int length : lengths) {
                 int number = 3 * parts.size() + 1;
                 UploadPartResponse stored = s3().uploadPart(
                                 part -> part.bucket(plain)
@@ -240,7 +273,7 @@ final class OneOfEach {
     }
 
     private void putVersions() {
-        Instant tomorrow = Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
+        Instant tomorrow = now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
         put(locked, "versions", 100, put -> {});
         put(locked, "versions", large, put -> put.objectLockLegalHoldStatus(ObjectLockLegalHoldStatus.ON));
         put(
@@ -259,7 +292,7 @@ final class OneOfEach {
         for (String status : List.of("ON", "OFF")) {
             s3().putObjectLegalHold(put -> put.bucket(locked).key("versions").legalHold(hold -> hold.status(status)));
         }
-        Instant later = Instant.now().plus(2, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
+        Instant later = now().plus(2, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
         s3().putObjectRetention(put -> put.bucket(locked)
                 .key("versions")
                 .retention(retention -> retention.mode("COMPLIANCE").retainUntilDate(later)));

@@ -1,7 +1,6 @@
 package io.coffer.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.suite.Suite;
@@ -21,6 +20,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Random;
 import java.util.SortedMap;
 import org.awaitility.Awaitility;
@@ -28,12 +28,11 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The walk of docs/operate/upgrade.md under load: this release takes the place of an earlier one, process by process, then that one comes back,
+ * The walk of docs/operate/upgrade.md under load: this release takes the place of the previous one, process by process, then that one comes back,
  * and then this one again, and the upgrade is finished. Stock clients behind a load balancer never have to repeat a request.
  */
 @OwnCluster
@@ -51,14 +50,22 @@ class RollingUpgradeIT {
             "COFFER_ENCRYPTION_ROOT_KEY",
             Base64.getEncoder().encodeToString(new byte[32]));
 
+    private static final List<DataKind> KINDS = List.of(
+            DataKind.VERSION_5,
+            DataKind.VERSION_6,
+            DataKind.SPLIT,
+            DataKind.VERSION_7,
+            DataKind.VERSION_8,
+            DataKind.DISK_BACKUP);
+
     private final List<Store> stores = new ArrayList<>();
     private final Map<OneOfEach, SortedMap<String, String>> written = new LinkedHashMap<>();
 
-    /** The number of metadata groups. A cluster begins with the system group and three for buckets. */
+    /** The number of metadata groups. A cluster begins with the system group and three for buckets, and a split adds one. */
     private int groups = 4;
 
     /**
-     * An earlier release runs in this JVM, and its watch of the cluster map may throw while a process stops. Awaitility would take that for the
+     * The previous release runs in this JVM, and its watch of the cluster map may throw while a process stops. Awaitility would take that for the
      * failure of whichever test is waiting at that moment.
      */
     @BeforeAll
@@ -71,15 +78,9 @@ class RollingUpgradeIT {
         Awaitility.catchUncaughtExceptionsByDefault();
     }
 
-    /** The first release is the farthest from this one, and the last release has the most kinds of data. */
-    @ParameterizedTest
-    @CsvSource({
-        EarlierRelease.FIRST + ", " + KnownVersions.FIRST,
-        EarlierRelease.THIRD + ", " + KnownVersions.RELEASE_0_3,
-        EarlierRelease.FOURTH + ", " + KnownVersions.RELEASE_0_4
-    })
-    void eachReleaseTakesThePlaceOfTheOther(String commit, int version, @TempDir Path directory) throws Exception {
-        JoinedCluster.Launcher earlier = launcher(EarlierRelease.program(commit));
+    @Test
+    void eachReleaseTakesThePlaceOfTheOther(@TempDir Path directory) throws Exception {
+        JoinedCluster.Launcher earlier = launcher(EarlierRelease.program("aa512ceb624275c7c1d8c52eb061aec955269e5f"));
         JoinedCluster.Launcher current = launcher(CofferCommand.program());
         Map<String, Map<String, String>> variables = Map.of("gateway-1", OF_GATEWAYS, "gateway-2", OF_GATEWAYS);
         try (JoinedCluster cluster = JoinedCluster.start(directory, new LoopbackHosts(), earlier, variables, 3, 3, 2)) {
@@ -93,21 +94,16 @@ class RollingUpgradeIT {
                 }
             }
             awaitWhole(cluster);
-            List<WrittenData> later = new ArrayList<>();
-            if (version >= KnownVersions.RELEASE_0_3) {
-                DataOfVersion6 data = new DataOfVersion6(stores.getFirst());
-                data.addSplit();
-                groups++;
-                later.add(data);
+            Properties facts = new Properties();
+            for (DataKind kind : KINDS) {
+                kind.write(stores.getFirst(), facts);
             }
-            if (version >= KnownVersions.RELEASE_0_4) {
-                later.add(new DataOfVersion7(stores.getFirst()));
-            }
+            groups++;
             ClusterHistory history = ClusterHistory.startLight("RollingUpgradeIT", cluster.gateways());
             try (LoadBalancer balancer = new LoadBalancer(cluster.gateways(), cluster.adminInterfaces())) {
                 Awaitility.await().atMost(SOON).until(balancer::usesAllGateways);
                 try (WriteOnceLoad load = new WriteOnceLoad(balancer.address(), "write-once", new Random())) {
-                    Walk walk = new Walk(version, cluster, balancer, history, load);
+                    Walk walk = new Walk(cluster, balancer, history, load);
                     walk.thereAndBackAndThere(earlier, current);
                     walk.finish();
                     history.stop();
@@ -122,11 +118,8 @@ class RollingUpgradeIT {
             }
             history.judge(() -> cluster.adminStatus(0));
             written.forEach((made, expected) -> assertThat(made.read(stores)).isEqualTo(expected));
-            for (WrittenData data : later) {
-                data.check(stores.getLast());
-            }
-            if (version >= KnownVersions.RELEASE_0_4) {
-                DataOfVersion7.checkFloor(stores.getLast());
+            for (DataKind kind : KINDS) {
+                kind.check(stores.getLast(), facts);
             }
 
             cluster.stop();
@@ -171,19 +164,14 @@ class RollingUpgradeIT {
     }
 
     private final class Walk {
-        private final int earlierVersion;
+
         private final JoinedCluster cluster;
         private final LoadBalancer balancer;
         private final ClusterHistory history;
         private final WriteOnceLoad load;
 
-        Walk(
-                int earlierVersion,
-                JoinedCluster cluster,
-                LoadBalancer balancer,
-                ClusterHistory history,
-                WriteOnceLoad load) {
-            this.earlierVersion = earlierVersion;
+        Walk(JoinedCluster cluster, LoadBalancer balancer, ClusterHistory history, WriteOnceLoad load) {
+
             this.cluster = cluster;
             this.balancer = balancer;
             this.history = history;
@@ -195,10 +183,6 @@ class RollingUpgradeIT {
             replace(current, "metaserver-3", "dataserver-1", "gateway-1");
             writeWhileAllLead("one new metaserver, and a gateway of each release");
             replace(current, "metaserver-2", "dataserver-2", "gateway-2");
-            if (earlierVersion == KnownVersions.FIRST) {
-                assertThatThrownBy(() -> cluster.admin(0, "upgrade", "finish"))
-                        .hasMessageContaining("knows version 1 alone");
-            }
             replace(current, "metaserver-1", "dataserver-3");
             eventually(() -> assertThat(
                             cluster.admin(0, "status").path("redundancy").asString())
@@ -218,7 +202,7 @@ class RollingUpgradeIT {
         /** A leader that has just taken over refuses to finish until it has heard every node, so the commands may be repeated. */
         void finish() throws Exception {
             assertThat(cluster.admin(0, "upgrade", "status").path("version").asInt())
-                    .isEqualTo(earlierVersion);
+                    .isEqualTo(8);
             eventually(() -> assertThat(cluster.admin(0, "upgrade", "finish")
                             .path("finished")
                             .asBoolean())
