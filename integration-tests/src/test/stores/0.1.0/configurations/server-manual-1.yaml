@@ -1,0 +1,3 @@
+tracing:
+  endpoint: http://collector:4318
+  sample: 0.01

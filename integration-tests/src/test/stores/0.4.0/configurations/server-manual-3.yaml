@@ -1,0 +1,3 @@
+s3:
+  address: 0.0.0.0:9000
+  max-requests: 500

@@ -1,0 +1,4 @@
+s3:
+  region: us-west
+  regions: [us-west, eu-central]
+  region-policies: ["us-west:two-sites", "eu-central:ec-4+2"]
