@@ -41,13 +41,12 @@ final class OfficeBackups implements AutoCloseable {
         this.rack = rack;
     }
 
-    /** Takes the lines that were printed for the two targets. Those of release 0.4.0 lack the authority. */
+    /** Takes the lines that were printed for the two targets. */
     void use(String resticLines, String veeamLines, String authority) throws Exception {
         Rack.note(resticLines + veeamLines);
         rack.office.sh("cat > ca.pem <<< '" + authority + "'; cat > office.env <<'END'\n" + resticLines + "\nEND");
         rack.office.sh("""
                 export RESTIC_PASSWORD=secret
-                grep -q 'BEGIN CERTIFICATE' office.env || export SSL_CERT_FILE=/root/ca.pem
                 rm -rf .cache/restic
                 mkdir -p states
                 . ./office.env

@@ -25,17 +25,20 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Runs docs/operate/worst-week.md on four hosts with systemd, from the package of release 0.4.0 on. */
+/** Runs docs/operate/worst-week.md on four hosts with systemd, from the package of the previous release on. */
 @OwnCluster
 @Tag(Suite.RELEASE)
 class WorstWeekPageIT {
     private static final ManualPage PAGE = new ManualPage("docs/operate/worst-week.md");
+    private static final Pattern RECOVERY_KEY = Pattern.compile("shown only once:\\s+(\\S+)");
     private static final int DISKS = 2 * Rack.HOSTS;
 
     @TempDir
@@ -94,33 +97,35 @@ class WorstWeekPageIT {
     }
 
     private void found() throws Exception {
-        Path old = EarlierRelease.deb(EarlierRelease.FOURTH);
+        Path old = EarlierRelease.deb();
         for (int number = 1; number <= Rack.HOSTS; number++) {
             rack.boot(number, number + "A", number + "B", number + "C").plug(number + "A", number + "B");
-            rack.host(number).copy(old, "coffer-0.4.0.deb");
+            rack.host(number).copy(old, "coffer-" + EarlierRelease.NAME + ".deb");
         }
         typist.put("192.0.2.100", rack.sharedAddress());
         typist.put("2TiB", "300MiB");
         typist.put("8TiB", "400MiB");
         List<Line> lines = typist.lines("The cluster");
-        int founding = lines.size() - 4;
-        typist.type(lines.subList(0, founding));
+        int founding = lines.size() - 3;
+        Matcher shown = RECOVERY_KEY.matcher(typist.type(lines.subList(0, founding)));
+        assertThat(shown.find()).as("the set-up shows the recovery key").isTrue();
+        recoveryKey = shown.group(1);
         for (int number : rack.numbers()) {
             // The host sees the new file systems.
             rack.drives(number).plug();
         }
         awaitHealth();
         typist.type(lines.subList(founding, lines.size() - 1));
-        hardenFirst(lines.getLast());
+        harden(lines.getLast());
 
         authority = rack.host(1).sh("cat /etc/coffer/ca.pem");
         backups.use(rack.host(1).sh("cat office.env"), rack.host(1).sh("cat veeam.env"), authority);
         backups.start();
     }
 
-    private void hardenFirst(Line harden) throws Exception {
+    private void harden(Line line) throws Exception {
         try (Store store = new Store(vault.s3(), vault.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
-                PseudoTerminal terminal = terminal(harden)) {
+                PseudoTerminal terminal = terminal(line)) {
             terminal.answer("""
                     destination for alarms | y
                     webhook | %s
@@ -128,6 +133,9 @@ class WorstWeekPageIT {
                     audit log | y
                     syslog | %s
                     token | n
+                    recovery key | y
+                    shown last | y
+                    Recovery key | %s
                     backups | y
                     s3:// | s3://%s/metadata
                     Endpoint | %s
@@ -139,9 +147,18 @@ class WorstWeekPageIT {
                     days |
                     new buckets | y
                     days |
+                    long retentions | y
+                    Longest retention | %d
                     app for the root | y
                     """.formatted(
-                    alarms.url(), audit.url(), store.newBucket(), vault.s3(), store.accessKey(), store.secretKey()));
+                            alarms.url(),
+                            audit.url(),
+                            recoveryKey,
+                            store.newBucket(),
+                            vault.s3(),
+                            store.accessKey(),
+                            store.secretKey(),
+                            Ransomware.LOCK.toDays()));
             rootDevice = new Authenticator(terminal.expect("Seed: +(\\w+)\\s"));
             terminal.answer("app shows |" + rootDevice.next());
             terminal.answer(
@@ -173,16 +190,8 @@ class WorstWeekPageIT {
         for (int number : rack.numbers()) {
             rack.host(number).copy(Release.assumeDeb(), "coffer.deb");
         }
-        List<Line> lines = typist.lines("Monday: the upgrade");
-        for (Line line : lines.subList(0, lines.size() - 1)) {
+        for (Line line : typist.lines("Monday: the upgrade")) {
             typist.type(line.command().contains("restart") ? withCode(line) : line);
-        }
-        try (PseudoTerminal terminal = terminal(lines.getLast())) {
-            terminal.answer("recovery key | y");
-            recoveryKey = terminal.expect("shown only once:\\s+(\\S+)\\s");
-            terminal.answer("Recovery key | " + recoveryKey
-                    + "\n backup targets | y\n long retentions | y\n Longest retention |" + Ransomware.LOCK.toDays());
-            finish(terminal);
         }
         awaitHealth();
         await(() -> assertThat(

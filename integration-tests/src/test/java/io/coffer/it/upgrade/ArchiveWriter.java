@@ -15,12 +15,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** Lets a release write the {@link Archives} of a single node with three disks, and of a cluster of three hosts. */
+/** Lets the {@link EarlierRelease} write the {@link Archives} of a single node with three disks, and of a cluster of three hosts. */
 final class ArchiveWriter {
     private static final String ENCRYPTION = "encryption:\n  customer-keys: always\n";
     private static final String ROOT_KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
-    private static final String SERVER = """
+    static final String SERVER = """
             directories: [disk-1, disk-2, disk-3]
             s3:
               address: store:9000
@@ -28,54 +28,39 @@ final class ArchiveWriter {
               address: store:9001
             """ + ENCRYPTION;
 
-    private static final String COMMON = """
+    private static final String NODE = """
             node:
               name: NAME
               location: site/rack/NAME
               directory: data
-              metaservers: ["SEED-1:9100", "SEED-2:9100", "SEED-3:9100"]
+              metaservers: ["node-1:9100", "node-2:9100", "node-3:9100"]
             TOKEN
+            disks: [disk]
+            s3:
+              address: NAME:9000
             admin:
               address: NAME:9001
-            """;
-
-    private static final String METASERVER = """
             rpc:
               address: NAME:9100
               advertise: NAME
             raft:
               address: NAME:9101
               advertise: NAME
-            """;
-
-    private static final String DATASERVER = """
-            disks: [disk]
             chunks:
               address: NAME:9200
               advertise: NAME
-            """;
-
-    private static final String GATEWAY = """
-            s3:
-              address: NAME:9000
-            """ + ENCRYPTION;
-
-    private static final String NODE = METASERVER + DATASERVER + GATEWAY + """
             metaserver:
               admin: NAME:9102
             dataserver:
               admin: NAME:9202
-            """;
+            """ + ENCRYPTION;
 
     private final Path program;
-    private final int version;
     private final Path scratch;
     private final Path directory;
 
-    /** @param program the {@code ./coffer} of the release */
-    ArchiveWriter(Path program, int version, Path scratch) throws IOException {
-        this.program = program;
-        this.version = version;
+    ArchiveWriter(Path scratch) throws IOException, InterruptedException {
+        this.program = EarlierRelease.program();
         this.scratch = scratch;
         this.directory = Files.createDirectory(scratch.resolve("store"));
     }
@@ -83,32 +68,26 @@ final class ArchiveWriter {
     void writeSingleNode(String archive, List<DataKind> kinds) throws Exception {
         Files.writeString(Files.createDirectory(directory.resolve("store")).resolve("server.yaml"), SERVER);
         try (ArchivedStore store = new ArchivedStore(directory, scratch)) {
-            store.launch(
-                    program,
-                    store.names(),
-                    kinds.contains(DataKind.PACKS) ? Map.of("COFFER_STORAGE_PACK_AFTER", "1s") : Map.of());
+            store.launch(program, store.names(), Map.of("COFFER_STORAGE_PACK_AFTER", "1s"));
             fill(store, kinds);
         }
         Archives.pack(scratch, archive);
     }
 
     void writeCluster(String archive, List<DataKind> kinds) throws Exception {
-        if (version >= 6) {
-            configure("node", 3, NODE);
-        } else {
-            configure("metaserver", 3, METASERVER);
-            configure("dataserver", 3, DATASERVER);
-            configure("gateway", 1, GATEWAY);
+        for (String name : List.of("node-1", "node-2", "node-3")) {
+            Files.writeString(
+                    Files.createDirectory(directory.resolve(name)).resolve("node.yaml"),
+                    NODE.replace("TOKEN", name.equals("node-1") ? "initialize: true" : "  token-file: token")
+                            .replace("NAME", name));
         }
         try (ArchivedStore store = new ArchivedStore(directory, scratch)) {
             String first = store.names().getFirst();
             store.launch(program, List.of(first), Map.of());
-            store.awaitOutput(first, "(?m)^(started metaserver|ready)");
-            URI admin = URI.create("http://" + store.address(first) + (version >= 6 ? ":9102" : ":9001"));
+            store.awaitOutput(first, "(?m)^started metaserver");
+            URI admin = URI.create("http://" + store.address(first) + ":9102");
             for (String name : store.names().subList(1, store.names().size())) {
-                Files.writeString(
-                        directory.resolve(name + "/token"),
-                        AdminInterface.newToken(admin, version >= 6 ? "metaserver" : store.role(name)));
+                Files.writeString(directory.resolve(name + "/token"), AdminInterface.newToken(admin, "metaserver"));
                 store.launch(program, List.of(name), Map.of());
             }
             fill(store, kinds);
@@ -116,39 +95,9 @@ final class ArchiveWriter {
         Archives.pack(scratch, archive);
     }
 
-    /** Starts this release on the killed store of an earlier one, and does not finish the upgrade. */
-    void writeUnfinished(String archive, String earlier) throws Exception {
-        Path unpacked = Archives.unpack(earlier + "/stopped", Files.createDirectory(scratch.resolve("earlier")));
-        try (ArchivedStore store = new ArchivedStore(unpacked, scratch)) {
-            Archives.run(unpacked, "rm", "-rf", ArchivedStore.BACKUP);
-            store.webhook().answer(503);
-            store.launch(program);
-            awaitWhole(store);
-            try (Store client = store.client()) {
-                writeAnswers(store, client, "upgraded", OneOfEach.Size.TINY);
-                backUp(store, new TestData(client, store.facts()));
-            }
-            stopAndKill(store);
-        }
-        Archives.pack(scratch, archive);
-    }
-
-    private void configure(String role, int count, String settings) throws IOException {
-        for (int number = 1; number <= count; number++) {
-            String name = role + "-" + number;
-            boolean founds = number == 1 && settings.contains("raft:");
-            Files.writeString(
-                    Files.createDirectory(directory.resolve(name)).resolve(role + ".yaml"),
-                    (COMMON + settings)
-                            .replace("TOKEN", founds ? "initialize: true" : "  token-file: token")
-                            .replace("SEED", version >= 6 ? "node" : "metaserver")
-                            .replace("NAME", name));
-        }
-    }
-
     private void fill(ArchivedStore store, List<DataKind> kinds) throws Exception {
         store.webhook().answer(503);
-        store.facts().setProperty("version", Integer.toString(version));
+        store.facts().setProperty("version", Integer.toString(EarlierRelease.CLUSTER_VERSION));
         awaitWhole(store);
         try (Store client = store.client()) {
             TestData data = new TestData(client, store.facts());
@@ -157,17 +106,15 @@ final class ArchiveWriter {
                     client,
                     Archives.STOPPED,
                     store.isCluster() ? OneOfEach.Size.WITHOUT_KEY : OneOfEach.Size.COMPACT);
-            if (version >= 6) {
-                DataOfVersion6.writeEvent(data, ArchivedStore.WEBHOOK);
-                store.facts().setProperty("event", DataOfVersion6.EVENT);
-            }
+
+            DataOfVersion6.writeEvent(data, ArchivedStore.WEBHOOK);
+            store.facts().setProperty("event", DataOfVersion6.EVENT);
             for (DataKind kind : kinds) {
                 kind.write(client, store.facts());
                 addFact(store, "kinds", kind.name());
             }
-            if (version >= 5) {
-                backUp(store, data);
-            }
+
+            backUp(store, data);
         }
         stopAndKill(store);
     }
@@ -175,7 +122,7 @@ final class ArchiveWriter {
     private void stopAndKill(ArchivedStore store) throws Exception {
         store.stop();
         // A cluster gets its key only now, because it then encrypts every object, which an archive cannot compress.
-        for (String name : store.names("node", "gateway")) {
+        for (String name : store.names("node")) {
             Path config = store.directory().resolve(name).resolve(store.role(name) + ".yaml");
             Files.writeString(
                     config,

@@ -46,10 +46,14 @@ final class ArchivedStore implements AutoCloseable {
     private static final List<String> ROLES = List.of("server", "node", "metaserver", "dataserver", "gateway");
     private static final int WEBHOOK_HOST = 200;
 
+    /** As in {@code node-1/data/metaserver/meta/raft}. */
+    private static final int RAFT_DEPTH = 5;
+
     private final Path directory;
     private final Path scratch;
     private final Properties facts = new Properties();
     private final Hosts hosts = new LoopbackHosts();
+    private final Map<String, String> addresses = new HashMap<>();
     private final Map<String, String> roles = new LinkedHashMap<>();
     private final Map<String, Process> running = new LinkedHashMap<>();
     private final Map<String, Path> logs = new HashMap<>();
@@ -73,6 +77,7 @@ final class ArchivedStore implements AutoCloseable {
                 facts.load(reader);
             }
         }
+        names().forEach(name -> addresses.put(name, hosts.address(addresses.size() + 1)));
         List<String> lines = new ArrayList<>();
         lines.add("127.0.0.1 localhost " + InetAddress.getLocalHost().getHostName());
         names().forEach(name -> lines.add(address(name) + " " + name));
@@ -137,12 +142,29 @@ final class ArchivedStore implements AutoCloseable {
     }
 
     String address(String name) {
-        return hosts.address(names().indexOf(name) + 1);
+        return Objects.requireNonNull(addresses.get(name), name);
+    }
+
+    /** Forgets a process that is not to be started. */
+    void leaveOut(String name) {
+        roles.remove(name);
+    }
+
+    /** The directories with the groups of each metaserver, or with each copy of a single node's. */
+    List<Path> raftDirectories() throws IOException {
+        try (Stream<Path> all = Files.walk(directory, RAFT_DEPTH)) {
+            return all.filter(path -> path.endsWith("meta/raft")).sorted().toList();
+        }
     }
 
     /** A client with the root's key. */
     Store client() {
-        String host = "http://" + address(gateway());
+        return client(gateway());
+    }
+
+    /** The same for the ports of one process. */
+    Store client(String name) {
+        String host = "http://" + address(name);
         try (Store store = new Store(
                 URI.create(host + ":9000"),
                 URI.create(host + ":9001"),
@@ -157,7 +179,8 @@ final class ArchivedStore implements AutoCloseable {
         for (String name : names) {
             Path log = Files.createTempFile(scratch, name + "-", ".log");
             logs.put(name, log);
-            running.put(name, start(program, name, variables, log, role(name)));
+            running.put(
+                    name, start(program, List.of(role(name), "--config", role(name) + ".yaml"), name, variables, log));
         }
     }
 
@@ -166,25 +189,28 @@ final class ArchivedStore implements AutoCloseable {
         launch(program, names(), Map.of());
     }
 
-    /** Starts a command of this release with the configuration of the first process, and returns at once. */
-    Process begin(Path output, String... words) throws IOException {
-        return start(CofferCommand.program(), names().getFirst(), Map.of(), output, words);
+    /** Starts a command of this release in the directory of the first process, and returns at once. */
+    Process begin(List<String> words, Path output) throws IOException {
+        return start(CofferCommand.program(), words, names().getFirst(), Map.of(), output);
     }
 
     /** Runs such a command, which must succeed, and returns its output. */
-    String run(String... words) throws IOException, InterruptedException {
-        Path output = Files.createTempFile(scratch, words[0] + "-", ".log");
-        Process process = begin(output, words);
-        await(words[0] + " ends").atMost(PATIENCE).until(() -> !process.isAlive());
-        assertThat(process.waitFor()).as(Files.readString(output)).isZero();
+    String run(List<String> words) throws IOException {
+        Path output = Files.createTempFile(scratch, words.getFirst() + "-", ".log");
+        assertThat(awaitEnd(begin(words, output))).as(Files.readString(output)).isZero();
         return Files.readString(output);
     }
 
-    private Process start(Path program, String name, Map<String, String> variables, Path log, String... words)
+    /** Returns the exit code. */
+    int awaitEnd(Process process) {
+        await("the end of a process").atMost(PATIENCE).until(() -> !process.isAlive());
+        return process.exitValue();
+    }
+
+    private Process start(Path program, List<String> words, String name, Map<String, String> variables, Path log)
             throws IOException {
         List<String> command = new ArrayList<>(List.of(program.toString()));
-        command.addAll(List.of(words));
-        command.addAll(List.of("--config", role(name) + ".yaml"));
+        command.addAll(words);
         ProcessBuilder builder = CofferCommand.process(command)
                 .directory(directory.resolve(name).toFile())
                 .redirectErrorStream(true)
@@ -227,15 +253,13 @@ final class ArchivedStore implements AutoCloseable {
     }
 
     /** Stops all processes in good order: those that others need come last. */
-    void stop() throws InterruptedException {
-        for (String role : ROLES.reversed()) {
-            List<String> names =
-                    names(role).stream().filter(running::containsKey).toList();
-            names.forEach(name -> process(name).destroy());
-            for (String name : names) {
-                assertThat(process(name).waitFor()).as(log(name)).isZero();
-            }
-        }
+    void stop() {
+        ROLES.reversed().forEach(role -> stop(names(role)));
+    }
+
+    void stop(List<String> names) {
+        names.forEach(name -> process(name).destroy());
+        names.forEach(name -> assertThat(awaitEnd(process(name))).as(log(name)).isZero());
     }
 
     /** Sends SIGKILL to all processes and commands. */
@@ -257,21 +281,27 @@ final class ArchivedStore implements AutoCloseable {
         return lines;
     }
 
-    /** Requires the answers that the archived release gave, and every kind of data that it wrote. */
-    void requireWhole(Store client) throws Exception {
-        for (String name : fact("answers").split(" ", -1)) {
+    /** Requires the answers that the archived release gave. */
+    void requireAnswers(Store client) throws IOException {
+        for (String name : words("answers")) {
             assertThat(OneOfEach.answers(client, name))
                     .containsExactlyElementsOf(Files.readAllLines(directory.resolve(name + ".answers")));
         }
-        for (String kind : facts.getProperty("kinds", "")
-                .lines()
-                .flatMap(line -> Stream.of(line.split(" ")))
-                .toList()) {
+    }
+
+    /** Requires those answers, and every kind of data that the release wrote. */
+    void requireWhole(Store client) throws Exception {
+        requireAnswers(client);
+        for (String kind : words("kinds")) {
             DataKind.valueOf(kind).check(client, facts);
         }
         if (facts.containsKey("event")) {
             assertThat(webhook.awaitEvents(1)).containsExactly(fact("event"));
         }
+    }
+
+    private List<String> words(String name) {
+        return facts.containsKey(name) ? List.of(fact(name).split(" ")) : List.of();
     }
 
     @Override

@@ -13,7 +13,11 @@ enum DataKind {
     PACKS(DataOfVersion6::writePacks, DataOfVersion6::checkPacks),
     SPLIT(DataOfVersion6::writeSplit, DataOfVersion6::checkSplit),
     REMOTES(DataOfVersion6::writeRemotes, DataOfVersion6::checkRemotes),
-    SECOND_ADOPTIONS(SecondAdoptions::write, SecondAdoptions::check),
+    SECOND_ADOPTIONS(
+            _ -> {
+                throw new UnsupportedOperationException("only release 0.3.0 has left such adoptions");
+            },
+            SecondAdoptions::check),
     VERSION_7(DataOfVersion7::write, DataOfVersion7::check),
     VERSION_8(DataOfVersion8::write, DataOfVersion8::check),
     DISK_BACKUP(DataOfVersion8::writeDiskBackup, DataOfVersion8::checkDiskBackup);

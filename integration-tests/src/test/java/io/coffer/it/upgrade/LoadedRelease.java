@@ -84,7 +84,7 @@ final class LoadedRelease implements JoinedCluster.Launcher {
             throws ReflectiveOperationException {
         Thread.currentThread().setContextClassLoader(classes);
         String name = role.substring(0, 1).toUpperCase(Locale.ROOT) + role.substring(1);
-        Class<?> settings = load(OURS + "deploy.config." + name + "Config", NODE + name + "Config");
+        Class<?> settings = classes.loadClass(OURS + "deploy.config." + name + "Config");
         Class<?> source = classes.loadClass(OURS + "common.config.ConfigSource");
         Object read = source.getMethod("ofFile", String.class, Map.class, Set.class)
                 .invoke(
@@ -96,8 +96,8 @@ final class LoadedRelease implements JoinedCluster.Launcher {
                 .getMethod("load", Class.class, source)
                 .invoke(null, settings, read);
         Class<?> clock = classes.loadClass(OURS + "common.time.WallClock");
-        Class<?> removal = load(NODE + "RemovedNodeExit", NODE + "Dismissal");
-        Class<?> inputs = load(NODE + "ProcessEnvironment", NODE + "Surroundings");
+        Class<?> removal = classes.loadClass(NODE + "RemovedNodeExit");
+        Class<?> inputs = classes.loadClass(NODE + "ProcessEnvironment");
         Object told = accessible(removal.getDeclaredConstructor(Runnable.class))
                 .newInstance((Runnable) () -> System.out.println(role + " of " + config + " is no node any more"));
         Object around = accessible(inputs.getDeclaredConstructor(Map.class, clock, removal))
@@ -105,15 +105,6 @@ final class LoadedRelease implements JoinedCluster.Launcher {
         Method start = classes.loadClass(NODE + name + "Process").getDeclaredMethod("start", settings, inputs);
         start.setAccessible(true);
         return (AutoCloseable) start.invoke(null, known, around);
-    }
-
-    /** Loads a class that earlier releases have under another name. */
-    private Class<?> load(String name, String formerName) throws ClassNotFoundException {
-        try {
-            return classes.loadClass(name);
-        } catch (ClassNotFoundException e) {
-            return classes.loadClass(formerName);
-        }
     }
 
     private static Constructor<?> accessible(Constructor<?> constructor) {

@@ -54,12 +54,9 @@ final class ReplayedLogs {
                 for (LogEntryProto entry :
                         log.headMap(stored.machine().applied().index(), true).values()) {
                     if (entry.hasStateMachineLogEntry()) {
-                        CommandBatch batch = CommandBatchCodec.decode(
-                                entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+                        CommandBatch batch = batch(entry);
                         replayed.machine().applyBatch(entry.getTerm(), entry.getIndex(), batch);
-                        batch.envelopes()
-                                .forEach(one ->
-                                        commands.add(one.command().getClass().getSimpleName()));
+                        commands.addAll(names(batch));
                     }
                 }
                 List<String> expected = stored.rows();
@@ -72,16 +69,33 @@ final class ReplayedLogs {
         return commands;
     }
 
-    /** The rows of all groups of a stopped metaserver. */
-    static List<String> storedRows(Path raft, Path scratch) throws IOException {
-        List<String> rows = new ArrayList<>();
-        List<Path> groups = list(raft);
-        for (int number = 0; number < groups.size(); number++) {
-            try (TestGroup stored = openCopy(groups.get(number), new GroupId(number), scratch)) {
-                rows.addAll(stored.rows());
+    /** A command with its place in the log of a group. */
+    record Logged(String group, long index, long term, String command) {}
+
+    /** The commands in the logs of a metaserver, which may be running. */
+    static List<Logged> commands(Path raft) throws IOException {
+        List<Logged> commands = new ArrayList<>();
+        for (Path group : list(raft)) {
+            for (LogEntryProto entry : entries(group.resolve("current")).values()) {
+                if (entry.hasStateMachineLogEntry()) {
+                    names(batch(entry))
+                            .forEach(name -> commands.add(new Logged(
+                                    group.getFileName().toString(), entry.getIndex(), entry.getTerm(), name)));
+                }
             }
         }
-        return rows;
+        return commands;
+    }
+
+    private static CommandBatch batch(LogEntryProto entry) throws IOException {
+        return CommandBatchCodec.decode(
+                entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+    }
+
+    private static List<String> names(CommandBatch batch) {
+        return batch.envelopes().stream()
+                .map(one -> one.command().getClass().getSimpleName())
+                .toList();
     }
 
     private static TestGroup openCopy(Path group, GroupId id, Path scratch) throws IOException {

@@ -80,7 +80,7 @@ class RollingUpgradeIT {
 
     @Test
     void eachReleaseTakesThePlaceOfTheOther(@TempDir Path directory) throws Exception {
-        JoinedCluster.Launcher earlier = launcher(EarlierRelease.program("aa512ceb624275c7c1d8c52eb061aec955269e5f"));
+        JoinedCluster.Launcher earlier = launcher(EarlierRelease.program());
         JoinedCluster.Launcher current = launcher(CofferCommand.program());
         Map<String, Map<String, String>> variables = Map.of("gateway-1", OF_GATEWAYS, "gateway-2", OF_GATEWAYS);
         try (JoinedCluster cluster = JoinedCluster.start(directory, new LoopbackHosts(), earlier, variables, 3, 3, 2)) {
@@ -202,7 +202,7 @@ class RollingUpgradeIT {
         /** A leader that has just taken over refuses to finish until it has heard every node, so the commands may be repeated. */
         void finish() throws Exception {
             assertThat(cluster.admin(0, "upgrade", "status").path("version").asInt())
-                    .isEqualTo(8);
+                    .isEqualTo(EarlierRelease.CLUSTER_VERSION);
             eventually(() -> assertThat(cluster.admin(0, "upgrade", "finish")
                             .path("finished")
                             .asBoolean())

@@ -1,0 +1,87 @@
+package io.coffer.it.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.suite.Suite;
+import io.coffer.it.CofferCommand;
+import io.coffer.it.OwnCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Opens the clusters that each release has written. The processes of an older one wait until it is migrated, and record only which nodes are where, and which are up. */
+@OwnCluster
+@Tag(Suite.UPGRADE)
+class ArchivedClustersIT {
+    private static final String QUICK = "0.4.0/cluster/killed";
+
+    @TempDir
+    private Path scratch;
+
+    static Stream<String> others() throws IOException {
+        return Archives.stores(".*cluster/.*").filter(name -> !name.equals(QUICK));
+    }
+
+    @Test
+    @Tag(Suite.CI)
+    void theLastToNeedAMigrationOpens() throws Exception {
+        open(QUICK);
+    }
+
+    @ParameterizedTest
+    @MethodSource("others")
+    void allOthersOpen(String name) throws Exception {
+        open(name);
+    }
+
+    private void open(String name) throws Exception {
+        try (ArchivedStore store = ArchivedStore.unpack(name, scratch)) {
+            if (Migration.isDue(store)) {
+                Set<ReplayedLogs.Logged> before = entries(store);
+                List<String> command = Migration.startInVain(store);
+                assertThat(entries(store))
+                        .filteredOn(entry -> !before.contains(entry))
+                        .extracting(ReplayedLogs.Logged::command)
+                        .as("new commands")
+                        .isSubsetOf("RegisterNode", "SetNodeState");
+                Migration.complete(store, command);
+            } else {
+                store.launch(CofferCommand.program());
+            }
+            Migration.requireServing(store);
+            for (Path raft : store.raftDirectories()) {
+                assertThat(ReplayedLogs.requireSameRows(raft, scratch))
+                        .contains(
+                                "RegisterDisk",
+                                "CreateBucket",
+                                "PutObject",
+                                "AppendObject",
+                                "ComposeObject",
+                                "RenameObject",
+                                "CompleteUpload",
+                                "AbortUpload",
+                                "ChangeVersion",
+                                "DeleteObjects",
+                                "RaiseClusterVersion");
+            }
+        }
+    }
+
+    /** A member may get entries from another one, so those of all members count. */
+    private static Set<ReplayedLogs.Logged> entries(ArchivedStore store) throws IOException {
+        Set<ReplayedLogs.Logged> entries = new HashSet<>();
+        for (Path raft : store.raftDirectories()) {
+            entries.addAll(ReplayedLogs.commands(raft));
+        }
+        assertThat(entries).isNotEmpty();
+        return entries;
+    }
+}
