@@ -171,7 +171,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                     StoreProtection.describe(
                             protection.scheme(), usable, ready.map().volumes().values()));
 
-            // Inside the metadata directory, because earlier releases refuse a store with unknown entries beside it.
+            // Existing stores have their audit log inside the metadata directory.
             FileSystem home = directories.first().existing(StoreDirectory.META);
             GatewayRole gateway = new GatewayRole(
                     context,
