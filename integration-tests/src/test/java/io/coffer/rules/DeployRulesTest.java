@@ -24,11 +24,12 @@ final class DeployRulesTest {
     @ParameterizedTest
     @CsvSource({
         "config, config",
+        "migration, migration",
         "declared, declared client config",
         "hardware, hardware config",
         "role, role config backup observe declared client hardware",
-        "single, single role config backup observe",
-        "node, node role config backup observe"
+        "single, single role config backup observe migration",
+        "node, node role config backup observe migration"
     })
     void aPackageUsesOnlyThoseBelowIt(String user, String allowed) {
         String[] packages = Arrays.stream(allowed.split(" "))
