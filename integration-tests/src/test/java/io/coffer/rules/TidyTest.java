@@ -154,6 +154,10 @@ final class TidyTest {
         for (Path file : checkout.files(name -> name.matches(".*\\.(java|proto|xml|py|yaml|service|options)")
                 || name.endsWith("/run")
                 || name.startsWith(".ci/"))) {
+            // The archived configurations name the pages of their own release.
+            if (checkout.name(file).startsWith("integration-tests/src/test/stores/")) {
+                continue;
+            }
             NAMED_PAGE
                     .matcher(Checkout.read(file))
                     .results()

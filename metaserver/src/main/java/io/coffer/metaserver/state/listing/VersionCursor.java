@@ -1,9 +1,7 @@
 package io.coffer.metaserver.state.listing;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.state.object.VersionReader;
@@ -17,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** All versions and delete markers, by key, then newest first: current objects merged with the others. */
 final class VersionCursor implements LineCursor<ObjectVersion> {
-    private final Reader reader;
     private final KeyRange range;
     private final Rows<StoredVersion> objects;
     private final Rows<StoredVersion> others;
@@ -61,7 +58,6 @@ final class VersionCursor implements LineCursor<ObjectVersion> {
     }
 
     private VersionCursor(Scans scans, byte[] objectsFrom, byte[] othersFrom) {
-        reader = scans.reader();
         range = scans.range();
         objects = scans.objects(objectsFrom);
         try {
@@ -209,13 +205,7 @@ final class VersionCursor implements LineCursor<ObjectVersion> {
             group = key;
             newest = version.sequence();
         }
-        ObjectVersion listed = version.toListedVersion(Keys.text(key, 0), version.sequence() == newest);
-        // A gateway of release 0.4.0 would take an added arrival for the time of the write, and might not replicate the
-        // version.
-        return listed.provenance().arrivedMillis() == version.provenance().arrivedMillis()
-                        || ClusterVersionRules.hasReached(reader, KnownVersions.RELEASE_0_5)
-                ? listed
-                : version.toObjectVersion(listed.key(), listed.latest());
+        return version.toListedVersion(Keys.text(key, 0), version.sequence() == newest);
     }
 
     @Override

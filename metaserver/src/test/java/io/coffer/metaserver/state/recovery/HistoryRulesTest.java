@@ -96,14 +96,12 @@ final class HistoryRulesTest {
         assertThat(refusal(this::then)).isEqualTo(Refusal.OUTSIDE_WINDOW);
     }
 
-    /** A gateway of release 0.4.0 would take the copy for an object from before a replication rule, and leave it out. */
     @Test
-    void aListingGivesTheCopyOfARollbackNoArrivalUntilTheUpgradeIsFinished() throws RefusedException {
+    void aListingGivesAnArrivalToTheCopyOfARollbackFromBeforeVersion8() throws RefusedException {
         group.pass(1000);
         group.tell(TestGroup.put("key", "bad"));
         windowed.beginRollback();
         windowed.rollBack(moment, windowed.differences(moment, ""));
-        assertThat(listedArrival()).isZero();
         group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_5));
         assertThat(listedArrival()).isPositive();
     }

@@ -155,7 +155,7 @@ public final class ClusterCredentials implements CredentialSource {
             return Optional.ofNullable(entry.loaded.credential());
         }
         try (Turns.Turn _ = loads.enter(new Party(accessKey, ""))) {
-            return remember(accessKey, loader.key(accessKey, revision >= 0), now);
+            return remember(accessKey, loader.key(accessKey), now);
         }
     }
 

@@ -2,9 +2,7 @@ package io.coffer.gateway.access.auth;
 
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccessKey;
-import io.coffer.common.metadata.account.AccessKeyReply;
 import io.coffer.common.metadata.account.Account;
-import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.Lineage;
@@ -68,7 +66,7 @@ final class CredentialLoader {
      * A credential and what it was made from.
      *
      * @param credential null if there is no such key, or if the session has ended
-     * @param revision the revision of the identity change log; -1 if that log was not read with the credential
+     * @param revision the revision of the identity change log; -1 if there is no credential
      * @param subjects whose change outdates it
      * @param bytes about how much memory it takes without its policies, which it may share with others
      */
@@ -81,15 +79,8 @@ final class CredentialLoader {
         this.sealer = sealer;
     }
 
-    /** @param resolves whether the cluster is known to have reached the version with identities. Before that, only the first query is understood */
-    Loaded key(String accessKey, boolean resolves) throws RequestException {
+    Loaded key(String accessKey) throws RequestException {
         try {
-            if (!resolves) {
-                AccessKeyReply plain = metadata.query(new AccountQuery.GetAccessKey(accessKey));
-                if (plain.key().hasAllRights() && plain.account().tenant().isEmpty()) {
-                    return ofKey(new ResolvedReply(-1, plain.key(), plain.account(), true, List.of()));
-                }
-            }
             ResolvedReply resolved = metadata.query(new IdentityQuery.ResolveKey(accessKey));
             return parse(List.of(resolved), () -> ofKey(resolved));
         } catch (RefusedException e) {
