@@ -171,7 +171,7 @@ final class Redfish implements SensorSource, AutoCloseable {
                     HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES),
                     Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())));
         } catch (IOException e) {
-            throw new IOException(resource + " cannot be read: " + e.getMessage(), e);
+            throw new IOException(resource + " cannot be read: " + e, e);
         }
         if (response.statusCode() == 401) {
             throw new IOException(address + " refuses the Redfish user or password");
