@@ -1,8 +1,7 @@
 package io.coffer.gateway.core.audit;
 
+import io.coffer.common.checksum.ChecksumAlgorithm;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -67,15 +66,8 @@ final class Chain {
     }
 
     static String hash(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(
-                            MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)),
-                            0,
-                            HASH_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return HexFormat.of()
+                .formatHex(ChecksumAlgorithm.SHA256.digest(text.getBytes(StandardCharsets.UTF_8)), 0, HASH_BYTES);
     }
 
     private static String opened(byte[] line) {

@@ -1,14 +1,13 @@
 package io.coffer.gateway.store.kms;
 
+import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.HexFormat;
 
 /** An encryption key that this process was given. Its name is a digest, so that a wrong one is noticed and none is given away. */
@@ -24,13 +23,10 @@ public final class LocalRootKey implements RootKey {
     }
 
     private static String fingerprint(byte[] key) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update("coffer root key".getBytes(StandardCharsets.US_ASCII));
-            return HexFormat.of().formatHex(Arrays.copyOf(digest.digest(key), NAME_BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        Checksummer digest = ChecksumAlgorithm.SHA256.newChecksummer();
+        digest.update("coffer root key".getBytes(StandardCharsets.US_ASCII));
+        digest.update(key);
+        return HexFormat.of().formatHex(digest.digest(), 0, NAME_BYTES);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.remote;
 
+import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.outbound.Failures;
@@ -12,8 +13,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -100,13 +99,8 @@ public final class RemoteClient implements AutoCloseable {
 
     /** The same cipher for the receiver, who knows the secret key of the signature. */
     public static Sealer cipher(String secretKey) {
-        try {
-            byte[] key = MessageDigest.getInstance("SHA-256")
-                    .digest(("coffer-body:" + secretKey).getBytes(StandardCharsets.UTF_8));
-            return new Sealer(key, new SecureRandom());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] key = ChecksumAlgorithm.SHA256.digest(("coffer-body:" + secretKey).getBytes(StandardCharsets.UTF_8));
+        return new Sealer(key, new SecureRandom());
     }
 
     /** The SDK repeats a request that may succeed the next time. */
