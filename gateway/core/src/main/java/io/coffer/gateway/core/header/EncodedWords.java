@@ -4,7 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
@@ -44,10 +43,9 @@ final class EncodedWords {
     private static Optional<String> word(String charset, String encoding, String payload) {
         try {
             byte[] bytes = encoding.equalsIgnoreCase("B") ? Base64.getDecoder().decode(payload) : quoted(payload);
+            // A new decoder reports malformed and unmappable input.
             return Optional.of(Charset.forName(charset)
                     .newDecoder()
-                    .onMalformedInput(CodingErrorAction.REPORT)
-                    .onUnmappableCharacter(CodingErrorAction.REPORT)
                     .decode(ByteBuffer.wrap(bytes))
                     .toString());
         } catch (IllegalArgumentException | CharacterCodingException e) {

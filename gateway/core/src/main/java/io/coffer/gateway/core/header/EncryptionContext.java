@@ -4,7 +4,6 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -21,10 +20,8 @@ public final class EncryptionContext {
     /** A header's value as JSON with ascending names; empty for a context without any. InvalidArgument. */
     public static String parse(String header) throws RequestException {
         try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(Base64.getDecoder().decode(header)))
-                    .toString();
+            String text = UriEncoding.utf8(ByteBuffer.wrap(Base64.getDecoder().decode(header)))
+                    .orElseThrow(() -> invalid(header));
             JsonNode document = JsonReader.tree(text);
             if (!document.isObject()) {
                 throw invalid(header);
@@ -37,7 +34,7 @@ public final class EncryptionContext {
                 context.put(entry.getKey(), entry.getValue().asString());
             }
             return context.isEmpty() ? "" : JsonMapper.shared().writeValueAsString(context);
-        } catch (IllegalArgumentException | CharacterCodingException | JsonException e) {
+        } catch (IllegalArgumentException | JsonException e) {
             throw invalid(header);
         }
     }

@@ -1,9 +1,8 @@
 package io.coffer.gateway.access.form;
 
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.UriEncoding;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -39,13 +38,6 @@ record PartHead(String name, @Nullable String filename) {
 
     /** Forms are UTF-8. */
     static String utf8(byte[] bytes) throws RequestException {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            throw FormErrors.malformed();
-        }
+        return UriEncoding.utf8(ByteBuffer.wrap(bytes)).orElseThrow(FormErrors::malformed);
     }
 }
