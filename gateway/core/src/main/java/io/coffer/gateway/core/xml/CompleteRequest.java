@@ -60,12 +60,7 @@ public record CompleteRequest(List<Part> parts) {
     }
 
     private static int number(String text) throws RequestException {
-        int number;
-        try {
-            number = Integer.parseInt(text.strip());
-        } catch (NumberFormatException e) {
-            throw XmlElement.malformed();
-        }
+        int number = (int) XmlElement.number(text, Integer.MIN_VALUE, Integer.MAX_VALUE);
         if (number < 1) {
             throw RequestException.invalidArgument("PartNumber must be >= 1", "PartNumber", Integer.toString(number));
         }

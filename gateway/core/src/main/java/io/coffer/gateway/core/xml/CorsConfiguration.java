@@ -154,18 +154,7 @@ public record CorsConfiguration(List<Rule> rules) {
     }
 
     private static @Nullable Integer maxAge(@Nullable String text) throws RequestException {
-        if (text == null) {
-            return null;
-        }
-        try {
-            int seconds = Integer.parseInt(text.strip());
-            if (seconds >= 0) {
-                return seconds;
-            }
-        } catch (NumberFormatException e) {
-            // refused below
-        }
-        throw XmlElement.malformed();
+        return text == null ? null : (int) XmlElement.number(text, 0, Integer.MAX_VALUE);
     }
 
     private static void requireOneWildcard(String element, List<String> patterns) throws RequestException {

@@ -266,24 +266,17 @@ final class LifecycleRuleReader {
     }
 
     static int positive(XmlElement parent, String name, String action) throws RequestException {
-        long number = integer(parent.requiredWordOf(name));
+        long number = XmlElement.number(parent.requiredTextOf(name), Long.MIN_VALUE, Integer.MAX_VALUE);
         if (number <= 0) {
             throw new RequestException(
                     RequestError.INVALID_ARGUMENT,
                     "'" + name + "' for " + action + " action must be a positive integer");
         }
-        if (number > Integer.MAX_VALUE) {
-            throw XmlElement.malformed();
-        }
         return (int) number;
     }
 
     static long integer(String text) throws RequestException {
-        try {
-            return Long.parseLong(text.strip());
-        } catch (NumberFormatException e) {
-            throw XmlElement.malformed();
-        }
+        return XmlElement.number(text, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
     private static void requireNoneButPrefix(LifecycleFilter filter, String action) throws RequestException {

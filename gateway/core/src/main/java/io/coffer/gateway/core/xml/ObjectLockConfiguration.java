@@ -60,12 +60,7 @@ public record ObjectLockConfiguration(ObjectLock lock) {
         if (text == null) {
             return 0;
         }
-        long number;
-        try {
-            number = Long.parseLong(text.strip());
-        } catch (NumberFormatException e) {
-            throw XmlElement.malformed();
-        }
+        long number = XmlElement.number(text, Long.MIN_VALUE, Long.MAX_VALUE);
         if (number <= 0) {
             throw new RequestException(
                     RequestError.INVALID_ARGUMENT, "Default retention period must be a positive integer value.");

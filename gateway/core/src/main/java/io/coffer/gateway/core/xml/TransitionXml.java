@@ -68,13 +68,10 @@ final class TransitionXml {
     }
 
     private static int days(XmlElement element, String name, String action) throws RequestException {
-        long days = LifecycleRuleReader.integer(element.requiredWordOf(name));
+        long days = XmlElement.number(element.requiredTextOf(name), Long.MIN_VALUE, Integer.MAX_VALUE);
         if (days < 0) {
             throw new RequestException(
                     RequestError.INVALID_ARGUMENT, "'" + name + "' in " + action + " action must be nonnegative");
-        }
-        if (days > Integer.MAX_VALUE) {
-            throw XmlElement.malformed();
         }
         return (int) days;
     }

@@ -197,11 +197,8 @@ public record WebsiteConfiguration(
     }
 
     private static @Nullable Integer number(XmlElement parent, String name) throws RequestException {
-        try {
-            return parent.has(name) ? Integer.valueOf(parent.requiredWordOf(name)) : null;
-        } catch (NumberFormatException e) {
-            throw XmlElement.malformed();
-        }
+        String text = parent.textOf(name);
+        return text == null ? null : (int) XmlElement.number(text, Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
     private static RequestException invalid(String message) {

@@ -3,6 +3,7 @@ package io.coffer.gateway.core.xml;
 import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Numbers;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -132,6 +133,11 @@ final class XmlElement {
     /** @param cause the place in the document, and what is wrong there */
     static RequestException malformed(String cause) {
         return new RequestException(RequestError.MALFORMED_XML, RequestError.MALFORMED_XML.message() + ": " + cause);
+    }
+
+    /** The number in a text; MalformedXML unless it is in the closed range. */
+    static long number(String text, long least, long most) throws RequestException {
+        return Numbers.parse(text.strip(), least, most).orElseThrow(XmlElement::malformed);
     }
 
     /** Refuses children of other names. */

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.HttpDate;
+import io.coffer.gateway.core.header.Numbers;
 import io.coffer.gateway.core.header.WriteConditions;
 import io.coffer.gateway.core.http.Headers;
 import java.util.OptionalLong;
@@ -55,15 +56,8 @@ public final class DeleteConditions {
         if (text == null) {
             return NONE;
         }
-        try {
-            long size = Long.parseLong(text.strip());
-            if (size >= 0) {
-                return size;
-            }
-        } catch (NumberFormatException e) {
-            // refused below
-        }
-        throw RequestException.invalidArgument("The size must be a number of bytes", SIZE, text);
+        return Numbers.parse(text.strip(), 0, Long.MAX_VALUE)
+                .orElseThrow(() -> RequestException.invalidArgument("The size must be a number of bytes", SIZE, text));
     }
 
     private static long time(@Nullable String text) throws RequestException {

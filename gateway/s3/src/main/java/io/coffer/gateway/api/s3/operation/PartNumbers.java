@@ -2,7 +2,8 @@ package io.coffer.gateway.api.s3.operation;
 
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
-import org.jspecify.annotations.Nullable;
+import io.coffer.gateway.core.header.Numbers;
+import java.util.Objects;
 
 /** Part numbers as clients write them. */
 public final class PartNumbers {
@@ -20,19 +21,12 @@ public final class PartNumbers {
 
     /** The number of the part that is uploaded. */
     public static int ofUpload(Request request) throws RequestException {
-        return parse(request.query().first(PARAMETER));
+        return parse(Objects.requireNonNullElse(request.query().first(PARAMETER), ""));
     }
 
-    private static int parse(@Nullable String text) throws RequestException {
-        try {
-            int number = Integer.parseInt(text == null ? "" : text);
-            if (number >= 1 && number <= MAX) {
-                return number;
-            }
-        } catch (NumberFormatException e) {
-            // refused below
-        }
-        throw RequestException.invalidArgument(
-                "Part number must be an integer between 1 and 10000, inclusive", PARAMETER, text == null ? "" : text);
+    private static int parse(String text) throws RequestException {
+        return (int) Numbers.parse(text, 1, MAX)
+                .orElseThrow(() -> RequestException.invalidArgument(
+                        "Part number must be an integer between 1 and 10000, inclusive", PARAMETER, text));
     }
 }

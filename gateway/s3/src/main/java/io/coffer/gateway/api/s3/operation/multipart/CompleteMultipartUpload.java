@@ -24,6 +24,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.EncryptionHeaders;
 import io.coffer.gateway.core.header.Keys;
+import io.coffer.gateway.core.header.Numbers;
 import io.coffer.gateway.core.header.UnofferedHeaders;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Headers;
@@ -107,15 +108,9 @@ public final class CompleteMultipartUpload implements Operation {
         if (text == null) {
             return NO_SIZE;
         }
-        try {
-            long size = Long.parseLong(text);
-            if (size >= 0) {
-                return size;
-            }
-        } catch (NumberFormatException e) {
-            // refused below
-        }
-        throw new RequestException(RequestError.INVALID_REQUEST, "Value for " + OBJECT_SIZE + " header is invalid.");
+        return Numbers.parse(text, 0, Long.MAX_VALUE)
+                .orElseThrow(() -> new RequestException(
+                        RequestError.INVALID_REQUEST, "Value for " + OBJECT_SIZE + " header is invalid."));
     }
 
     private static void checkType(Upload upload, StoredChecksum.@Nullable Type asked) throws RequestException {

@@ -5,6 +5,7 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.AppendableObjects;
+import io.coffer.gateway.core.header.Numbers;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.object.AppendRules;
@@ -61,15 +62,9 @@ record AppendForm(Dialect dialect, long offset) {
     }
 
     private static long number(String name, String value) throws RequestException {
-        try {
-            long offset = Long.parseLong(value);
-            if (offset >= 0) {
-                return offset;
-            }
-        } catch (NumberFormatException e) {
-            // refused below, as is a negative one
-        }
-        throw RequestException.invalidArgument("The write offset must be a number of bytes", name, value);
+        return Numbers.parse(value, 0, Long.MAX_VALUE)
+                .orElseThrow(() ->
+                        RequestException.invalidArgument("The write offset must be a number of bytes", name, value));
     }
 
     /** The attributes of an object that this append creates. */

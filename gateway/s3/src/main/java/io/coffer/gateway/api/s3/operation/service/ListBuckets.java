@@ -18,6 +18,7 @@ import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Numbers;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
@@ -115,17 +116,10 @@ public final class ListBuckets implements Operation {
         if (text == null || text.isEmpty()) {
             return S3Limits.MAX_BUCKETS;
         }
-        try {
-            int limit = Integer.parseInt(text);
-            if (limit >= 1 && limit <= S3Limits.MAX_BUCKETS) {
-                return limit;
-            }
-        } catch (NumberFormatException e) {
-            // refused below
-        }
-        throw RequestException.invalidArgument(
-                "Argument max-buckets must be an integer between 1 and " + S3Limits.MAX_BUCKETS + ".",
-                "max-buckets",
-                text);
+        return (int) Numbers.parse(text, 1, S3Limits.MAX_BUCKETS)
+                .orElseThrow(() -> RequestException.invalidArgument(
+                        "Argument max-buckets must be an integer between 1 and " + S3Limits.MAX_BUCKETS + ".",
+                        "max-buckets",
+                        text));
     }
 }
