@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The delimiter between the parts of a form.
@@ -13,8 +14,9 @@ import java.util.Map;
  */
 record Boundary(String text) {
     private static final String TYPE = "multipart/form-data";
-    private static final int MAX_LENGTH = 70;
-    private static final String SPECIALS = "'()+_,-./:=? ";
+
+    /** At most 70 characters, of which the last is no space. */
+    private static final Pattern POSSIBLE = Pattern.compile("[0-9a-zA-Z'()+_,\\-./:=? ]{1,70}(?<! )");
 
     /** PreconditionFailed for what is no form at all, MalformedPOSTRequest without a boundary that can be one. */
     static Boundary of(List<String> contentTypes) throws RequestException {
@@ -29,25 +31,10 @@ record Boundary(String text) {
         }
         Map<String, String> parameters = semicolon < 0 ? Map.of() : HeaderParameters.parse(line, semicolon);
         String text = parameters.get("boundary");
-        if (text == null || !isPossible(text)) {
+        if (text == null || !POSSIBLE.matcher(text).matches()) {
             throw FormErrors.malformed();
         }
         return new Boundary(text);
-    }
-
-    private static boolean isPossible(String text) {
-        if (text.isEmpty() || text.length() > MAX_LENGTH || text.endsWith(" ")) {
-            return false;
-        }
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            boolean possible =
-                    c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || SPECIALS.indexOf(c) >= 0;
-            if (!possible) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** With the line end before it. The first byte comes nowhere else in it. */
