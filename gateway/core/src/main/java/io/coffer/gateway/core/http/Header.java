@@ -14,6 +14,16 @@ public record Header(String name, String lowerCaseName, String value) {
         this(name, name.toLowerCase(Locale.ROOT), value);
     }
 
+    /** Whether a name in lower case may have this character. */
+    public static boolean isOfLowerCaseName(int c) {
+        return c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || "!#$%&'*+-.^_`|~".indexOf(c) >= 0;
+    }
+
+    /** Whether a value may have this character, which excludes all control characters of ASCII but the tab. */
+    public static boolean isOfValue(int c) {
+        return c >= ' ' && c != 0x7f || c == '\t';
+    }
+
     /** The line. */
     @Override
     public String toString() {

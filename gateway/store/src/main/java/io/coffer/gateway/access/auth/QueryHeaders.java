@@ -54,8 +54,6 @@ final class QueryHeaders {
     /** The names that version 2 also signs as headers, although other links do not treat them as headers. */
     private static final Set<String> SIGNED_BY_V2 = Set.of("content-md5", "x-amz-security-token");
 
-    private static final String TOKEN_SPECIALS = "!#$%&'*+-.^_`|~";
-
     private QueryHeaders() {}
 
     /**
@@ -112,18 +110,12 @@ final class QueryHeaders {
 
     /** As it would have come in a header: without blanks at its ends, one character for each byte, and nothing that ends a line. */
     private static String value(String name, String text) throws RequestException {
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            if ((c < '0' || c > '9') && (c < 'a' || c > 'z') && TOKEN_SPECIALS.indexOf(c) < 0) {
-                throw AuthErrors.invalidArgument("A query parameter has a name that no header can have.", name, text);
-            }
+        if (!name.chars().allMatch(Header::isOfLowerCaseName)) {
+            throw AuthErrors.invalidArgument("A query parameter has a name that no header can have.", name, text);
         }
         String value = text.strip();
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            if (c < ' ' && c != '\t' || c == '\u007f') {
-                throw AuthErrors.invalidArgument("A query parameter has a value that no header can have.", name, text);
-            }
+        if (!value.chars().allMatch(Header::isOfValue)) {
+            throw AuthErrors.invalidArgument("A query parameter has a value that no header can have.", name, text);
         }
         return new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.auth;
 
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Header;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -137,7 +138,7 @@ record V4Claim(CredentialScope scope, List<String> signedHeaders, String signatu
                 return null;
             }
             for (int i = at; i < end; i++) {
-                if (!isLowerCaseToken(list.charAt(i))) {
+                if (!Header.isOfLowerCaseName(list.charAt(i))) {
                     return null;
                 }
             }
@@ -145,10 +146,6 @@ record V4Claim(CredentialScope scope, List<String> signedHeaders, String signatu
             at = end + 1;
         }
         return names;
-    }
-
-    private static boolean isLowerCaseToken(char c) {
-        return c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || "!#$%&'*+-.^_`|~".indexOf(c) >= 0;
     }
 
     /** Whether the names are in strictly ascending order, as a canonical request has them. */

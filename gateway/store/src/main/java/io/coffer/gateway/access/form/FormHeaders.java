@@ -50,8 +50,6 @@ final class FormHeaders {
     /** An append, and MinIO's list of further keys under which the file is to be stored. */
     private static final Set<String> UNOFFERED = Set.of("x-amz-write-offset-bytes", "x-minio-fanout-list");
 
-    private static final String TOKEN_SPECIALS = "!#$%&'*+-.^_`|~";
-
     private FormHeaders() {}
 
     /** @param request the request's own headers; those that describe the object are dropped */
@@ -102,20 +100,11 @@ final class FormHeaders {
 
     /** A name or value that no header could have must not get into the headers of answers. User metadata may have any value. */
     private static void check(String name, String value) throws RequestException {
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            if ((c < '0' || c > '9') && (c < 'a' || c > 'z') && TOKEN_SPECIALS.indexOf(c) < 0) {
-                throw RequestException.invalidArgument("A field has a name that no header can have.", name, value);
-            }
+        if (!name.chars().allMatch(Header::isOfLowerCaseName)) {
+            throw RequestException.invalidArgument("A field has a name that no header can have.", name, value);
         }
-        if (name.startsWith(METADATA)) {
-            return;
-        }
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            if (c < ' ' && c != '\t' || c == '\u007f') {
-                throw RequestException.invalidArgument("A field has a value that no header can have.", name, value);
-            }
+        if (!name.startsWith(METADATA) && !value.chars().allMatch(Header::isOfValue)) {
+            throw RequestException.invalidArgument("A field has a value that no header can have.", name, value);
         }
     }
 
