@@ -1,8 +1,8 @@
 package io.coffer.gateway.access.auth;
 
 import io.coffer.gateway.core.header.HttpDate;
+import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.OptionalLong;
@@ -21,35 +21,25 @@ final class SignatureTime {
         if (text.length() != ISO_BASIC_LENGTH || text.charAt(8) != 'T' || text.charAt(15) != 'Z') {
             return OptionalLong.empty();
         }
-        int date = digits(text, 0, 8);
-        int time = digits(text, 9, 15);
-        if (date < 0 || time < 0) {
-            return OptionalLong.empty();
-        }
-        int hour = time / 10_000;
-        int minute = time / 100 % 100;
-        int second = time % 100;
-        if (hour > 23 || minute > 59 || second > 59 || !isDate(date)) {
-            return OptionalLong.empty();
-        }
-        long day = LocalDate.of(date / 10_000, date / 100 % 100, date % 100).toEpochDay();
-        return OptionalLong.of(((day * 24 + hour) * 60 + minute) * 60_000 + second * 1000L);
+        return millis(digits(text, 0, 8), digits(text, 9, 15));
     }
 
     /** Whether the text is a day written {@code yyyyMMdd}. */
     static boolean isIsoBasicDate(String text) {
-        return text.length() == 8 && isDate(digits(text, 0, 8));
+        return text.length() == 8 && millis(digits(text, 0, 8), 0).isPresent();
     }
 
-    private static boolean isDate(int yyyymmdd) {
-        int year = yyyymmdd / 10_000;
-        int month = yyyymmdd / 100 % 100;
-        int day = yyyymmdd % 100;
-        return year >= 1
-                && month >= 1
-                && month <= 12
-                && day >= 1
-                && day <= java.time.YearMonth.of(year, month).lengthOfMonth();
+    /** Empty unless the numbers are a date {@code yyyyMMdd} from the year 1 on, and a time {@code HHmmss}. */
+    private static OptionalLong millis(int date, int time) {
+        try {
+            LocalDateTime moment = LocalDateTime.of(
+                    date / 10_000, date / 100 % 100, date % 100, time / 10_000, time / 100 % 100, time % 100);
+            return moment.getYear() < 1
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(moment.toEpochSecond(ZoneOffset.UTC) * 1000);
+        } catch (DateTimeException e) {
+            return OptionalLong.empty();
+        }
     }
 
     /** Milliseconds since 1970 of any spelling that S3 takes in Date and x-amz-date; empty when it is none of them, or before 1970. */
