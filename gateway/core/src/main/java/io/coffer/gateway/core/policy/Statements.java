@@ -61,11 +61,6 @@ record Statements(List<Statement> denials, List<Statement> permissions) {
                 .sum();
     }
 
-    /** The keys of all conditions and variables. */
-    Stream<ConditionKey> keys() {
-        return Stream.concat(denials.stream(), permissions.stream()).flatMap(Statement::keys);
-    }
-
     Set<PrincipalName> principals() {
         Set<PrincipalName> named = new LinkedHashSet<>();
         denials.forEach(statement -> named.addAll(statement.principals()));
