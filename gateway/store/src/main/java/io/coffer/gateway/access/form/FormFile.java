@@ -90,9 +90,4 @@ final class FormFile implements ObjectBody {
                 .with("ProposedSize", Long.toString(proposed))
                 .with("MaxSizeAllowed", Long.toString(sizes.max()));
     }
-
-    @Override
-    public @Nullable String trailer(String name) {
-        return null;
-    }
 }

@@ -39,11 +39,6 @@ final class SourceBody implements ObjectBody, AutoCloseable {
     }
 
     @Override
-    public @Nullable String trailer(String name) {
-        return null;
-    }
-
-    @Override
     public void close() {
         takeBack();
         pieces.close();

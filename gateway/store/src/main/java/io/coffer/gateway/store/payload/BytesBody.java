@@ -26,9 +26,4 @@ public final class BytesBody implements ObjectBody {
         position += length;
         return length == 0 ? null : ByteBuffer.wrap(bytes, position - length, length);
     }
-
-    @Override
-    public @Nullable String trailer(String name) {
-        return null;
-    }
 }

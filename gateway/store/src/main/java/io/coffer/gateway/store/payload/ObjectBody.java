@@ -33,6 +33,7 @@ public interface ObjectBody {
     ByteBuffer read() throws RequestException, IOException;
 
     /** A trailing header's value (lower-case name), after {@link #read} returned null; null when there was none. */
-    @Nullable
-    String trailer(String name);
+    default @Nullable String trailer(String name) {
+        return null;
+    }
 }

@@ -65,9 +65,4 @@ final class PlainBody implements ObjectBody {
             }
         }
     }
-
-    @Override
-    public @Nullable String trailer(String name) {
-        return null;
-    }
 }

@@ -53,9 +53,4 @@ public final class StreamBody implements ObjectBody {
         left -= wanted;
         return ByteBuffer.wrap(buffer, 0, wanted);
     }
-
-    @Override
-    public @Nullable String trailer(String name) {
-        return null;
-    }
 }
