@@ -52,7 +52,10 @@ final class BodyPolicies {
                 requireAtMost(opened.length(), maxBytes);
                 DocumentMemory.Share memory = documents.share(Party.of(request.identity()));
                 place.holds(memory);
-                return new DocumentBody(opened, maxBytes, memory);
+                return new WatchedBody(opened, (piece, received) -> {
+                    requireAtMost(received, maxBytes);
+                    memory.take(piece.remaining());
+                });
             }
             case BodyPolicy.None() -> {
                 if (body.length() != 0 || !(check.equals(PayloadCheck.UNSIGNED) || check.equals(NOTHING))) {

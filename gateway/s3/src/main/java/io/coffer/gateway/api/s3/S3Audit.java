@@ -15,7 +15,6 @@ import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.xml.DeleteResult;
-import io.coffer.gateway.store.payload.ObjectBody;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -207,7 +206,7 @@ final class S3Audit {
         @Override
         public S3Response handle(Request request) throws RequestException, IOException {
             document.reset();
-            return operation.handle(request.withBody(new KeptBody(request.body())));
+            return operation.handle(request.withBody(new WatchedBody(request.body(), (piece, _) -> keep(piece))));
         }
 
         private AuditEvent.Builder describe(AuditEvent.Builder event) {
@@ -225,39 +224,11 @@ final class S3Audit {
             return event;
         }
 
-        private final class KeptBody implements ObjectBody {
-            private final ObjectBody body;
-
-            KeptBody(ObjectBody body) {
-                this.body = body;
-            }
-
-            @Override
-            public long length() {
-                return body.length();
-            }
-
-            @Override
-            public boolean mayBeShorter() {
-                return body.mayBeShorter();
-            }
-
-            @Override
-            public @Nullable ByteBuffer read() throws RequestException, IOException {
-                ByteBuffer piece = body.read();
-                if (piece != null) {
-                    byte[] kept = new byte[Math.min(piece.remaining(), maxBytes - document.size())];
-                    cut |= kept.length < piece.remaining();
-                    piece.get(piece.position(), kept);
-                    document.writeBytes(kept);
-                }
-                return piece;
-            }
-
-            @Override
-            public @Nullable String trailer(String name) {
-                return body.trailer(name);
-            }
+        private void keep(ByteBuffer piece) {
+            byte[] kept = new byte[Math.min(piece.remaining(), maxBytes - document.size())];
+            cut |= kept.length < piece.remaining();
+            piece.get(piece.position(), kept);
+            document.writeBytes(kept);
         }
     }
 }

@@ -1,23 +1,29 @@
 package io.coffer.gateway.api.s3;
 
-import io.coffer.gateway.access.share.DocumentMemory;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.payload.ObjectBody;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a document body, and refuses it as soon as it exceeds its operation's limit or the available memory. */
-final class DocumentBody implements ObjectBody {
+/** Shows each piece of a body to a watcher, which may refuse the request. Used by the request's thread. */
+final class WatchedBody implements ObjectBody {
     private final ObjectBody body;
-    private final int maxBytes;
-    private final DocumentMemory.Share memory;
+    private final Watcher watcher;
     private long received;
 
-    DocumentBody(ObjectBody body, int maxBytes, DocumentMemory.Share memory) {
+    @FunctionalInterface
+    interface Watcher {
+        /**
+         * @param piece its position must not be changed
+         * @param received the bytes so far, including this piece
+         */
+        void accept(ByteBuffer piece, long received) throws RequestException;
+    }
+
+    WatchedBody(ObjectBody body, Watcher watcher) {
         this.body = body;
-        this.maxBytes = maxBytes;
-        this.memory = memory;
+        this.watcher = watcher;
     }
 
     @Override
@@ -35,8 +41,7 @@ final class DocumentBody implements ObjectBody {
         ByteBuffer piece = body.read();
         if (piece != null) {
             received += piece.remaining();
-            BodyPolicies.requireAtMost(received, maxBytes);
-            memory.take(piece.remaining());
+            watcher.accept(piece, received);
         }
         return piece;
     }
