@@ -1,5 +1,6 @@
 package io.coffer.gateway.core.http;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
@@ -22,6 +23,11 @@ public record Header(String name, String lowerCaseName, String value) {
     /** Whether a value may have this character, which excludes all control characters of ASCII but the tab. */
     public static boolean isOfValue(int c) {
         return c >= ' ' && c != 0x7f || c == '\t';
+    }
+
+    /** A text in the form of a value: one character for each byte of its UTF-8. */
+    public static String bytesOf(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
     /** The line. */

@@ -5,7 +5,6 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -117,6 +116,6 @@ final class QueryHeaders {
         if (!value.chars().allMatch(Header::isOfValue)) {
             throw AuthErrors.invalidArgument("A query parameter has a value that no header can have.", name, text);
         }
-        return new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+        return Header.bytesOf(value);
     }
 }

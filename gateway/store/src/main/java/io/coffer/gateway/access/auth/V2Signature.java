@@ -174,15 +174,10 @@ final class V2Signature {
         for (var parameter : signed.entrySet()) {
             out.append(separator).append(parameter.getKey());
             if (!parameter.getValue().isEmpty()) {
-                out.append('=').append(bytes(parameter.getValue()));
+                out.append('=').append(Header.bytesOf(parameter.getValue()));
             }
             separator = '&';
         }
-    }
-
-    /** The text's bytes in UTF-8, each as a character, as headers have theirs. */
-    private static String bytes(String text) {
-        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
     /**

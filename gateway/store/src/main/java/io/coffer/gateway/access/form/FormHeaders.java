@@ -64,7 +64,7 @@ final class FormHeaders {
                     ? tags(field.getValue())
                     : field.getValue();
             check(name, value);
-            if (object.putIfAbsent(name, bytes(value)) != null) {
+            if (object.putIfAbsent(name, Header.bytesOf(value)) != null) {
                 throw RequestException.invalidArgument("The form says it twice.", field.getKey(), field.getValue());
             }
         }
@@ -106,10 +106,5 @@ final class FormHeaders {
         if (!name.startsWith(METADATA) && !value.chars().allMatch(Header::isOfValue)) {
             throw RequestException.invalidArgument("A field has a value that no header can have.", name, value);
         }
-    }
-
-    /** Header values are bytes, one to a character. */
-    private static String bytes(String value) {
-        return new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 }
