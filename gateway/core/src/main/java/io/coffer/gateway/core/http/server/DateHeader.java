@@ -1,17 +1,11 @@
 package io.coffer.gateway.core.http.server;
 
+import io.coffer.gateway.core.header.HttpDate;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 
 /** Caches the Date header line, which is formatted once per second. Thread-safe. */
 final class DateHeader {
-    private static final DateTimeFormatter FORMAT = DateTimeFormatter.ofPattern(
-                    "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
-            .withZone(ZoneOffset.UTC);
 
     @SuppressWarnings("ArrayRecordComponent") // compared by nobody
     private record Line(long second, byte[] bytes) {}
@@ -28,7 +22,7 @@ final class DateHeader {
         long second = Math.floorDiv(clock.millis(), 1000L);
         Line line = current;
         if (line.second() != second) {
-            String text = "Date: " + FORMAT.format(Instant.ofEpochSecond(second)) + "\r\n";
+            String text = "Date: " + HttpDate.format(second) + "\r\n";
             line = new Line(second, text.getBytes(StandardCharsets.US_ASCII));
             current = line;
         }
