@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.s3.operation.object;
 
+import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -17,7 +18,7 @@ import io.coffer.gateway.store.object.ObjectErrors;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.VersionCheck;
 
-/** Reads and changes the tags and the lock of the version that a request names. */
+/** Reads the attributes of the version that a request names, and changes its tags and its lock. */
 final class ObjectVersions {
     private final ObjectService objects;
     private final Buckets buckets;
@@ -54,10 +55,10 @@ final class ObjectVersions {
         ObjectVersion found = objects.head(bucket, request.key(), version, new PermittedVersion(request));
         Headers.Builder response = new Headers.Builder();
         ObjectHead.versionId(bucket, found, response);
-        return new Found(bucket, found.attributes(), response.build());
+        return new Found(bucket, found.owner(), found.attributes(), response.build());
     }
 
-    record Found(Bucket bucket, ObjectAttributes attributes, Headers headers) {
+    record Found(Bucket bucket, AccountId owner, ObjectAttributes attributes, Headers headers) {
         /** InvalidRequest in a bucket whose versions can't be locked. */
         void requireLocks() throws RequestException {
             if (!bucket.settings().partition().lock().enabled()) {
