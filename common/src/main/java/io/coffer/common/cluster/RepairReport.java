@@ -1,7 +1,6 @@
 package io.coffer.common.cluster;
 
-import io.coffer.common.codec.Messages;
-import io.coffer.common.id.VolumeId;
+import io.coffer.common.codec.DerivedCodec;
 import io.coffer.proto.rpc.ChunkMessages;
 import java.util.List;
 
@@ -53,49 +52,10 @@ public record RepairReport(
     }
 
     public ChunkMessages.RepairReport toMessage() {
-        ChunkMessages.RepairReport.Builder m = ChunkMessages.RepairReport.newBuilder()
-                .setBytesPerSecond(bytesPerSecond)
-                .setWaitingChunks(waitingChunks)
-                .setCounting(counting)
-                .setBandwidth(bandwidth);
-        for (MemberProgress member : members) {
-            m.addMembersBuilder()
-                    .setVolume(member.volume().value())
-                    .setIndex(member.index())
-                    .setCopiedBytes(member.copiedBytes())
-                    .setLeftBytes(member.leftBytes());
-        }
-        for (Check check : checks) {
-            m.addChecksBuilder()
-                    .setJob(check.job())
-                    .setDone(check.done())
-                    .setTotal(check.total())
-                    .setLastStepMillis(check.lastStepMillis())
-                    .setLateSeconds(check.lateSeconds());
-        }
-        return m.build();
+        return DerivedCodec.encode(this, ChunkMessages.RepairReport.class);
     }
 
     public static RepairReport fromMessage(ChunkMessages.RepairReport m) {
-        return new RepairReport(
-                m.getBytesPerSecond(),
-                m.getWaitingChunks(),
-                Messages.map(
-                        m.getMembersList(),
-                        member -> new MemberProgress(
-                                new VolumeId(member.getVolume()),
-                                member.getIndex(),
-                                member.getCopiedBytes(),
-                                member.getLeftBytes())),
-                m.getCounting(),
-                m.getBandwidth(),
-                Messages.map(
-                        m.getChecksList(),
-                        check -> new Check(
-                                check.getJob(),
-                                check.getDone(),
-                                check.getTotal(),
-                                check.getLastStepMillis(),
-                                check.getLateSeconds())));
+        return DerivedCodec.decode(m, RepairReport.class);
     }
 }

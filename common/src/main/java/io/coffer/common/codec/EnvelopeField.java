@@ -96,7 +96,7 @@ public final class EnvelopeField {
         return byMessage;
     }
 
-    private static RuntimeException failure(Class<?> type, ReflectiveOperationException e) {
+    static RuntimeException failure(Class<?> type, ReflectiveOperationException e) {
         if (e instanceof InvocationTargetException && e.getCause() instanceof Error error) {
             throw error;
         }

@@ -2,8 +2,7 @@ package io.coffer.common.metadata.cluster;
 
 import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.codec.IdCodec;
-import io.coffer.common.codec.Messages;
+import io.coffer.common.codec.DerivedCodec;
 import io.coffer.common.id.NodeId;
 import io.coffer.proto.metadata.ValueMessages;
 import java.nio.ByteBuffer;
@@ -76,29 +75,10 @@ public record JoinToken(
     }
 
     public ValueMessages.JoinToken toMessage() {
-        ValueMessages.JoinToken.Builder m = ValueMessages.JoinToken.newBuilder()
-                .setId(id)
-                .setRole(role.toMessage())
-                .setSecretHash(Messages.wrap(secretHash))
-                .setExpiresMillis(expiresMillis)
-                .setKeyHash(Messages.wrap(keyHash))
-                .setForHosts(forHosts)
-                .setParent(parent);
-        if (node != null) {
-            m.setNode(IdCodec.encode(node));
-        }
-        return m.build();
+        return DerivedCodec.encode(this, ValueMessages.JoinToken.class);
     }
 
     public static JoinToken fromMessage(ValueMessages.JoinToken m) {
-        return new JoinToken(
-                m.getId(),
-                Node.Role.fromMessage(m.getRole()),
-                m.getSecretHash().asReadOnlyByteBuffer(),
-                m.getExpiresMillis(),
-                m.hasNode() ? IdCodec.node(m.getNode()) : null,
-                m.getKeyHash().asReadOnlyByteBuffer(),
-                m.getForHosts(),
-                m.getParent());
+        return DerivedCodec.decode(m, JoinToken.class);
     }
 }

@@ -1,8 +1,6 @@
 package io.coffer.common.metadata.encryption;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.GroupId;
-import io.coffer.proto.metadata.KeyMessages;
 import java.nio.ByteBuffer;
 
 /**
@@ -79,36 +77,5 @@ public record GroupRewrap(
     /** A finished group with other figures. */
     GroupRewrap cleanedWith(long allScanned, long allRows) {
         return new GroupRewrap(group, pass, 0, table, BEGINNING, allScanned, allRows, 0, 0, 0, true);
-    }
-
-    public KeyMessages.GroupRewrap toMessage() {
-        return KeyMessages.GroupRewrap.newBuilder()
-                .setGroup(group.value())
-                .setPass(pass)
-                .setMoved(moved)
-                .setTable(table.toMessage())
-                .setAfter(Messages.wrap(after))
-                .setScanned(scanned)
-                .setRows(rows)
-                .setFound(found)
-                .setLeft(left)
-                .setFruitless(fruitless)
-                .setClean(clean)
-                .build();
-    }
-
-    public static GroupRewrap fromMessage(KeyMessages.GroupRewrap m) {
-        return new GroupRewrap(
-                new GroupId(m.getGroup()),
-                m.getPass(),
-                m.getMoved(),
-                SealTable.fromMessage(m.getTable()),
-                ByteBuffer.wrap(m.getAfter().toByteArray()),
-                m.getScanned(),
-                m.getRows(),
-                m.getFound(),
-                m.getLeft(),
-                m.getFruitless(),
-                m.getClean());
     }
 }

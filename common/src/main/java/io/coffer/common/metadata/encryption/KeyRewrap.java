@@ -1,7 +1,5 @@
 package io.coffer.common.metadata.encryption;
 
-import io.coffer.common.codec.IdCodec;
-import io.coffer.common.codec.Messages;
 import io.coffer.proto.metadata.KeyMessages;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +41,15 @@ public record KeyRewrap(
         RUNNING,
         DONE,
         /** It can't go on until a person has done something. */
-        STOPPED
+        STOPPED;
+
+        KeyMessages.RewrapState toMessage() {
+            return KeyMessages.RewrapState.valueOf(name());
+        }
+
+        static State fromMessage(KeyMessages.RewrapState m) {
+            return valueOf(m.name());
+        }
     }
 
     public boolean isRunning() {
@@ -86,36 +92,5 @@ public record KeyRewrap(
 
     public KeyRewrap beat(UUID who, long nowMillis) {
         return new KeyRewrap(key, below, state, reason, begunMillis, nowMillis, renewed, groups, who, beats + 1);
-    }
-
-    public KeyMessages.KeyRewrap toMessage() {
-        KeyMessages.KeyRewrap.Builder m = KeyMessages.KeyRewrap.newBuilder()
-                .setKey(IdCodec.encode(key))
-                .setBelow(below)
-                .setState(KeyMessages.RewrapState.valueOf(state.name()))
-                .setReason(reason)
-                .setBegunMillis(begunMillis)
-                .setChangedMillis(changedMillis)
-                .setRenewed(renewed)
-                .addAllGroups(Messages.map(groups, GroupRewrap::toMessage))
-                .setBeats(beats);
-        if (driver != null) {
-            m.setDriver(IdCodec.encode(driver));
-        }
-        return m.build();
-    }
-
-    public static KeyRewrap fromMessage(KeyMessages.KeyRewrap m) {
-        return new KeyRewrap(
-                IdCodec.uuid(m.getKey()),
-                m.getBelow(),
-                State.valueOf(m.getState().name()),
-                m.getReason(),
-                m.getBegunMillis(),
-                m.getChangedMillis(),
-                m.getRenewed(),
-                Messages.map(m.getGroupsList(), GroupRewrap::fromMessage),
-                m.hasDriver() ? IdCodec.uuid(m.getDriver()) : null,
-                m.getBeats());
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.encryption;
 
+import io.coffer.common.codec.DerivedCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.proto.metadata.KeyMessages;
 import java.nio.ByteBuffer;
@@ -9,16 +10,16 @@ import java.util.List;
 public final class RewrapCodec {
     private RewrapCodec() {}
 
+    record Document(List<KeyRewrap> rewraps) {}
+
     public static ByteBuffer encode(List<KeyRewrap> rewraps) {
-        return KeyMessages.KeyRewraps.newBuilder()
-                .addAllRewraps(Messages.map(rewraps, KeyRewrap::toMessage))
-                .build()
+        return DerivedCodec.encode(new Document(rewraps), KeyMessages.KeyRewraps.class)
                 .toByteString()
                 .asReadOnlyByteBuffer();
     }
 
     public static List<KeyRewrap> decode(ByteBuffer document) {
-        return Messages.map(
-                Messages.parse(KeyMessages.KeyRewraps.parser(), document).getRewrapsList(), KeyRewrap::fromMessage);
+        return DerivedCodec.decode(Messages.parse(KeyMessages.KeyRewraps.parser(), document), Document.class)
+                .rewraps();
     }
 }

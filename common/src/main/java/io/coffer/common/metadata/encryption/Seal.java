@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.encryption;
 
 import com.google.protobuf.ByteString;
+import io.coffer.common.codec.Messages;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,10 @@ public record Seal(ByteBuffer bytes) {
 
     /** A version of a key of the key store. */
     public record Wrapper(UUID key, int version) {}
+
+    ByteString toMessage() {
+        return Messages.wrap(bytes);
+    }
 
     /** Owns its bytes: seals stay in memory longer than what they came in. */
     public static Seal fromMessage(ByteString bytes) {

@@ -1,7 +1,5 @@
 package io.coffer.common.metadata.encryption;
 
-import io.coffer.common.codec.Messages;
-import io.coffer.proto.metadata.CommandMessages;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -23,26 +21,4 @@ public record SealRenewal(SealTable table, ByteBuffer row, List<Pair> seals) {
      * @param before all of its bytes must be what is there
      */
     public record Pair(Seal before, Seal after) {}
-
-    public CommandMessages.SealRenewal toMessage() {
-        return CommandMessages.SealRenewal.newBuilder()
-                .setTable(table.toMessage())
-                .setRow(Messages.wrap(row))
-                .addAllSeals(Messages.map(
-                        seals,
-                        pair -> CommandMessages.SealPair.newBuilder()
-                                .setBefore(Messages.wrap(pair.before().bytes()))
-                                .setAfter(Messages.wrap(pair.after().bytes()))
-                                .build()))
-                .build();
-    }
-
-    public static SealRenewal fromMessage(CommandMessages.SealRenewal m) {
-        return new SealRenewal(
-                SealTable.fromMessage(m.getTable()),
-                m.getRow().asReadOnlyByteBuffer(),
-                Messages.map(
-                        m.getSealsList(),
-                        pair -> new Pair(Seal.fromMessage(pair.getBefore()), Seal.fromMessage(pair.getAfter()))));
-    }
 }

@@ -1,7 +1,5 @@
 package io.coffer.common.metadata.encryption;
 
-import io.coffer.common.codec.Messages;
-import io.coffer.proto.metadata.ReplyMessages;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,22 +16,5 @@ public record SealedRow(ByteBuffer row, @Nullable Encryption encryption, List<Se
     public SealedRow {
         row = row.asReadOnlyBuffer();
         seals = List.copyOf(seals);
-    }
-
-    public ReplyMessages.SealedRow toMessage() {
-        ReplyMessages.SealedRow.Builder m = ReplyMessages.SealedRow.newBuilder()
-                .setRow(Messages.wrap(row))
-                .addAllSeals(Messages.map(seals, seal -> Messages.wrap(seal.bytes())));
-        if (encryption != null) {
-            m.setEncryption(encryption.toMessage());
-        }
-        return m.build();
-    }
-
-    public static SealedRow fromMessage(ReplyMessages.SealedRow m) {
-        return new SealedRow(
-                m.getRow().asReadOnlyByteBuffer(),
-                m.hasEncryption() ? Encryption.fromMessage(m.getEncryption()) : null,
-                Messages.map(m.getSealsList(), Seal::fromMessage));
     }
 }

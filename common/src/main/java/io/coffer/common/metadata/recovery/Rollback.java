@@ -46,27 +46,4 @@ public record Rollback(
     public Rollback ended(State end, String why) {
         return new Rollback(id, order, end, step, dueMillis, progress, why);
     }
-
-    public RecoveryMessages.Rollback toMessage() {
-        return RecoveryMessages.Rollback.newBuilder()
-                .setId(id)
-                .setOrder(order.toMessage())
-                .setState(state.toMessage())
-                .setStep(step)
-                .setDueMillis(dueMillis)
-                .setProgress(progress.toMessage())
-                .setProblem(problem)
-                .build();
-    }
-
-    public static Rollback fromMessage(RecoveryMessages.Rollback m) {
-        return new Rollback(
-                m.getId(),
-                RollbackOrder.fromMessage(m.getOrder()),
-                State.fromMessage(m.getState()),
-                m.getStep(),
-                m.getDueMillis(),
-                RollbackProgress.fromMessage(m.getProgress()),
-                m.getProblem());
-    }
 }

@@ -1,7 +1,6 @@
 package io.coffer.common.metadata.recovery;
 
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.proto.metadata.RecoveryMessages;
 
 /**
  * The task of a rollback.
@@ -45,34 +44,5 @@ public record RollbackOrder(
                 undeletes,
                 keepsDates,
                 blocksPublicAccess);
-    }
-
-    public RecoveryMessages.RollbackOrder toMessage() {
-        return RecoveryMessages.RollbackOrder.newBuilder()
-                .setMomentMicros(momentMicros)
-                .setPrefix(prefix)
-                .setOneKey(oneKey)
-                .setInto(into)
-                .setIntoName(intoName)
-                .setAuthor(author)
-                .setDisablesLifecycle(disablesLifecycle)
-                .setUndeletes(undeletes)
-                .setKeepsDates(keepsDates)
-                .setBlocksPublicAccess(blocksPublicAccess)
-                .build();
-    }
-
-    public static RollbackOrder fromMessage(RecoveryMessages.RollbackOrder m) {
-        return new RollbackOrder(
-                m.getMomentMicros(),
-                m.getPrefix(),
-                m.getOneKey(),
-                m.getInto(),
-                m.getIntoName(),
-                m.getAuthor(),
-                m.getDisablesLifecycle(),
-                m.getUndeletes(),
-                m.getKeepsDates(),
-                m.getBlocksPublicAccess());
     }
 }

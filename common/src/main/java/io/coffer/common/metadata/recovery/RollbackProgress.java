@@ -1,6 +1,5 @@
 package io.coffer.common.metadata.recovery;
 
-import io.coffer.proto.metadata.RecoveryMessages;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,17 +32,6 @@ public record RollbackProgress(
                             .limit(MAX_EXAMPLES)
                             .toList());
         }
-
-        RecoveryMessages.LeftKeys toMessage() {
-            return RecoveryMessages.LeftKeys.newBuilder()
-                    .setCount(count)
-                    .addAllExamples(examples)
-                    .build();
-        }
-
-        static LeftKeys fromMessage(RecoveryMessages.LeftKeys m) {
-            return new LeftKeys(m.getCount(), m.getExamplesList());
-        }
     }
 
     public static RollbackProgress readyAt(long undoMicros) {
@@ -64,28 +52,5 @@ public record RollbackProgress(
 
     public RollbackProgress plusFailed(String left) {
         return new RollbackProgress(key, below, undoMicros, changes, bytes, overtaken, failed.plus(left));
-    }
-
-    public RecoveryMessages.RollbackProgress toMessage() {
-        return RecoveryMessages.RollbackProgress.newBuilder()
-                .setKey(key)
-                .setBelow(below)
-                .setUndoMicros(undoMicros)
-                .setChanges(changes)
-                .setBytes(bytes)
-                .setOvertaken(overtaken.toMessage())
-                .setFailed(failed.toMessage())
-                .build();
-    }
-
-    public static RollbackProgress fromMessage(RecoveryMessages.RollbackProgress m) {
-        return new RollbackProgress(
-                m.getKey(),
-                m.getBelow(),
-                m.getUndoMicros(),
-                m.getChanges(),
-                m.getBytes(),
-                LeftKeys.fromMessage(m.getOvertaken()),
-                LeftKeys.fromMessage(m.getFailed()));
     }
 }

@@ -1,6 +1,6 @@
 package io.coffer.common.metadata.recovery;
 
-import io.coffer.common.codec.Messages;
+import io.coffer.common.codec.DerivedCodec;
 import io.coffer.proto.metadata.RecoveryMessages;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -120,38 +120,10 @@ public record WindowState(
     }
 
     public RecoveryMessages.WindowState toMessage() {
-        RecoveryMessages.WindowState.Builder m =
-                RecoveryMessages.WindowState.newBuilder().setDeletedMillis(deletedMillis);
-        if (shortening != null) {
-            m.getShorteningBuilder().setLengthMillis(shortening.lengthMillis()).setDueMillis(shortening.dueMillis());
-        }
-        for (NamedView view : views) {
-            m.addViewsBuilder()
-                    .setName(view.name())
-                    .setMomentMicros(view.momentMicros())
-                    .setDueMillis(view.dueMillis());
-        }
-        if (rollback != null) {
-            m.setRollback(rollback.toMessage());
-        }
-        for (SettingChange change : changes) {
-            m.addChangesBuilder().setSetting(change.setting()).setMicros(change.micros());
-        }
-        return m.build();
+        return DerivedCodec.encode(this, RecoveryMessages.WindowState.class);
     }
 
     public static WindowState fromMessage(RecoveryMessages.WindowState m) {
-        return new WindowState(
-                m.hasShortening()
-                        ? new Shortening(
-                                m.getShortening().getLengthMillis(),
-                                m.getShortening().getDueMillis())
-                        : null,
-                m.getDeletedMillis(),
-                Messages.map(
-                        m.getViewsList(),
-                        view -> new NamedView(view.getName(), view.getMomentMicros(), view.getDueMillis())),
-                m.hasRollback() ? Rollback.fromMessage(m.getRollback()) : null,
-                Messages.map(m.getChangesList(), change -> new SettingChange(change.getSetting(), change.getMicros())));
+        return DerivedCodec.decode(m, WindowState.class);
     }
 }

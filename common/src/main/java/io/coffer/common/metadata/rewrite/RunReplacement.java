@@ -2,10 +2,8 @@ package io.coffer.common.metadata.rewrite;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.checksum.Checksummer;
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
-import io.coffer.proto.metadata.RewriteMessages;
 import java.nio.ByteBuffer;
 
 /**
@@ -38,22 +36,5 @@ public record RunReplacement(ByteBuffer position, ByteBuffer fingerprint, Extent
                 yield ByteBuffer.wrap(digest.digest());
             }
         };
-    }
-
-    RewriteMessages.RunReplacement toMessage() {
-        return RewriteMessages.RunReplacement.newBuilder()
-                .setPosition(Messages.wrap(position))
-                .setFingerprint(Messages.wrap(fingerprint))
-                .setSuccessor(successor.toMessage())
-                .setTakesLocked(takesLocked)
-                .build();
-    }
-
-    static RunReplacement fromMessage(RewriteMessages.RunReplacement m) {
-        return new RunReplacement(
-                m.getPosition().asReadOnlyByteBuffer(),
-                m.getFingerprint().asReadOnlyByteBuffer(),
-                ExtentSlice.fromMessage(m.getSuccessor()),
-                m.getTakesLocked());
     }
 }

@@ -36,7 +36,6 @@ import io.coffer.common.metadata.object.SnapshotQuery;
 import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.object.VersionsPage;
 import io.coffer.common.metadata.reclaim.KeptReply;
-import io.coffer.common.metadata.reclaim.ReclaimReply;
 import io.coffer.common.metadata.replica.FindSeen;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.ListRevisits;
@@ -192,7 +191,6 @@ public final class MetadataCodec {
             case UPLOADS_PAGE -> UploadsPage.fromMessage(m.getUploadsPage());
             case UPLOAD -> UploadReply.fromMessage(m.getUpload());
             case PARTS_PAGE -> PartsPage.fromMessage(m.getPartsPage());
-            case RECLAIM -> ReclaimReply.fromMessage(m.getReclaim());
             case RESOLVED -> ResolvedReply.fromMessage(m.getResolved());
             case IDENTITY_CHANGES -> IdentityChangesReply.fromMessage(m.getIdentityChanges());
             case RESTORES -> RestoresReply.fromMessage(m.getRestores());

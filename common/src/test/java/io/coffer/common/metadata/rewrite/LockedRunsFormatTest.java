@@ -2,6 +2,7 @@ package io.coffer.common.metadata.rewrite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.codec.DerivedCodec;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
@@ -28,8 +29,11 @@ class LockedRunsFormatTest {
         for (boolean takesLocked : new boolean[] {false, true}) {
             String golden = plain + (takesLocked ? "2001" : "");
             RunReplacement replacement = new RunReplacement(bytes("aa"), bytes("bb"), SUCCESSOR, takesLocked);
-            assertThat(HEX.formatHex(replacement.toMessage().toByteArray())).isEqualTo(golden);
-            assertThat(RunReplacement.fromMessage(RewriteMessages.RunReplacement.parseFrom(bytes(golden))))
+            assertThat(HEX.formatHex(DerivedCodec.encode(replacement, RewriteMessages.RunReplacement.class)
+                            .toByteArray()))
+                    .isEqualTo(golden);
+            assertThat(DerivedCodec.decode(
+                            RewriteMessages.RunReplacement.parseFrom(bytes(golden)), RunReplacement.class))
                     .isEqualTo(replacement);
         }
     }

@@ -6,12 +6,19 @@ import com.google.common.base.CaseFormat;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.JoinToken;
+import io.coffer.common.metadata.encryption.KeyRewrap;
+import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.proto.metadata.CommandMessages;
+import io.coffer.proto.metadata.KeyMessages;
 import io.coffer.proto.metadata.QueryMessages;
+import io.coffer.proto.metadata.RecoveryMessages;
 import io.coffer.proto.metadata.ReplyMessages;
+import io.coffer.proto.metadata.ValueMessages;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -66,6 +73,10 @@ final class DerivedRecordsTest {
     void componentsOfOneTypeAreInTheOrderOfTheirFields() {
         Set<String> outOfOrder = new TreeSet<>();
         DERIVED.forEach((type, field) -> checkComponents(type, field.getMessageType(), outOfOrder));
+        checkRecord(JoinToken.class, ValueMessages.JoinToken.getDescriptor(), outOfOrder);
+        checkRecord(KeyRewrap.class, KeyMessages.KeyRewrap.getDescriptor(), outOfOrder);
+        checkRecord(RepairReport.class, RepairReport.IDLE.toMessage().getDescriptorForType(), outOfOrder);
+        checkRecord(WindowState.class, RecoveryMessages.WindowState.getDescriptor(), outOfOrder);
         assertThat(outOfOrder)
                 .as(
                         "Exchanging two names changes the bytes. Put a new component after those with the same type of field")
@@ -101,9 +112,12 @@ final class DerivedRecordsTest {
     }
 
     private static void checkComponents(Class<?> type, Descriptor message, Set<String> outOfOrder) {
-        if (declares(type, "toMessage") || message.getName().equals("Id128")) {
-            return;
+        if (!declares(type, "toMessage") && !message.getName().equals("Id128")) {
+            checkRecord(type, message, outOfOrder);
         }
+    }
+
+    private static void checkRecord(Class<?> type, Descriptor message, Set<String> outOfOrder) {
         Map<Object, List<FieldDescriptor>> alike = new HashMap<>();
         for (RecordComponent component : type.getRecordComponents()) {
             FieldDescriptor field = message.findFieldByName(
