@@ -8,7 +8,7 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.NodeCommand.AdoptDisks;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
-import io.coffer.dataserver.background.SystemGroup;
+import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.dataserver.chunk.ChunkDisk;
 import io.coffer.dataserver.chunk.ChunkMemory;
 import io.coffer.dataserver.disk.DiskDirectory;

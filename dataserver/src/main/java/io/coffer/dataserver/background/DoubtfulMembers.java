@@ -9,6 +9,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
+import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.dataserver.chunk.Doubt;
 import java.util.List;
 import org.slf4j.Logger;

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
+import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.dataserver.chunk.OwnChunks;
 import java.util.Comparator;
 import java.util.List;

@@ -12,6 +12,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.chunk.OpenStore;
 import io.coffer.dataserver.disk.DiskRefusedException;

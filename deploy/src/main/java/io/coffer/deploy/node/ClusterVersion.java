@@ -3,27 +3,24 @@ package io.coffer.deploy.node;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.migration.MigrationNotice;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Holds a starting process back until it can serve at the cluster's version. Its roles, and the disks of a dataserver, are not open before. */
 final class ClusterVersion {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterVersion.class);
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private ClusterVersion() {}
 
@@ -74,14 +71,10 @@ final class ClusterVersion {
 
     private static Optional<ClusterIdReply> ask(MetadataClient metadata) throws StartException, InterruptedException {
         try {
-            return Optional.of(metadata.query(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
-                    .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RefusedException refused) {
-                throw new StartException("the cluster refuses this process: " + refused.getMessage(), refused);
-            }
-            return Optional.empty();
-        } catch (TimeoutException e) {
+            return Optional.of(SystemGroup.await(metadata.query(GroupId.SYSTEM, new ClusterQuery.GetClusterId())));
+        } catch (RefusedException e) {
+            throw new StartException("the cluster refuses this process: " + e.getMessage(), e);
+        } catch (MetadataUnavailableException e) {
             return Optional.empty();
         }
     }

@@ -10,6 +10,7 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.common.net.EventLoops;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.ClusterClock;
@@ -142,7 +143,7 @@ public final class GatewayProcess implements RoleProcess {
             metadata.watch()
                     .listen(new RestoreWatch(
                             node.identity().node(), metadata.watch().current(), end));
-            Registration.of(metadata, clock, random).register(node.node(reachedAt.toString(), ""));
+            Registration.register(new SystemGroup(metadata, clock, random), node.node(reachedAt.toString(), ""));
             awaitVolumes(map, local.isShared());
             apply(declared, context, role, node.clusterKey(), local.isShared());
             role.logStartNotes();

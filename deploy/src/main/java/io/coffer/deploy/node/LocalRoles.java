@@ -9,10 +9,13 @@ import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.remote.HeartbeatSender;
+import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.rpc.PeerIdentity;
@@ -31,8 +34,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalRoles {
     private static final Duration TOKEN_LIFE = Duration.ofMinutes(10);
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final List<Node.Role> roles;
     private final CatchUp catchUp;
@@ -106,18 +106,14 @@ public final class LocalRoles {
         Invitation invitation = Invitation.make(sponsor.node().identity().authority(), random);
         long now = sponsor.metadata().birthMillis(sponsor.node().clock().millis());
         try {
-            sponsor.metadata()
-                    .submit(
-                            GroupId.SYSTEM,
-                            RequestId.create(now, random),
-                            new ClusterCommand.CreateToken(
-                                    invitation.id(),
-                                    role,
-                                    ByteBuffer.wrap(invitation.secretHash()),
-                                    now + TOKEN_LIFE.toMillis()))
-                    .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            new SystemGroup(sponsor.metadata(), sponsor.node().clock(), random)
+                    .tell(new ClusterCommand.CreateToken(
+                            invitation.id(),
+                            role,
+                            ByteBuffer.wrap(invitation.secretHash()),
+                            now + TOKEN_LIFE.toMillis()));
             return Optional.of(invitation);
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (MetadataUnavailableException | RefusedException e) {
             return Optional.empty();
         }
     }

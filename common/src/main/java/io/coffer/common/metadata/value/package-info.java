@@ -1,4 +1,4 @@
-/** Named values of the system group, which are changed by compare-and-set. */
+/** Blocking calls to the system group, and its named values, which are changed by compare-and-set. */
 @NullMarked
 package io.coffer.common.metadata.value;
 

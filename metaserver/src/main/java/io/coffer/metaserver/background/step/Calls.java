@@ -11,14 +11,12 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.common.metadata.value.SystemGroupCalls;
 import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.time.WallClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 
 /**
@@ -26,7 +24,7 @@ import java.util.random.RandomGenerator;
  * step that failed is simply run again later.
  */
 public final class Calls {
-    /** How long a step waits for one answer of a group. */
+    /** How long a step waits for a named value. */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
 
     private final MetadataClient client;
@@ -64,18 +62,12 @@ public final class Calls {
     private static <R> R await(CompletableFuture<R> answer)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         try {
-            return answer.get(CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            switch (e.getCause()) {
-                case RefusedException paused
-                when paused.refusal() == Refusal.SPLITTING ->
-                    throw new MetadataUnavailableException("the group is being split", paused);
-                case RefusedException refused -> throw refused;
-                case MetadataUnavailableException unavailable -> throw unavailable;
-                case null, default -> throw new IllegalStateException("a metadata call failed with a bug", e);
+            return SystemGroup.await(answer);
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.SPLITTING) {
+                throw new MetadataUnavailableException("the group is being split", e);
             }
-        } catch (TimeoutException e) {
-            throw new MetadataUnavailableException("no answer in time", e);
+            throw e;
         }
     }
 }

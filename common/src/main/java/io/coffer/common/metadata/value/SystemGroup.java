@@ -1,4 +1,4 @@
-package io.coffer.dataserver.background;
+package io.coffer.common.metadata.value;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.GroupId;
@@ -18,10 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 
-/**
- * Calls to the system group that wait for the answer. Nothing is repeated here: what a dataserver tells can be told again under another
- * request id.
- */
+/** Calls to the system group that wait for the answer. Unlike {@link TimedCalls}, they throw an {@link InterruptedException}. None is repeated. */
 public final class SystemGroup {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -52,7 +49,8 @@ public final class SystemGroup {
         return ask(new ClusterQuery.GetClusterMap()).map();
     }
 
-    private static <R> R await(CompletableFuture<R> answer)
+    /** Waits for the answer of a {@link MetadataClient}, from any group. */
+    public static <R> R await(CompletableFuture<R> answer)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         try {
             return answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
