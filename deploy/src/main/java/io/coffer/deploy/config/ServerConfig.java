@@ -111,66 +111,23 @@ public record ServerConfig(
     }
 
     public ServerConfig withDirectories(List<String> others) {
-        return new ServerConfig(
-                others,
-                s3,
-                admin,
-                tls,
-                storage,
-                metadata,
-                memory,
-                cache,
-                encryption,
-                tracing,
-                lifecycle,
-                backup,
-                recovery,
-                declaredState,
-                audit,
-                alarms,
-                sftp,
-                outbound,
-                locks,
-                switches,
-                federation,
-                swift,
-                clusterSettings,
-                given.withOption("directories"));
+        return with("directories", others, s3, admin);
     }
 
     public ServerConfig withS3(HostPort address) {
-        return new ServerConfig(
-                directories,
-                s3.withAddress(address),
-                admin,
-                tls,
-                storage,
-                metadata,
-                memory,
-                cache,
-                encryption,
-                tracing,
-                lifecycle,
-                backup,
-                recovery,
-                declaredState,
-                audit,
-                alarms,
-                sftp,
-                outbound,
-                locks,
-                switches,
-                federation,
-                swift,
-                clusterSettings,
-                given.withOption("s3.address"));
+        return with("s3.address", directories, s3.withAddress(address), admin);
     }
 
     public ServerConfig withAdmin(HostPort address) {
+        return with("admin.address", directories, s3, new AdminConfig(address, admin.console()));
+    }
+
+    /** @param key the setting that an option has given */
+    private ServerConfig with(String key, List<String> newDirectories, S3Config newS3, AdminConfig newAdmin) {
         return new ServerConfig(
-                directories,
-                s3,
-                new AdminConfig(address, admin.console()),
+                newDirectories,
+                newS3,
+                newAdmin,
                 tls,
                 storage,
                 metadata,
@@ -191,6 +148,6 @@ public record ServerConfig(
                 federation,
                 swift,
                 clusterSettings,
-                given.withOption("admin.address"));
+                given.withOption(key));
     }
 }
