@@ -1,12 +1,12 @@
 package io.coffer.common.rpc;
 
+import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.text.SecretText;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
@@ -140,11 +140,7 @@ public final class Invitation {
 
     /** SHA-256, as tokens and keys are compared by. */
     public static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return ChecksumAlgorithm.SHA256.digest(bytes);
     }
 
     @Override

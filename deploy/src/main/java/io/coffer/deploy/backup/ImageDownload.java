@@ -2,6 +2,8 @@ package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupEntry;
 import io.coffer.common.backup.BackupReader;
+import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
@@ -11,8 +13,6 @@ import io.coffer.metaserver.restore.RestoreProgress;
 import io.coffer.metaserver.restore.RestoredMetadata;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -75,7 +75,7 @@ final class ImageDownload {
     private String syncedDigest(String path) throws IOException {
         try (StorageFile file = images.open(path, OpenMode.READ_WRITE)) {
             file.sync();
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            Checksummer digest = ChecksumAlgorithm.SHA256.newChecksummer();
             ByteBuffer buffer = ByteBuffer.allocate(256 << 10);
             long size = file.size();
             for (long at = 0; at < size; at += buffer.limit()) {
@@ -83,8 +83,6 @@ final class ImageDownload {
                 digest.update(buffer.array(), 0, buffer.limit());
             }
             return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 

@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.bench;
 
 import static io.coffer.deploy.cli.bench.RequestSigner.ascii;
 
+import io.coffer.gateway.core.header.UriEncoding;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -61,7 +62,7 @@ final class PreparedRequests {
         String query = "";
         if (form == Form.PRESIGNED) {
             query = "X-Amz-Algorithm=" + ALGORITHM + "&X-Amz-Credential="
-                    + RequestSigner.encode(signer.credential(), false) + "&X-Amz-Date=" + time
+                    + UriEncoding.component(signer.credential()) + "&X-Amz-Date=" + time
                     + "&X-Amz-Expires=900&X-Amz-SignedHeaders=host";
         } else {
             headers.put("x-amz-content-sha256", payload);

@@ -118,20 +118,4 @@ final class RequestSigner {
     static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
-
-    /** Percent-encodes as signatures want it. */
-    static String encode(String text, boolean keepSlashes) {
-        StringBuilder out = new StringBuilder(text.length() + 16);
-        for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
-            char c = (char) (b & 0xff);
-            boolean plain =
-                    c >= 'A' && c <= 'Z' || c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || "-._~".indexOf(c) >= 0;
-            if (plain || c == '/' && keepSlashes) {
-                out.append(c);
-            } else {
-                out.append('%').append(HEX.withUpperCase().toHexDigits(b));
-            }
-        }
-        return out.toString();
-    }
 }

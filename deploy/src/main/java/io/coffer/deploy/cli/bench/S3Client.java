@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.bench;
 
+import io.coffer.gateway.core.header.UriEncoding;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -135,16 +136,16 @@ final class S3Client implements Closeable {
         StringBuilder query = new StringBuilder();
         if (!token.isEmpty()) {
             query.append("continuation-token=")
-                    .append(RequestSigner.encode(token, false))
+                    .append(UriEncoding.component(token))
                     .append('&');
         }
         if (!settings.delimiter().isEmpty()) {
             query.append("delimiter=")
-                    .append(RequestSigner.encode(settings.delimiter(), false))
+                    .append(UriEncoding.component(settings.delimiter()))
                     .append('&');
         }
         query.append("list-type=2&max-keys=").append(settings.pageSize());
-        query.append("&prefix=").append(RequestSigner.encode(settings.prefix(), false));
+        query.append("&prefix=").append(UriEncoding.component(settings.prefix()));
         require(send("GET", path(""), query.toString(), "", 0, NO_BODY, EMPTY_SHA256, false));
         String page = answer();
         return element(page, "IsTruncated").equals("true") ? element(page, "NextContinuationToken") : "";
@@ -152,7 +153,7 @@ final class S3Client implements Closeable {
 
     private String path(String key) {
         String bucket = '/' + settings.bucket();
-        return key.isEmpty() ? bucket : bucket + '/' + RequestSigner.encode(key, true);
+        return key.isEmpty() ? bucket : bucket + '/' + UriEncoding.path(key);
     }
 
     private S3Connection.Response sendKeeping(String method, String path, String query, S3Connection.BodySink sink)

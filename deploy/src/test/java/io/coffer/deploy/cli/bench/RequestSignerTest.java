@@ -3,7 +3,6 @@ package io.coffer.deploy.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,11 +25,5 @@ final class RequestSignerTest {
                 .contains("x-amz-date: 20130524T000000Z\r\n")
                 .contains("Credential=AKIAIOSFODNN7EXAMPLE/20130524/us-east-1/s3/aws4_request, ")
                 .endsWith("Signature=" + signature + "\r\n");
-    }
-
-    @Test
-    void pathsKeepTheirSlashes() {
-        assertThat(RequestSigner.encode("a b/\u00e9~", true)).isEqualTo("a%20b/%C3%A9~");
-        assertThat(RequestSigner.encode("a/b", false)).isEqualTo("a%2Fb");
     }
 }

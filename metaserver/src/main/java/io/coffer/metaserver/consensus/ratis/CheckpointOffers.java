@@ -1,12 +1,12 @@
 package io.coffer.metaserver.consensus.ratis;
 
+import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.checksum.Checksummer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -159,14 +159,12 @@ public final class CheckpointOffers {
      */
     public static ByteString markOf(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            Checksummer digest = ChecksumAlgorithm.SHA256.newChecksummer();
             long size = channel.size();
             int marked = (int) Math.min(size, MARKED_BYTES);
             digest.update(read(channel, 0, marked));
             digest.update(read(channel, size - marked, marked));
             return ByteString.copyFrom(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 
