@@ -2,6 +2,9 @@ package io.coffer.deploy.mount;
 
 import static io.coffer.gateway.api.files.FileException.translate;
 
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
 import io.coffer.gateway.api.files.UploadRoom;
@@ -10,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 
@@ -25,7 +29,7 @@ final class Draft implements AutoCloseable {
     private final Blocks blocks;
     private final Spool spool;
     private final UploadRoom room;
-    private final Ranges written = new Ranges();
+    private final RangeSet<Long> written = TreeRangeSet.create();
 
     /** A part that is written again after it was sent waits for the commit, so that many small changes do not send it many times. */
     private final BitSet sentEarly = new BitSet();
@@ -57,7 +61,7 @@ final class Draft implements AutoCloseable {
 
     /** Whether the file has got all the bytes that its writer has announced. It says so only once. */
     boolean hasBecomeComplete() {
-        boolean complete = announced > 0 && announced == size && written.covers(0, size);
+        boolean complete = announced > 0 && announced == size && written.encloses(Range.closedOpen(0L, size));
         announced = complete ? 0 : announced;
         return complete;
     }
@@ -67,10 +71,17 @@ final class Draft implements AutoCloseable {
         int origin = into.position();
         long end = offset + into.remaining();
         spool.read(offset, into);
-        for (Ranges.Range gap : written.gaps(offset, Math.min(end, kept))) {
-            blocks.read(file.version(), gap.start(), into.slice(origin + (int) (gap.start() - offset), (int)
-                    (gap.end() - gap.start())));
+        for (Range<Long> gap : onlyInBase(offset, end)) {
+            long at = gap.lowerEndpoint();
+            blocks.read(file.version(), at, into.slice(origin + (int) (at - offset), (int) (gap.upperEndpoint() - at)));
         }
+    }
+
+    /** The parts of a range that are kept from the base and have not been overwritten. */
+    private Set<Range<Long>> onlyInBase(long start, long end) {
+        return written.complement()
+                .subRangeSet(Range.closedOpen(Math.min(start, kept), Math.min(end, kept)))
+                .asRanges();
     }
 
     /** Throws the refusal that the commit would get now, if this range were written too. */
@@ -105,10 +116,10 @@ final class Draft implements AutoCloseable {
             upload.forget(first, last);
         }
         spool.write(offset, data);
-        written.add(offset, end);
+        written.add(Range.closedOpen(offset, end));
         size = Math.max(size, end);
         for (int part = first; part <= last; part++) {
-            if (!sentEarly.get(part) && written.covers(Parts.start(part), Parts.start(part + 1))) {
+            if (!sentEarly.get(part) && written.encloses(Range.closedOpen(Parts.start(part), Parts.start(part + 1)))) {
                 sentEarly.set(part);
                 upload().send(part, spool, Parts.start(part + 1));
             }
@@ -121,7 +132,7 @@ final class Draft implements AutoCloseable {
             upload.forget(Parts.at(length), Integer.MAX_VALUE);
         }
         spool.truncate(length);
-        written.truncate(length);
+        written.remove(Range.atLeast(length));
         sentEarly.clear(Parts.at(length), Integer.MAX_VALUE);
         announced = size == 0 || announced > 0 ? length : 0;
         kept = Math.min(kept, length);
@@ -167,7 +178,7 @@ final class Draft implements AutoCloseable {
         return kept > 0
                 && kept == base.size()
                 && size > kept
-                && !written.overlaps(0, kept)
+                && !written.intersects(Range.closedOpen(0L, kept))
                 && Parts.at(kept) == Parts.at(size);
     }
 
@@ -214,14 +225,14 @@ final class Draft implements AutoCloseable {
     }
 
     private boolean isUnchanged(int part) {
-        return end(part) <= kept && !written.overlaps(Parts.start(part), end(part));
+        return end(part) <= kept && !written.intersects(Range.closedOpen(Parts.start(part), end(part)));
     }
 
     /** Fetches the bytes of a range that only the base has. They do not count as written, so a later read of them still needs the permission. */
     private void fill(Version base, long start, long end) throws IOException {
-        for (Ranges.Range gap : written.gaps(start, Math.min(end, kept))) {
-            for (long at = gap.start(); at < gap.end(); at += COPY_BYTES) {
-                ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(COPY_BYTES, gap.end() - at));
+        for (Range<Long> gap : onlyInBase(start, end)) {
+            for (long at = gap.lowerEndpoint(); at < gap.upperEndpoint(); at += COPY_BYTES) {
+                ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(COPY_BYTES, gap.upperEndpoint() - at));
                 blocks.read(base, at, bytes);
                 spool.write(at, bytes.flip());
             }
