@@ -26,7 +26,7 @@ final class GroupMigrationTest {
     private static final List<GroupId> BUCKET_GROUPS = List.of(FIRST, SECOND);
 
     @AutoClose
-    private final MemoryCluster cluster = new MemoryCluster(new ManualTime(1_800_000_000_000L), 2);
+    private final MemoryCluster cluster = MemoryCluster.atFirstVersion(new ManualTime(1_800_000_000_000L), 2);
 
     private final MemoryMetadata metadata = cluster.metadata;
 
