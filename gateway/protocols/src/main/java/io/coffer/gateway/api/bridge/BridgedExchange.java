@@ -3,7 +3,7 @@ package io.coffer.gateway.api.bridge;
 import io.coffer.gateway.core.http.BodyTransfer;
 import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Exchange;
-import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.http.LocalBody;
 import io.coffer.gateway.core.http.RequestBody;
 import io.coffer.gateway.core.http.RequestBodyException;
 import io.coffer.gateway.core.http.RequestHead;
@@ -22,7 +22,7 @@ import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpResponse;
 
 /** One request of the SDK as the pipeline sees it. Its body must be at hand, because reading it does not count as waiting for a client. */
-final class BridgedExchange implements Exchange, RequestBody, BodyTransfer, AutoCloseable {
+final class BridgedExchange implements Exchange, LocalBody, AutoCloseable {
     private static final int PIECE_BYTES = 64 << 10;
 
     private final RequestHead head;
@@ -130,27 +130,7 @@ final class BridgedExchange implements Exchange, RequestBody, BodyTransfer, Auto
     }
 
     @Override
-    public Headers trailers() {
-        return Headers.EMPTY;
-    }
-
-    @Override
-    public boolean isComplete() {
-        return true;
-    }
-
-    @Override
     public long bytesRead() {
         return read.get();
-    }
-
-    @Override
-    public boolean isSlow() {
-        return false;
-    }
-
-    @Override
-    public void cut() {
-        // The whole body has arrived.
     }
 }

@@ -1,13 +1,11 @@
 package io.coffer.gateway.api.swift;
 
-import io.coffer.gateway.core.http.BodyTransfer;
-import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.RequestBody;
+import io.coffer.gateway.core.http.LocalBody;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** A request's body that is at hand. */
-final class MemoryBody implements RequestBody, BodyTransfer {
+final class MemoryBody implements LocalBody {
     private final byte[] bytes;
     private volatile boolean read;
 
@@ -28,27 +26,7 @@ final class MemoryBody implements RequestBody, BodyTransfer {
     }
 
     @Override
-    public Headers trailers() {
-        return Headers.EMPTY;
-    }
-
-    @Override
-    public boolean isComplete() {
-        return true;
-    }
-
-    @Override
     public long bytesRead() {
         return read ? bytes.length : 0;
-    }
-
-    @Override
-    public boolean isSlow() {
-        return false;
-    }
-
-    @Override
-    public void cut() {
-        // The whole body has arrived.
     }
 }

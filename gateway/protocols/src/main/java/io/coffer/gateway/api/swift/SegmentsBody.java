@@ -1,9 +1,7 @@
 package io.coffer.gateway.api.swift;
 
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.http.BodyTransfer;
-import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.RequestBody;
+import io.coffer.gateway.core.http.LocalBody;
 import io.coffer.gateway.core.http.RequestBodyException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The content of a large object as the body of its copy. It holds one piece at a time. Read by the request's thread. */
-final class SegmentsBody implements RequestBody, BodyTransfer {
+final class SegmentsBody implements LocalBody {
     private static final int PIECE_BYTES = 1 << 20;
 
     private final Call call;
@@ -57,11 +55,6 @@ final class SegmentsBody implements RequestBody, BodyTransfer {
         }
     }
 
-    @Override
-    public Headers trailers() {
-        return Headers.EMPTY;
-    }
-
     /** The write must give up its turn while the reads wait for theirs. */
     @Override
     public boolean isComplete() {
@@ -71,15 +64,5 @@ final class SegmentsBody implements RequestBody, BodyTransfer {
     @Override
     public long bytesRead() {
         return position.get();
-    }
-
-    @Override
-    public boolean isSlow() {
-        return false;
-    }
-
-    @Override
-    public void cut() {
-        // No client is waited for.
     }
 }
