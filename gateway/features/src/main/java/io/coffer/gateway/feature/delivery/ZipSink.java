@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.delivery;
 
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.gateway.core.http.CopyingSink;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
 import java.io.BufferedOutputStream;
@@ -109,7 +110,7 @@ final class ZipSink implements AutoCloseable {
     }
 
     /** The sink of one entry. Its end is not that of the response. */
-    private final class Entry implements ResponseSink {
+    private final class Entry implements CopyingSink {
         @Override
         public void write(PooledBuffer buffer) throws IOException {
             ByteBuffer copy;
@@ -134,14 +135,5 @@ final class ZipSink implements AutoCloseable {
         public void awaitTaken(LongSupplier most) throws IOException {
             target.awaitTaken(most);
         }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void finish() {}
-
-        @Override
-        public void close() {}
     }
 }

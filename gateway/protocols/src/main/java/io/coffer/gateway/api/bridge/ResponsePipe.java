@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.bridge;
 
-import io.coffer.common.io.PooledBuffer;
-import io.coffer.gateway.core.http.ResponseSink;
+import io.coffer.gateway.core.http.CopyingSink;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -12,7 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Passes a response's body from the pipeline's thread to a reader. A body that breaks off fails the reader, and never looks complete. */
-final class ResponsePipe implements ResponseSink {
+final class ResponsePipe implements CopyingSink {
     /** A reader that pauses for longer loses the response, so that it does not hold the gateway's buffers. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -31,13 +30,6 @@ final class ResponsePipe implements ResponseSink {
     }
 
     @Override
-    public void write(PooledBuffer buffer) throws IOException {
-        try (buffer) {
-            write(buffer.buffer());
-        }
-    }
-
-    @Override
     public void write(ByteBuffer bytes) throws IOException {
         ByteBuffer rest = bytes.duplicate();
         while (rest.hasRemaining()) {
@@ -45,11 +37,6 @@ final class ResponsePipe implements ResponseSink {
             rest.get(piece);
             pass(piece);
         }
-    }
-
-    @Override
-    public void flush() {
-        // Every piece is passed on at once.
     }
 
     @Override

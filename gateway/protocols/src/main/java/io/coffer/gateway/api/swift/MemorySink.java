@@ -1,17 +1,16 @@
 package io.coffer.gateway.api.swift;
 
 import io.coffer.common.checksum.Checksummer;
-import io.coffer.common.io.PooledBuffer;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.http.ResponseSink;
+import io.coffer.gateway.core.http.CopyingSink;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Collects a response's body in a buffer that has room for it, hashes it, or drops it. */
-final class MemorySink implements ResponseSink {
+final class MemorySink implements CopyingSink {
     private final @Nullable ByteBuffer collected;
     private final @Nullable Checksummer checksummer;
     private boolean finished;
@@ -47,13 +46,6 @@ final class MemorySink implements ResponseSink {
     }
 
     @Override
-    public void write(PooledBuffer buffer) throws IOException {
-        try (buffer) {
-            write(buffer.buffer());
-        }
-    }
-
-    @Override
     public void write(ByteBuffer bytes) throws IOException {
         if (checksummer != null) {
             checksummer.update(bytes.duplicate());
@@ -67,17 +59,7 @@ final class MemorySink implements ResponseSink {
     }
 
     @Override
-    public void flush() {
-        // Nobody waits for the bytes.
-    }
-
-    @Override
     public void finish() {
         finished = true;
-    }
-
-    @Override
-    public void close() {
-        // There is no connection.
     }
 }

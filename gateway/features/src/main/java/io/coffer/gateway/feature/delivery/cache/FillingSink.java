@@ -1,9 +1,8 @@
 package io.coffer.gateway.feature.delivery.cache;
 
-import io.coffer.common.io.PooledBuffer;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.http.ResponseSink;
+import io.coffer.gateway.core.http.CopyingSink;
 import io.coffer.gateway.core.response.S3Response;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Collects a body in a buffer of exactly its length. */
-final class FillingSink implements ResponseSink {
+final class FillingSink implements CopyingSink {
     private static final Logger LOG = LoggerFactory.getLogger(FillingSink.class);
 
     private final ByteBuffer target;
@@ -37,23 +36,7 @@ final class FillingSink implements ResponseSink {
     }
 
     @Override
-    public void write(PooledBuffer buffer) {
-        try (buffer) {
-            target.put(buffer.buffer());
-        }
-    }
-
-    @Override
     public void write(ByteBuffer bytes) {
         target.put(bytes.duplicate());
     }
-
-    @Override
-    public void flush() {}
-
-    @Override
-    public void finish() {}
-
-    @Override
-    public void close() {}
 }
