@@ -46,7 +46,7 @@ import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.payload.ObjectBodies;
 import io.coffer.gateway.store.payload.ObjectBody;
 import io.coffer.gateway.store.payload.PayloadCheck;
-import java.io.ByteArrayOutputStream;
+import io.coffer.gateway.store.payload.ShortBodies;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -341,17 +341,10 @@ public final class AdminService implements ExchangeHandler {
     private static String read(ObjectBody body, Identity sender, Ticket ticket)
             throws AdminException, RequestException, IOException {
         ticket.expectBody(sender);
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
-            if (all.size() + piece.remaining() > MAX_BODY_BYTES) {
-                throw new AdminException(413, "BodyTooLarge", "a body has at most " + MAX_BODY_BYTES + " bytes");
-            }
-            ticket.received(sender, piece.remaining());
-            byte[] bytes = new byte[piece.remaining()];
-            piece.get(bytes);
-            all.write(bytes);
-        }
-        String text = all.toString(StandardCharsets.UTF_8);
+        byte[] all = ShortBodies.read(body::read, MAX_BODY_BYTES, bytes -> ticket.received(sender, bytes))
+                .orElseThrow(() ->
+                        new AdminException(413, "BodyTooLarge", "a body has at most " + MAX_BODY_BYTES + " bytes"));
+        String text = new String(all, StandardCharsets.UTF_8);
         if (!text.isEmpty()) {
             // The reader gets the text, in which malformed bytes are replaced.
             ticket.expectTree(sender, text.getBytes(StandardCharsets.UTF_8));

@@ -6,9 +6,8 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.RequestBody;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
-import java.io.ByteArrayOutputStream;
+import io.coffer.gateway.store.payload.ShortBodies;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import tools.jackson.databind.JsonNode;
 
@@ -23,16 +22,9 @@ record Fields(String name, JsonNode members) {
     /** Reads a body as JSON whatever its Content-Type says, because curl calls everything a form. */
     static Fields read(RequestBody body, Ticket ticket, Party client)
             throws KeystoneException, RequestException, IOException {
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
-            if (all.size() + piece.remaining() > MAX_BODY_BYTES) {
-                throw new KeystoneException(413, "RequestEntityTooLarge", "Request is too large.");
-            }
-            byte[] bytes = new byte[piece.remaining()];
-            piece.get(bytes);
-            all.writeBytes(bytes);
-        }
-        String text = all.toString(StandardCharsets.UTF_8);
+        byte[] all = ShortBodies.read(body::read, MAX_BODY_BYTES, _ -> {})
+                .orElseThrow(() -> new KeystoneException(413, "RequestEntityTooLarge", "Request is too large."));
+        String text = new String(all, StandardCharsets.UTF_8);
         ticket.expectTree(client, text.getBytes(StandardCharsets.UTF_8));
         try {
             JsonNode document = JsonReader.read(text.startsWith("\uFEFF") ? text.substring(1) : text);

@@ -4,7 +4,7 @@ import io.coffer.gateway.access.share.Ticket;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.payload.ObjectBody;
-import java.io.ByteArrayOutputStream;
+import io.coffer.gateway.store.payload.ShortBodies;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -95,19 +95,11 @@ final class CallBody {
     /** The call gives up its turn meanwhile, so that a slow client holds no place. */
     private byte[] read() throws MinioException, RequestException, IOException {
         ticket.expectBody(sender);
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
-            if (all.size() + piece.remaining() > MAX_BYTES) {
-                throw new MinioException(
-                        400, "XMinioAdminConfigTooLarge", "A body has at most " + MAX_BYTES + " bytes.");
-            }
-            ticket.received(sender, piece.remaining());
-            byte[] bytes = new byte[piece.remaining()];
-            piece.get(bytes);
-            all.writeBytes(bytes);
-        }
+        byte[] all = ShortBodies.read(body::read, MAX_BYTES, bytes -> ticket.received(sender, bytes))
+                .orElseThrow(() -> new MinioException(
+                        400, "XMinioAdminConfigTooLarge", "A body has at most " + MAX_BYTES + " bytes."));
         ticket.awaitTurn(sender);
-        plain = all.toByteArray();
+        plain = all;
         return plain;
     }
 }

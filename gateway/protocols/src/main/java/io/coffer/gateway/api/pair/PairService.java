@@ -29,8 +29,8 @@ import io.coffer.gateway.feature.replication.pair.PairException;
 import io.coffer.gateway.feature.replication.pair.PairedReplicas;
 import io.coffer.gateway.store.payload.ObjectBodies;
 import io.coffer.gateway.store.payload.ObjectBody;
+import io.coffer.gateway.store.payload.ShortBodies;
 import io.coffer.gateway.store.remote.RemoteClient;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
@@ -135,19 +135,11 @@ public record PairService(
         if (PairedReplicas.takes(label)) {
             return new PairAnswers.Answer(ByteBuffer.wrap(replicas.answer(label, who.accessKey(), body)), null);
         }
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
-            if (all.size() + piece.remaining() > MAX_BODY_BYTES) {
-                throw new RequestException(RequestError.ENTITY_TOO_LARGE);
-            }
-            byte[] bytes = new byte[piece.remaining()];
-            piece.get(bytes);
-            all.write(bytes);
-        }
+        byte[] all = ShortBodies.read(body::read, MAX_BODY_BYTES, _ -> {})
+                .orElseThrow(() -> new RequestException(RequestError.ENTITY_TOO_LARGE));
         PairSigner signer = new PairSigner(identities, request, who);
         try {
-            return answers.answer(
-                    label, signer, RemoteClient.cipher(authenticator.secretOf(request)), all.toByteArray());
+            return answers.answer(label, signer, RemoteClient.cipher(authenticator.secretOf(request)), all);
         } catch (PairException | RefusedException | RequestException e) {
             signer.failed();
             throw e;

@@ -11,10 +11,9 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.RequestBody;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
-import java.io.ByteArrayOutputStream;
+import io.coffer.gateway.store.payload.ShortBodies;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
@@ -115,22 +114,12 @@ final class Call implements AutoCloseable {
 
     /** Reads a body that is a document. */
     byte[] document(int maxBytes) throws RequestException, IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (Ticket ticket = parts.identities().shares().ticket(exchange.transfer())) {
             ticket.expectBody(client.identity());
-            RequestBody body = exchange.body();
-            for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
-                if (piece.remaining() > maxBytes - bytes.size()) {
-                    throw new RequestException(
-                            RequestError.ENTITY_TOO_LARGE, "The document has more than " + maxBytes + " bytes.");
-                }
-                hold(piece.remaining());
-                byte[] copy = new byte[piece.remaining()];
-                piece.get(copy);
-                bytes.writeBytes(copy);
-            }
+            return ShortBodies.read(exchange.body()::read, maxBytes, this::hold)
+                    .orElseThrow(() -> new RequestException(
+                            RequestError.ENTITY_TOO_LARGE, "The document has more than " + maxBytes + " bytes."));
         }
-        return bytes.toByteArray();
     }
 
     /** Takes over the id under which the pipeline has logged its last request, and its headers for browsers. */

@@ -23,13 +23,13 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.RequestBody;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.feature.delivery.Visit;
+import io.coffer.gateway.store.payload.ShortBodies;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -112,21 +112,16 @@ public final class Visits {
         /** Reads a short form without holding the slot, because its sender may be slow. */
         String readForm() throws RequestException {
             release();
-            StringBuilder form = new StringBuilder();
+            byte[] form;
             try (Ticket ticket = shares.ticket(exchange.transfer())) {
                 ticket.expectBody(Party.at(exchange.peer().address().getAddress(), ""));
-                RequestBody body = exchange.body();
-                for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
-                    if (form.length() + piece.remaining() > MAX_FORM_BYTES) {
-                        throw new RequestException(RequestError.MAX_MESSAGE_LENGTH_EXCEEDED);
-                    }
-                    form.append(StandardCharsets.ISO_8859_1.decode(piece));
-                }
+                form = ShortBodies.read(exchange.body()::read, MAX_FORM_BYTES, _ -> {})
+                        .orElseThrow(() -> new RequestException(RequestError.MAX_MESSAGE_LENGTH_EXCEEDED));
             } catch (IOException e) {
                 throw new RequestException(RequestError.INCOMPLETE_BODY);
             }
             reclaim();
-            return form.toString();
+            return new String(form, StandardCharsets.ISO_8859_1);
         }
 
         /** Counts a document until the slot is closed. SlowDown. */

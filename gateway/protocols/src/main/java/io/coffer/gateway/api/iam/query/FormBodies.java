@@ -6,9 +6,8 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.RequestBody;
-import java.io.ByteArrayOutputStream;
+import io.coffer.gateway.store.payload.ShortBodies;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 
 /** Reads the bodies of requests. They come before anybody is authenticated, so their memory is counted for the client's address. */
 final class FormBodies {
@@ -19,24 +18,17 @@ final class FormBodies {
 
     static byte[] read(Exchange exchange, Ticket ticket) throws RequestException, IOException {
         RequestBody body = exchange.body();
-        requireAllowed(body.length());
+        if (body.length() > MAX_BODY_BYTES) {
+            throw tooLong();
+        }
         Party client = Party.at(exchange.peer().address().getAddress(), "");
         ticket.expectBody(client);
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
-            requireAllowed((long) all.size() + piece.remaining());
-            ticket.received(client, piece.remaining());
-            byte[] bytes = new byte[piece.remaining()];
-            piece.get(bytes);
-            all.writeBytes(bytes);
-        }
-        return all.toByteArray();
+        return ShortBodies.read(body::read, MAX_BODY_BYTES, bytes -> ticket.received(client, bytes))
+                .orElseThrow(FormBodies::tooLong);
     }
 
-    private static void requireAllowed(long length) throws RequestException {
-        if (length > MAX_BODY_BYTES) {
-            throw new RequestException(
-                    RequestError.VALIDATION_ERROR, "The body of a request has at most " + MAX_BODY_BYTES + " bytes.");
-        }
+    private static RequestException tooLong() {
+        return new RequestException(
+                RequestError.VALIDATION_ERROR, "The body of a request has at most " + MAX_BODY_BYTES + " bytes.");
     }
 }
