@@ -186,15 +186,9 @@ final class LogTargets {
 
     /** Null if it is deleted. It has the tenant of its target. */
     private @Nullable Bucket sourceOf(LogRoute route, Bucket target) throws RequestException {
-        try {
-            Bucket source = metadata.bucket(route.source(), target.tenant());
-            return source.owner().equals(route.owner()) ? source : null;
-        } catch (RequestException e) {
-            if (e.error() != RequestError.NO_SUCH_BUCKET) {
-                throw e;
-            }
-            return null;
-        }
+        return metadata.findBucket(route.source(), target.tenant())
+                .filter(source -> source.owner().equals(route.owner()))
+                .orElse(null);
     }
 
     /** The access control list of an object of the log; null where only its owner has any rights. */
@@ -241,11 +235,7 @@ final class LogTargets {
     }
 
     private Bucket find(String name, String tenant) throws RequestException {
-        try {
-            return metadata.bucket(name, tenant);
-        } catch (RequestException e) {
-            throw e.error() == RequestError.NO_SUCH_BUCKET ? refusal(name, MISSING) : e;
-        }
+        return metadata.findBucket(name, tenant).orElseThrow(() -> refusal(name, MISSING));
     }
 
     private static RequestException refusal(String target, String why) {

@@ -188,14 +188,7 @@ public record KnownTargets(
     }
 
     public Optional<Bucket> find(Account account, String name) throws RequestException {
-        try {
-            return Optional.of(metadata.bucket(name, account.tenant()))
-                    .filter(bucket -> bucket.owner().equals(account.id()));
-        } catch (RequestException e) {
-            if (e.error() != RequestError.NO_SUCH_BUCKET) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return metadata.findBucket(name, account.tenant())
+                .filter(bucket -> bucket.owner().equals(account.id()));
     }
 }

@@ -189,11 +189,7 @@ final class Destinations {
     }
 
     private Bucket find(String name, String tenant) throws RequestException {
-        try {
-            return parts.metadata().bucket(name, tenant);
-        } catch (RequestException e) {
-            throw e.error() == RequestError.NO_SUCH_BUCKET ? refusal(MISSING) : e;
-        }
+        return parts.metadata().findBucket(name, tenant).orElseThrow(() -> refusal(MISSING));
     }
 
     private static RequestException refusal(String why) {

@@ -43,6 +43,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -135,20 +136,29 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
      * @param tenant empty for none
      */
     public Bucket bucket(String name, String tenant) throws RequestException {
-        Bucket found = bucketOrView(name, tenant);
-        if (found.isView()) {
+        return findBucket(name, tenant).orElseThrow(() -> noSuchBucket(name));
+    }
+
+    /** Like {@link #bucket(String, String)}, but empty if there is none. */
+    public Optional<Bucket> findBucket(String name, String tenant) throws RequestException {
+        Bucket found = findBucketOrView(name, tenant);
+        if (found != null && found.isView()) {
             throw Refusals.readOnlyView();
+        }
+        return Optional.ofNullable(found);
+    }
+
+    /** Like {@link #bucket(String, String)}, for a caller that only reads objects. A view has the id of its bucket, so a change of its settings would change that bucket. */
+    public Bucket bucketOrView(String name, String tenant) throws RequestException {
+        Bucket found = findBucketOrView(name, tenant);
+        if (found == null) {
+            throw noSuchBucket(name);
         }
         return found;
     }
 
-    /** The same for a caller that only reads objects. A view has the id of its bucket, so a change of its settings would change that bucket. */
-    public Bucket bucketOrView(String name, String tenant) throws RequestException {
-        Bucket found = findBucketOrView(name, tenant);
-        if (found == null) {
-            throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", name);
-        }
-        return found;
+    private static RequestException noSuchBucket(String name) {
+        return new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", name);
     }
 
     /** Like {@link #bucketOrView}, but null if there is none. */

@@ -8,7 +8,6 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostMatch;
 import io.coffer.gateway.feature.domain.Domain;
@@ -102,14 +101,9 @@ final class DomainOperations {
     }
 
     private boolean hasItsBucket(Domain domain) throws RequestException {
-        try {
-            return metadata.bucket(domain.bucket()).id().equals(domain.bucketId());
-        } catch (RequestException e) {
-            if (e.error() != RequestError.NO_SUCH_BUCKET) {
-                throw e;
-            }
-            return false;
-        }
+        return metadata.findBucket(domain.bucket(), "")
+                .filter(bucket -> bucket.id().equals(domain.bucketId()))
+                .isPresent();
     }
 
     private static Domain translated(Call call) throws AdminException, RefusedException, RequestException {

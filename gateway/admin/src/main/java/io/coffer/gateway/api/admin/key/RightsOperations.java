@@ -20,7 +20,6 @@ import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Sender;
 import io.coffer.gateway.api.admin.route.Times;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.BucketPolicy;
 import io.coffer.gateway.core.policy.Evaluator;
@@ -161,15 +160,8 @@ final class RightsOperations {
 
     /** The policy of a bucket that the caller does not reach must not be found out by trying values. */
     private @Nullable Bucket bucket(AdminRequest request, String name, String tenant) throws RequestException {
-        try {
-            Bucket bucket = metadata.bucket(name, tenant);
-            return reach.owner(request, bucket.owner()).isPresent() ? bucket : null;
-        } catch (RequestException e) {
-            if (e.error() == RequestError.NO_SUCH_BUCKET) {
-                return null;
-            }
-            throw e;
-        }
+        Bucket bucket = metadata.findBucket(name, tenant).orElse(null);
+        return bucket != null && reach.owner(request, bucket.owner()).isPresent() ? bucket : null;
     }
 
     private Subject subject(AdminRequest request) throws AdminException, RefusedException, RequestException {

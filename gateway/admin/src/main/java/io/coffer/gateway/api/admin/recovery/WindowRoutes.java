@@ -309,17 +309,9 @@ public final class WindowRoutes {
 
     private void deleteView(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String name = request.path("view");
-        Bucket view;
-        try {
-            view = parts.metadata()
-                    .bucketOrView(name, request.caller().account().tenant());
-        } catch (RequestException e) {
-            if (e.error() == RequestError.NO_SUCH_BUCKET) {
-                throw noSuchView(name);
-            }
-            throw e;
-        }
-        if (!view.isView() || NamedBuckets.isHidden(request, view)) {
+        Bucket view = parts.metadata()
+                .findBucketOrView(name, request.caller().account().tenant());
+        if (view == null || !view.isView() || NamedBuckets.isHidden(request, view)) {
             throw noSuchView(name);
         }
         String refusal = buckets.refusal(request, view);

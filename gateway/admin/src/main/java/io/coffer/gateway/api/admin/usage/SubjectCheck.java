@@ -8,7 +8,6 @@ import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.usage.UsageReports;
 import java.util.List;
@@ -59,18 +58,12 @@ final class SubjectCheck {
     }
 
     private boolean hasBucket(AdminRequest request, UsageFilter filter, String tenant) throws RequestException {
-        try {
-            Bucket bucket = parts.metadata().bucket(filter.bucket(), tenant);
-            return bucket.name().equals(filter.bucket())
-                    && reach.owner(request, bucket.owner())
-                            .filter(owner -> selects(filter, owner))
-                            .isPresent();
-        } catch (RequestException e) {
-            if (e.error() == RequestError.NO_SUCH_BUCKET) {
-                return false;
-            }
-            throw e;
-        }
+        Bucket bucket = parts.metadata().findBucket(filter.bucket(), tenant).orElse(null);
+        return bucket != null
+                && bucket.name().equals(filter.bucket())
+                && reach.owner(request, bucket.owner())
+                        .filter(owner -> selects(filter, owner))
+                        .isPresent();
     }
 
     private static boolean selects(UsageFilter filter, Account account) {

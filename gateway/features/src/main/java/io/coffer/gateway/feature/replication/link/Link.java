@@ -5,7 +5,6 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.ReplicationDestination;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.transfer.Pace;
 import io.coffer.gateway.store.remote.RemoteClient;
@@ -61,17 +60,9 @@ public interface Link {
 
     /** The bucket of this name, which must have the same owner as the source. */
     static Bucket ownBucket(OwnSite site, Bucket source, String name) throws IOException, RequestException {
-        try {
-            Bucket found =
-                    site.metadata().bucket(name, site.subscriptions().buckets().tenantOf(source));
-            if (found.owner().equals(source.owner())) {
-                return found;
-            }
-        } catch (RequestException e) {
-            if (e.error() != RequestError.NO_SUCH_BUCKET) {
-                throw e;
-            }
-        }
-        throw new RemoteException("the bucket's account has no bucket '" + name + "'");
+        return site.metadata()
+                .findBucket(name, site.subscriptions().buckets().tenantOf(source))
+                .filter(found -> found.owner().equals(source.owner()))
+                .orElseThrow(() -> new RemoteException("the bucket's account has no bucket '" + name + "'"));
     }
 }
