@@ -1,10 +1,9 @@
 package io.coffer.gateway.feature.delivery.cache;
 
+import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.id.BucketId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -28,12 +27,8 @@ final class BlockFile {
 
     /** The file's name. It begins with {@link #namePrefix}. */
     static String name(BlockId id) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(identity(id));
-            return namePrefix(id.content().bucket()) + HexFormat.of().formatHex(digest, 0, NAME_DIGEST_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] digest = ChecksumAlgorithm.SHA256.digest(identity(id));
+        return namePrefix(id.content().bucket()) + HexFormat.of().formatHex(digest, 0, NAME_DIGEST_BYTES);
     }
 
     static String namePrefix(BucketId bucket) {

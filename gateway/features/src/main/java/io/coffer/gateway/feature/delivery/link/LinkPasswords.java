@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.delivery.link;
 
+import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.identity.PasswordHash;
 import io.coffer.gateway.access.share.Party;
@@ -8,7 +9,6 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.util.Base64;
@@ -151,11 +151,7 @@ final class LinkPasswords {
     }
 
     private static byte[] digest(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return ChecksumAlgorithm.SHA256.digest(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Each link is a realm of its own, so that a browser keeps the passwords of several apart. */
