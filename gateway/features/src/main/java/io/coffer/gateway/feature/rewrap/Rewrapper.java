@@ -236,7 +236,7 @@ final class Rewrapper implements Step {
             }
             List<GroupRewrap> all = new ArrayList<>(rewrap.groups());
             Set<GroupId> known = all.stream().map(GroupRewrap::group).collect(Collectors.toSet());
-            for (GroupId id : groups()) {
+            for (GroupId id : parts.maps().refresh().bucketGroups()) {
                 if (!known.contains(id)) {
                     all.add(GroupRewrap.none(id));
                 }
@@ -337,14 +337,5 @@ final class Rewrapper implements Step {
             }
         }
         return fitting;
-    }
-
-    /** The bucket groups. A store of one process has none in its map. */
-    private List<GroupId> groups() throws RequestException {
-        List<GroupId> groups = parts.maps().refresh().groups().keySet().stream()
-                .filter(group -> !group.isSystem())
-                .sorted()
-                .toList();
-        return groups.isEmpty() ? List.of(GroupId.ONLY_BUCKETS) : groups;
     }
 }
