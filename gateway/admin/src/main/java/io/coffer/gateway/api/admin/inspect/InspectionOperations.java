@@ -20,11 +20,8 @@ import io.coffer.gateway.feature.inspect.RecentRequests;
 import io.coffer.gateway.store.peer.Omission;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +58,7 @@ final class InspectionOperations {
         long now = clock.millis();
         long since = Times.past("since", request.parameter("since"), now).orElse(0);
         Set<Series> series =
-                choice(request, "series", Series.class).map(EnumSet::of).orElse(EnumSet.allOf(Series.class));
+                request.choice("series", Series.class).map(EnumSet::of).orElse(EnumSet.allOf(Series.class));
         String tenant = "";
         if (request.scope() != Scope.CLUSTER) {
             Tenant own = reach.tenant(request, request.caller().account().tenant());
@@ -78,7 +75,7 @@ final class InspectionOperations {
                 text(request, "principal"),
                 text(request, "operation"),
                 text(request, "target"),
-                choice(request, "outcome", AuditEvent.Outcome.class)
+                request.choice("outcome", AuditEvent.Outcome.class)
                         .map(Enum::name)
                         .orElse(""),
                 text(request, "request"),
@@ -94,7 +91,7 @@ final class InspectionOperations {
 
     RequestList listRequests(AdminRequest request) throws AdminException {
         RecentRequests.Kind kind =
-                choice(request, "kind", RecentRequests.Kind.class).orElse(RecentRequests.Kind.RECENT);
+                request.choice("kind", RecentRequests.Kind.class).orElse(RecentRequests.Kind.RECENT);
         RecentRequests.Result result = inspection.requests().list(kind, text(request, "text"), request.limit());
         return new RequestList(result.requests(), result.omissions());
     }
@@ -105,18 +102,5 @@ final class InspectionOperations {
             throw AdminException.invalid("'" + name + "' has at most " + MAX_TEXT + " characters");
         }
         return text;
-    }
-
-    private static <E extends Enum<E>> Optional<E> choice(AdminRequest request, String name, Class<E> type)
-            throws AdminException {
-        String given = request.parameter(name).toLowerCase(Locale.ROOT);
-        E[] choices = type.getEnumConstants();
-        List<String> names = Arrays.stream(choices)
-                .map(choice -> choice.name().toLowerCase(Locale.ROOT))
-                .toList();
-        if (!given.isEmpty() && !names.contains(given)) {
-            throw AdminException.invalid("'" + name + "' must be one of " + String.join(", ", names));
-        }
-        return given.isEmpty() ? Optional.empty() : Optional.of(choices[names.indexOf(given)]);
     }
 }

@@ -17,9 +17,12 @@ import io.coffer.gateway.core.json.JsonReader;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
@@ -311,6 +314,19 @@ public final class AdminRequest {
             case "true" -> true;
             default -> throw AdminException.invalid("'" + name + "' must be true or false");
         };
+    }
+
+    /** A parameter of the query that names a constant, in any case; empty when it is not there. */
+    public <E extends Enum<E>> Optional<E> choice(String name, Class<E> type) throws AdminException {
+        String given = parameter(name).toLowerCase(Locale.ROOT);
+        E[] choices = type.getEnumConstants();
+        List<String> names = Stream.of(choices)
+                .map(choice -> choice.name().toLowerCase(Locale.ROOT))
+                .toList();
+        if (!given.isEmpty() && !names.contains(given)) {
+            throw AdminException.invalid("'" + name + "' must be one of " + String.join(", ", names));
+        }
+        return given.isEmpty() ? Optional.empty() : Optional.of(choices[names.indexOf(given)]);
     }
 
     /** Whether the query names a page. Lists that have always come whole still do so if it does not. */

@@ -20,9 +20,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
 
 /** Reads the period and the subjects from a request for usage, and confines them to the caller's part of the cluster. */
 final class UsageRequests {
@@ -95,21 +92,5 @@ final class UsageRequests {
         }
         reach.require(request, own, "*", null);
         return tenant.child(UsageName.of(own));
-    }
-
-    /** Reads a parameter that names a constant in lower case. */
-    static <E extends Enum<E>> E choice(AdminRequest request, String name, E otherwise) throws AdminException {
-        String given = request.parameter(name);
-        if (given.isEmpty()) {
-            return otherwise;
-        }
-        E[] constants = otherwise.getDeclaringClass().getEnumConstants();
-        List<String> names = Stream.of(constants)
-                .map(constant -> constant.name().toLowerCase(Locale.ROOT))
-                .toList();
-        if (!names.contains(given)) {
-            throw AdminException.invalid("'" + name + "' must be one of " + String.join(", ", names));
-        }
-        return constants[names.indexOf(given)];
     }
 }

@@ -6,7 +6,6 @@ import static io.coffer.gateway.api.admin.usage.UsageRequests.CALLERS;
 import static io.coffer.gateway.api.admin.usage.UsageRequests.FROM;
 import static io.coffer.gateway.api.admin.usage.UsageRequests.TENANT;
 import static io.coffer.gateway.api.admin.usage.UsageRequests.TO;
-import static io.coffer.gateway.api.admin.usage.UsageRequests.choice;
 
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.usage.UsageFilter;
@@ -113,7 +112,7 @@ public final class UsageRoutes {
 
     private Page<UsageRow> page(AdminRequest request, UsageFilter filter, UsagePeriod period, String after, int limit)
             throws AdminException, RefusedException, RequestException {
-        UsageReports.By by = choice(request, "by", UsageReports.By.BUCKET);
+        UsageReports.By by = request.choice("by", UsageReports.By.class).orElse(UsageReports.By.BUCKET);
         String top = request.parameter("top");
         if (top.isEmpty()) {
             if (!request.parameter("order").isEmpty()) {
@@ -125,13 +124,19 @@ public final class UsageRoutes {
             throw AdminException.invalid("'top' must be 1 to 1000");
         }
         return Page.all(reports.top(
-                period, filter, by, choice(request, "order", UsageReports.Order.STORED), Integer.parseInt(top)));
+                period,
+                filter,
+                by,
+                request.choice("order", UsageReports.Order.class).orElse(UsageReports.Order.STORED),
+                Integer.parseInt(top)));
     }
 
     private Page<UsageRow> series(AdminRequest request) throws AdminException, RefusedException, RequestException {
         UsageFilter filter = filter(request);
-        return Page.all(
-                reports.series(requests.period(request), filter, choice(request, "step", UsageReports.Interval.DAY)));
+        return Page.all(reports.series(
+                requests.period(request),
+                filter,
+                request.choice("step", UsageReports.Interval.class).orElse(UsageReports.Interval.DAY)));
     }
 
     private UsageFilter filter(AdminRequest request) throws AdminException, RefusedException, RequestException {
