@@ -3,7 +3,6 @@ package io.coffer.gateway.feature.acme;
 import io.coffer.gateway.core.outbound.WebAnswer;
 import io.coffer.gateway.core.outbound.WebClient;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -12,18 +11,16 @@ import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.FlowAdapters;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.connector.Connection;
 import org.shredzone.acme4j.connector.DefaultConnection;
@@ -31,6 +28,7 @@ import org.shredzone.acme4j.connector.HttpConnector;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 import org.shredzone.acme4j.toolbox.JSON;
+import software.amazon.awssdk.utils.async.InputStreamSubscriber;
 
 /**
  * A session of acme4j whose requests go through a {@link WebClient}. The library's own client would ignore the forbidden networks, follow
@@ -107,33 +105,11 @@ final class AcmeSession extends Session {
         }
     }
 
-    private static byte[] bytes(HttpRequest.BodyPublisher body) {
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        CompletableFuture<byte[]> whole = new CompletableFuture<>();
-        body.subscribe(new Flow.Subscriber<ByteBuffer>() {
-            @Override
-            public void onSubscribe(Flow.Subscription subscription) {
-                subscription.request(Long.MAX_VALUE);
-            }
-
-            @Override
-            public void onNext(ByteBuffer buffer) {
-                byte[] piece = new byte[buffer.remaining()];
-                buffer.get(piece);
-                all.writeBytes(piece);
-            }
-
-            @Override
-            public void onError(Throwable failure) {
-                whole.completeExceptionally(failure);
-            }
-
-            @Override
-            public void onComplete() {
-                whole.complete(all.toByteArray());
-            }
-        });
-        return whole.join();
+    private static byte[] bytes(HttpRequest.BodyPublisher body) throws IOException {
+        try (InputStreamSubscriber stream = new InputStreamSubscriber()) {
+            FlowAdapters.toPublisher(body).subscribe(stream);
+            return stream.readAllBytes();
+        }
     }
 
     private record Response(HttpRequest request, WebAnswer answer) implements HttpResponse<InputStream> {
