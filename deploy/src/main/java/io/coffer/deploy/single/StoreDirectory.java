@@ -75,6 +75,22 @@ public final class StoreDirectory {
         }
     }
 
+    /** The refusal of a directory with an entry that no single node has. */
+    static final class OtherFilesException extends StartException {
+        private static final long serialVersionUID = 1L;
+
+        private final String path;
+
+        private OtherFilesException(String path, String entry) {
+            super(path + " holds '" + entry + "', which is not Coffer's: give an empty directory");
+            this.path = path;
+        }
+
+        String path() {
+            return path;
+        }
+    }
+
     /** Work on files that may fail. */
     @FunctionalInterface
     private interface Access<T> {
@@ -103,8 +119,7 @@ public final class StoreDirectory {
                             "move the file '" + name + "' from " + path + " into its subdirectory '" + DISK + "'");
                 }
                 if (!EXPECTED.contains(name)) {
-                    throw new StartException(
-                            path + " holds '" + name + "', which is not Coffer's: give an empty directory");
+                    throw new OtherFilesException(path, name);
                 }
             }
             return new StoreDirectory(path, files);

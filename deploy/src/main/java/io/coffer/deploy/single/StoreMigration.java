@@ -1,6 +1,7 @@
 package io.coffer.deploy.single;
 
 import io.coffer.common.id.GroupId;
+import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.time.WallClock;
@@ -12,6 +13,7 @@ import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.background.group.GroupMigration;
 import io.coffer.metaserver.background.step.Calls;
+import java.io.File;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -73,12 +75,8 @@ public final class StoreMigration {
             ServerConfig config, boolean olderMetadata, MigrationPlan.Consent<E> consent)
             throws E, StartException, IOException, InterruptedException, MetadataUnavailableException,
                     RefusedException {
-        List<String> paths = config.directories();
-        StoreDirectories directories = StoreDirectories.without(AbsentDirectory.among(paths, List.of()), paths);
-        if (directories.isNew()) {
-            throw new StartException("there is no store in " + String.join(", ", paths)
-                    + ": name the directories that 'coffer server' gets, or that of a metaserver");
-        }
+        StoreDirectories directories = existing(config.directories());
+        requireAllCopies(directories, config.directories());
         MetadataMarks.check(directories, olderMetadata);
         Optional<MigrationPlan> agreed = stored(directories).filter(MigrationPlan::isDue);
         if (agreed.isPresent()) {
@@ -103,6 +101,42 @@ public final class StoreMigration {
                     .toList();
             GroupMigration.run(new Calls(meta.client(), WallClock.SYSTEM, new SecureRandom()), bucketGroups);
             return true;
+        } catch (AlreadyLockedException e) {
+            throw new StartException(e.getMessage() + ": stop the server first", e);
+        }
+    }
+
+    private static StoreDirectories existing(List<String> paths) throws StartException, InterruptedException {
+        StoreDirectories directories;
+        try {
+            directories = StoreDirectories.without(AbsentDirectory.among(paths, List.of()), paths);
+        } catch (StoreDirectory.OtherFilesException e) {
+            throw noStoreIn(e.path());
+        }
+        if (directories.isNew()) {
+            throw noStoreIn(String.join(", ", paths));
+        }
+        return directories;
+    }
+
+    private static StartException noStoreIn(String paths) {
+        return new StartException(
+                "there is no store in " + paths
+                        + ": name the directories that 'coffer server' gets, or that of a metaserver. The log of this release shows the whole command");
+    }
+
+    /** Copies of the metadata that are opened one without the other diverge, and the server then refuses to start with both. */
+    private static void requireAllCopies(StoreDirectories directories, List<String> paths)
+            throws StartException, IOException {
+        List<String> missing = directories.all().stream()
+                .map(StoreDirectory::path)
+                .filter(path -> !new File(path).exists())
+                .toList();
+        int copies = directories.metadata().recordedCopies();
+        if (paths.stream().filter(path -> !missing.contains(path)).distinct().count() < copies) {
+            throw new StartException("the store has its metadata in " + copies + " directories"
+                    + (missing.isEmpty() ? "" : ", and there is no directory " + String.join(" or ", missing))
+                    + ": name all its directories in one command, with an empty one for each lost disk");
         }
     }
 }

@@ -10,13 +10,16 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.migration.MigrationPlan;
+import io.coffer.metaserver.MetaServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -81,6 +84,49 @@ final class StoreMigrationTest {
                 .hasMessageStartingWith("there is no store in " + temp.resolve("typo"));
 
         assertThat(temp).isEmptyDirectory();
+    }
+
+    @Test
+    void theDirectoryAboveAStoreIsRefusedAsNoStore() throws Exception {
+        OlderStore.in(temp.resolve("server"));
+
+        assertThatThrownBy(() -> StoreMigration.run(config(List.of(temp.toString())), false, asked::add))
+                .hasMessageStartingWith("there is no store in " + temp + ": name the directories");
+    }
+
+    @Test
+    void aDirectoryIsNotMigratedWithoutTheOthersUnlessEmptyOnesReplaceThem() throws Exception {
+        String one = OlderStore.in(temp.resolve("one")).getFirst();
+        String two = temp.resolve("two").toString();
+        UUID own = UUID.randomUUID();
+        Files.writeString(
+                temp.resolve("one/meta/copies"),
+                "coffer-copies: 1\ndirectory: %s\ngeneration: 2\nmembers: %s %s\n"
+                        .formatted(own, own, UUID.randomUUID()));
+        List<String> before = files();
+
+        assertThatThrownBy(() -> StoreMigration.run(config(List.of(one)), false, asked::add))
+                .hasMessageStartingWith("the store has its metadata in 2 directories: name all");
+        assertThatThrownBy(() -> StoreMigration.run(config(List.of(one, two)), false, asked::add))
+                .hasMessageContaining("there is no directory " + two);
+        assertThat(asked).isEmpty();
+        assertThat(files()).isEqualTo(before);
+
+        Files.createDirectory(Path.of(two));
+        assertThat(StoreMigration.run(config(List.of(one, two)), false, asked::add))
+                .isTrue();
+    }
+
+    @Test
+    void aRunningServerMustBeStoppedFirst() throws Exception {
+        ServerConfig config = config(OlderStore.in(temp));
+        StoreDirectories directories = StoreDirectories.at(config.directories());
+
+        try (MetaServer _ = StoreMetadata.open(
+                config.recovery(), directories, directories.identity(UUID::randomUUID), false, Optional.empty())) {
+            assertThatThrownBy(() -> StoreMigration.run(config, false, asked::add))
+                    .hasMessageEndingWith("stop the server first");
+        }
     }
 
     @Test

@@ -192,6 +192,13 @@ public record CopyChoice(List<FileSystem> complete, List<FileSystem> following, 
         directories.sort(Comparator.comparing(progress::get, Progress.ORDER.reversed()));
     }
 
+    /** How many directories had all metadata when the first one was last used, including those that are absent now. */
+    public int recordedCopies() throws IOException {
+        return CopyRecord.readIntact(complete.getFirst())
+                .map(record -> record.members().size())
+                .orElse(1);
+    }
+
     /** The same without some that can't be opened; empty if no other one has everything. */
     public Optional<CopyChoice> without(Collection<FileSystem> failed) {
         List<FileSystem> left = new ArrayList<>(complete);
