@@ -233,7 +233,7 @@ public final class RealFileSystem implements FileSystem {
 
     @Override
     public boolean exists(String path) throws IOException {
-        return exists(resolve(path));
+        return translated(() -> exists(resolve(path)));
     }
 
     /** Other than the one of {@link Files}, this tells "isn't there" from "can't be looked at". */

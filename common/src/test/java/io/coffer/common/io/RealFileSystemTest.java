@@ -65,6 +65,8 @@ class RealFileSystemTest extends FileSystemContract {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("r-xr-xr-x")));
         assumeFalse(Files.isWritable(closed)); // the superuser may write everywhere
         assertThatThrownBy(() -> files.createDirectories("closed/new")).hasMessageEndingWith("new: permission denied");
+        Files.setPosixFilePermissions(directory.resolve("closed"), PosixFilePermissions.fromString("r--------"));
+        assertThatThrownBy(() -> files.exists("closed/new")).hasMessageEndingWith("new: permission denied");
     }
 
     @Test
