@@ -1,6 +1,7 @@
 package io.coffer.metaserver.background.node;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -8,6 +9,7 @@ import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.time.Ticker;
@@ -88,8 +90,12 @@ public final class NodeWatch implements Step {
 
     /** The alarms of the gateways say when the data of a node that is down are rebuilt. */
     private void publish() throws MetadataUnavailableException, InterruptedException {
-        published = true;
         try {
+            // A cluster that waits for its migration must get no value of a later version.
+            if (calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() < KnownVersions.SERVED) {
+                return;
+            }
+            published = true;
             NamedValue.ofText(calls.systemGroup(), ValueNames.LOST_AFTER)
                     .update(_ -> Long.toString(lostAfter.toSeconds()));
         } catch (RefusedException e) {

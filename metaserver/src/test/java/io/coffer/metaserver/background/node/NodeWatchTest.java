@@ -71,7 +71,9 @@ final class NodeWatchTest {
     }
 
     @Test
-    void theTimeUntilALossIsPublishedOnceANodeIsDown() throws Exception {
+    void theTimeUntilALossIsPublishedOnceANodeIsDownAndTheClusterIsMigrated() throws Exception {
+        pass(NodeLimits.DOWN_AFTER.plusSeconds(2), A);
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.SERVED));
         pass(NodeLimits.DOWN_AFTER.plusSeconds(2), A);
         assertThat(NamedValue.ofText(cluster.calls().systemGroup(), ValueNames.LOST_AFTER)
                         .read()
@@ -105,7 +107,8 @@ final class NodeWatchTest {
         pass(Duration.ofSeconds(1), A, B);
 
         assertThat(metadata.calls(Command.class))
-                .hasSize(4)
+                .hasSize(3)
+                .hasOnlyElementsOfType(SetNodeState.class)
                 .allMatch(command -> InUseFrom.of(MetadataCodec.encode(command)) == KnownVersions.FIRST);
     }
 
