@@ -5,6 +5,7 @@ import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.tier.LockSettings;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -27,6 +28,9 @@ record StoredSettings(String author, Map<String, Value> values) {
 
     private static final String SEALED = "sealed";
     private static final String PLAIN = "plain";
+
+    /** Quotation marks and zero-width spaces. Release 0.5.0 accepted them in the bound on locks, and stored it as it was typed. */
+    private static final String PASTED = "[\"'\u2018-\u201f\u00ab\u00bb\u200b\u2060\ufeff]";
 
     /** @param text in Base64 if it is sealed */
     record Value(String text, boolean sealed) {
@@ -103,7 +107,11 @@ record StoredSettings(String author, Map<String, Value> values) {
         Map<String, Value> values = new TreeMap<>();
         for (int i = 1; i < lines.length - 1; i++) {
             String[] fields = lines[i].split("\t", -1);
-            values.put(fields[0], new Value(unescaped(fields[2]), fields[1].equals(SEALED)));
+            String text = unescaped(fields[2]);
+            if (fields[0].equals(LockSettings.LONGEST_RETENTION)) {
+                text = text.replaceAll(PASTED, "");
+            }
+            values.put(fields[0], new Value(text, fields[1].equals(SEALED)));
         }
         return new StoredSettings(unescaped(lines[0]), values);
     }

@@ -12,8 +12,10 @@ import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.relay.Relay;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
+import io.coffer.common.unit.Durations;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.peer.Peers;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.io.IOException;
@@ -93,6 +95,28 @@ final class ClusterSettingsTest {
                         new StoredSettings.Value("a b\nü", false)));
         assertThat(StandardCharsets.UTF_8.decode(settings.encode()).toString()).isEqualTo(text);
         assertThat(StoredSettings.decode(StandardCharsets.UTF_8.encode(text))).isEqualTo(settings);
+    }
+
+    @Test
+    void aBoundOnLocksThatWasStoredAsPastedStaysReadable() {
+        for (String pasted : List.of(
+                "'400 d'",
+                "\"400 d\"",
+                "\u201c400 d\u201d",
+                "\u201e400 d\u201c",
+                "\u00ab 400 d \u00bb",
+                "400 d\u200b")) {
+            StoredSettings.Value value = new StoredSettings.Value(pasted, false);
+            StoredSettings stored =
+                    new StoredSettings("ann", Map.of(LockSettings.LONGEST_RETENTION, value, "log.label", value));
+
+            Map<String, StoredSettings.Value> read =
+                    StoredSettings.decode(stored.encode()).values();
+
+            assertThat(Durations.parse(read.get(LockSettings.LONGEST_RETENTION).text()))
+                    .isEqualTo(Duration.ofDays(400));
+            assertThat(read).containsEntry("log.label", value);
+        }
     }
 
     @Test
