@@ -104,11 +104,13 @@ public final class MigrateCommand implements Callable<Integer> {
                 : StoreMigration.run(singleNode(), olderMetadata, consent);
         if (!migrated) {
             dialogue.say("The store needs no migration.");
-        } else if (node.isPresent()) {
-            dialogue.change("The cluster is migrated, and its waiting processes now start by themselves.");
-        } else {
-            dialogue.change("The store is migrated: start it.");
+            return;
         }
+        dialogue.change(
+                node.isPresent()
+                        ? "The cluster is migrated, and its waiting processes now start by themselves."
+                        : "The store is migrated: start it.");
+        dialogue.say("Then run 'coffer admin harden', which offers the protections that this store lacks.");
     }
 
     /** The directory of a cluster's node; empty if the arguments name a single node. */
