@@ -2,8 +2,6 @@ package io.coffer.common.backup;
 
 /** Something in a repository is missing, or isn't what was written. */
 public final class DamagedException extends BackupException {
-    private static final long serialVersionUID = 1L;
-
     public DamagedException(String message) {
         super(message);
     }

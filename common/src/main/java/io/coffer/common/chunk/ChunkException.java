@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Signals that a chunk operation did not happen, or that its outcome is unknown ({@link ChunkError#UNAVAILABLE}). */
 public final class ChunkException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private final ChunkError error;
 
     public ChunkException(ChunkError error, String message) {

@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A stored file is not what was written: it has a wrong checksum or a bad sector, or it is missing. Another attempt will not help. */
 public final class DamagedFileException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     /** The system's text of EIO: neither Java nor RocksDB keeps the number. */
     private static final String BAD_SECTOR = "input/output error";
 

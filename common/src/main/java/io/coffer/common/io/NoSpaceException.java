@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The disk, its quota or its inodes are used up (ENOSPC, EDQUOT): nothing is broken, and deletes still work. */
 public final class NoSpaceException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     /** The system's text of ENOSPC: neither Java nor RocksDB keeps the number everywhere. */
     static final String DISK_FULL = "No space left on device";
 

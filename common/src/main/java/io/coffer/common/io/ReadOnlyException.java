@@ -6,8 +6,6 @@ import java.util.stream.Stream;
 
 /** The file, or the file system under it, can't be written (EROFS, or a file opened with {@link OpenMode#READ}). */
 public final class ReadOnlyException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     /** The system's text of EROFS. */
     static final String TEXT = "Read-only file system";
 

@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Signals that a metadata group did not answer. A command's outcome is then unknown; retry it with the same request id. */
 public final class MetadataUnavailableException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     /** Why there is none. */
     public enum Reason {
         /** No leader answered in time, or it couldn't. */

@@ -2,8 +2,6 @@ package io.coffer.common.metadata;
 
 /** Signals that the rules refused a command or query and changed nothing. It has no stack trace. */
 public final class RefusedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final Refusal refusal;
     private final String detail;
     private final boolean lasting;

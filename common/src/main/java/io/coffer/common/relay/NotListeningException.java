@@ -5,8 +5,6 @@ import java.io.IOException;
 
 /** A node listens at no reachable metaserver: it has just stopped, or is cut off. */
 public final class NotListeningException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     public NotListeningException(NodeId node) {
         super("node " + node + " listens at no reachable metaserver");
     }

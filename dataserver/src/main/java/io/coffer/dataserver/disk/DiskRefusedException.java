@@ -2,8 +2,6 @@ package io.coffer.dataserver.disk;
 
 /** Signals that this node must not use a directory. The message is one line for the operator, and nothing was changed. */
 public final class DiskRefusedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final boolean adoptable;
 
     public DiskRefusedException(String path, String why) {

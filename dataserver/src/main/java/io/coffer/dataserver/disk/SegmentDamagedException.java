@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Signals that a segment file is missing or is the wrong one, so its chunks must be repaired. The disk itself works. */
 public final class SegmentDamagedException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     public SegmentDamagedException(String message) {
         super(message);
     }

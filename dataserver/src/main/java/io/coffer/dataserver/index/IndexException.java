@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Signals that the index cannot be read or changed. No data are lost, because it can be rebuilt from the segments. */
 public final class IndexException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     /** The cause of the failure. */
     public enum Reason {
         /** The stored index is corrupt and must be rebuilt. */

@@ -266,8 +266,6 @@ final class ChunkCopier {
 
     /** A failure of the source, as opposed to one of the local disk. */
     private static final class SourceException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         private final ChunkError error;
 
         SourceException(ChunkException cause) {

@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A failed start, with a one-line reason for the operator. */
 public class StartException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     public StartException(String message) {
         this(message, null);
     }

@@ -18,8 +18,6 @@ record Finding(Plan.Action action, String from, String to, Write write) {
 
     /** A write has failed, but the other items are applied, and the next start tries again. */
     static final class PostponedException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         PostponedException(String reason) {
             super(reason);
         }

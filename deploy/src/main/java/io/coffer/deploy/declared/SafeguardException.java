@@ -5,8 +5,6 @@ import java.io.IOException;
 /** The store wants an approval or a one-time code for a change, so repeating it at once is of no use. */
 public final class SafeguardException extends IOException {
 
-    private static final long serialVersionUID = 1L;
-
     SafeguardException(String reason) {
         super(reason);
     }

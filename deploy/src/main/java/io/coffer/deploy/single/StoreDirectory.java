@@ -77,8 +77,6 @@ public final class StoreDirectory {
 
     /** The refusal of a directory with an entry that no single node has. */
     static final class OtherFilesException extends StartException {
-        private static final long serialVersionUID = 1L;
-
         private final String path;
 
         private OtherFilesException(String path, String entry) {

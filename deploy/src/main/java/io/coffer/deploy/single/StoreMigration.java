@@ -26,8 +26,6 @@ public final class StoreMigration {
 
     /** The refusal of a start, which no repetition cures. */
     public static final class DueException extends StartException {
-        private static final long serialVersionUID = 1L;
-
         private DueException(MigrationPlan plan, List<String> paths) {
             super(MigrationNotice.withCommand(plan.from(), paths));
         }

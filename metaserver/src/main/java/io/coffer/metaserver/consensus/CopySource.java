@@ -37,8 +37,6 @@ final class CopySource {
 
     /** The live log can't be read: it fails, or is being closed. No fault of the copy. */
     static final class LiveLogException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         LiveLogException(@Nullable Exception cause) {
             super("the log that is copied can't be read", cause);
         }

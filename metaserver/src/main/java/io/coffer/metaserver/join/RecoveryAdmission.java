@@ -50,8 +50,6 @@ public final class RecoveryAdmission implements Admissions {
 
     /** The refusal for a host that comes during the restore. */
     public static final class RestoringException extends CompletionException {
-        private static final long serialVersionUID = 1L;
-
         private RestoringException() {
             super("'coffer recover' has stopped waiting for hosts, so this line works only when it has ended");
         }

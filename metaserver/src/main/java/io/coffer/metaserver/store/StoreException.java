@@ -9,8 +9,6 @@ import org.rocksdb.Status;
  * {@link DamagedFileException}.
  */
 public final class StoreException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /** RocksDB names the system call that has failed. */
     private static final String READ_CALL = "pread";
 

@@ -232,8 +232,6 @@ final class S3Client implements Closeable {
 
     /** The server answered something else than success, or something wrong. */
     static final class FailedException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         /** @param code S3's, or one of ours: WrongBytes, WrongLength, WrongETag, StaleRead */
         FailedException(String code) {
             super(code, null, false, false);

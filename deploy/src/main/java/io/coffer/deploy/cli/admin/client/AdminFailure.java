@@ -4,8 +4,6 @@ import io.coffer.gateway.core.error.RequestError;
 
 /** A command that failed, and why in one line for the person who gave it. Carries no stack trace. */
 public final class AdminFailure extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final String code;
 
     public AdminFailure(String message) {

@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A request is refused with a defined error, which becomes a document where the request came in. Carries no stack trace. */
 public final class RequestException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final RequestError error;
     private final transient Map<String, String> details;
     private final transient Headers headers;

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Signals that a request's body cannot be read to its end. */
 public final class RequestBodyException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     /** The cause of the failure. */
     public enum Reason {
         /** The connection ended before the body did. */

@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The input is not JSON, or has a duplicate member. Carries no stack trace. */
 public final class JsonException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final @Nullable String duplicate;
 
     private final boolean overLimit;

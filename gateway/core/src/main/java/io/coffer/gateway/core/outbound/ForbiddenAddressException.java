@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** A connection was not attempted, because its address is forbidden. The message names the address, so it is for the operator only. */
 public final class ForbiddenAddressException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     ForbiddenAddressException(String message) {
         super(message);
     }

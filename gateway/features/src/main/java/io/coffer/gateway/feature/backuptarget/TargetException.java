@@ -2,8 +2,6 @@ package io.coffer.gateway.feature.backuptarget;
 
 /** A bucket cannot become a backup target, or its record cannot be changed. Carries no stack trace. */
 public final class TargetException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final Reason reason;
 
     /** The kinds of cause. */

@@ -2,8 +2,6 @@ package io.coffer.gateway.feature.config;
 
 /** Settings cannot be stored or applied. The message names the cause, and holds no secret. */
 public final class SettingsException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     /** The kinds of cause. */
     public enum Reason {
         INVALID,

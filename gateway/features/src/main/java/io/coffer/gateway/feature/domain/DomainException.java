@@ -2,8 +2,6 @@ package io.coffer.gateway.feature.domain;
 
 /** A change of a domain that is refused. Carries no stack trace. */
 public final class DomainException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final Reason reason;
 
     /** Why it is refused. */

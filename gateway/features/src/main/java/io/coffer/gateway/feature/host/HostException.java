@@ -2,8 +2,6 @@ package io.coffer.gateway.feature.host;
 
 /** The cluster cannot spare a host, node or disk, or its state forbids the change. Carries no stack trace. */
 public final class HostException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final Reason reason;
 
     /** The kinds of cause. */

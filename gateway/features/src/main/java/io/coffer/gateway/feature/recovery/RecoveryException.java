@@ -2,8 +2,6 @@ package io.coffer.gateway.feature.recovery;
 
 /** A rollback, an undeletion or a moment of a bucket's past is refused. Carries no stack trace. */
 public final class RecoveryException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final Reason reason;
 
     /** The kinds of cause. */

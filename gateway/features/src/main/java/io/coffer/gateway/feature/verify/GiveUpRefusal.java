@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 
 /** The reason why a volume may not be given up, with the operator's next step. Carries no stack trace. */
 public final class GiveUpRefusal extends Exception {
-    private static final long serialVersionUID = 1L;
     private static final String LIST = "'coffer admin volume lost'";
 
     private final String code;

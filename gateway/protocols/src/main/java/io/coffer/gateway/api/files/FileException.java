@@ -8,8 +8,6 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A failed operation on a file or folder, with a reason that file protocols can express and a message for the user. */
 public final class FileException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     /** The kinds of failure. */
     public enum Reason {
         NOT_FOUND,

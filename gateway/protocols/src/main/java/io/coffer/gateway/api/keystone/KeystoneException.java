@@ -5,8 +5,6 @@ import io.coffer.gateway.core.error.RequestException;
 
 /** A refusal, with the status and the message that Keystone gives for the same cause. Carries no stack trace. */
 final class KeystoneException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final int status;
     private final String code;
     private final String why;

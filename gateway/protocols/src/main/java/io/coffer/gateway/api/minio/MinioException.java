@@ -7,8 +7,6 @@ import io.coffer.gateway.core.error.RequestException;
  * Carries no stack trace.
  */
 final class MinioException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final int status;
     private final String code;
     private final String why;

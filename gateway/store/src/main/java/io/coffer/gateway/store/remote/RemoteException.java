@@ -8,8 +8,6 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
 /** A call to a remote has failed. The message names the cause in one short line, and has no secret. */
 public final class RemoteException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private static final Pattern UNSUPPORTED =
             Pattern.compile("NotImplemented|InvalidStorageClass|Unsupported header|missing Object ?Lock");
 

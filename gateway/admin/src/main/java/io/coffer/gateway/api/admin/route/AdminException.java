@@ -7,8 +7,6 @@ import java.io.IOException;
 
 /** A refused admin request. Carries no stack trace. */
 public final class AdminException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final int status;
     private final String code;
 

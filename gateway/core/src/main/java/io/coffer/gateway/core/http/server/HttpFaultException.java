@@ -2,8 +2,6 @@ package io.coffer.gateway.core.http.server;
 
 /** Ends the parsing of a request. Carries no stack trace. */
 final class HttpFaultException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final HttpFault fault;
 
     HttpFaultException(HttpFault fault) {

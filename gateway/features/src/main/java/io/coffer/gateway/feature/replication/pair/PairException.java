@@ -4,8 +4,6 @@ import io.coffer.common.metadata.RefusedException;
 
 /** A pairing or one of its items was refused. The message is a sentence for an operator, and has no secret. */
 public final class PairException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     public PairException(String message) {
         super(message, null, false, false);
     }
