@@ -39,8 +39,6 @@ final class DiskOpenings {
 
     /** A disk has not answered while it was opened. */
     static final class HangingException extends IOException {
-        private static final long serialVersionUID = 1;
-
         HangingException(String path) {
             super("disk " + path + " has not answered for " + DataserverLimits.HUNG_DISK_FAILS_SECONDS + " seconds");
         }

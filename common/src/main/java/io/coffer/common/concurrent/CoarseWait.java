@@ -26,9 +26,7 @@ public final class CoarseWait {
 
     private static final Reminder REMINDER = new Reminder(CoarseWait::expire);
 
-    private static final class Late extends Exception {
-        private static final long serialVersionUID = 1;
-    }
+    private static final class Late extends Exception {}
 
     /** Lasts until the outcome is there or somebody ends it. */
     private static final class Wait<T> {

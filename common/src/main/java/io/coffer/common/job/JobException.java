@@ -2,8 +2,6 @@ package io.coffer.common.job;
 
 /** An expected failure of a step. Operators see the message as the job's last error. */
 public final class JobException extends Exception {
-    private static final long serialVersionUID = 1;
-
     public JobException(String message) {
         super(message, null, false, false);
     }

@@ -8,8 +8,6 @@ import java.io.IOException;
  * which only an operator can tell.
  */
 public final class DiskMissingException extends IOException {
-    private static final long serialVersionUID = 1;
-
     DiskMissingException(String path, DiskId expected) {
         super("disk " + expected + " isn't at " + path
                 + ": mount it there, or declare it lost with 'coffer admin disk lost " + expected + "'");

@@ -43,8 +43,6 @@ final class Spool {
 
     /** A file was read, and is of no use. Other errors of reading may pass. */
     static final class DamagedException extends IOException {
-        private static final long serialVersionUID = 1;
-
         DamagedException(String message, @Nullable Throwable cause) {
             super(message, cause);
         }

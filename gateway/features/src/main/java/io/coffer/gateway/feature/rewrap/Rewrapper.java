@@ -65,8 +65,6 @@ final class Rewrapper implements Step {
 
     /** Somebody else does it, or began it anew. */
     private static final class LostException extends Exception {
-        private static final long serialVersionUID = 1;
-
         LostException() {
             super("another one does it", null, false, false);
         }

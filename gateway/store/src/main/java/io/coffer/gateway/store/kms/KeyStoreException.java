@@ -2,8 +2,6 @@ package io.coffer.gateway.store.kms;
 
 /** A change of the key store that can't be made. */
 public final class KeyStoreException extends Exception {
-    private static final long serialVersionUID = 1;
-
     private final Reason reason;
 
     /** Why. */

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** A target was reached, and has refused a message for a reason that may lie in the message. */
 public final class MessageRefusedException extends IOException {
-    private static final long serialVersionUID = 1;
-
     MessageRefusedException(String reason) {
         super(reason);
     }

@@ -5,8 +5,6 @@ import java.time.Duration;
 
 /** A target has not taken a message, and has asked for a pause before the next attempt. */
 public final class PauseRequestedException extends IOException {
-    private static final long serialVersionUID = 1;
-
     private final Duration pause;
 
     PauseRequestedException(String reason, Duration pause) {
