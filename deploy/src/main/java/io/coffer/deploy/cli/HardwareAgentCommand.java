@@ -2,7 +2,6 @@ package io.coffer.deploy.cli;
 
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
-import io.coffer.common.config.ConfigSource;
 import io.coffer.deploy.config.HardwareConfig;
 import io.coffer.deploy.hardware.HardwareAgent;
 import io.coffer.deploy.observe.Journal;
@@ -31,11 +30,7 @@ public final class HardwareAgentCommand implements Callable<Integer> {
         ProcessLog.takeOver();
         HardwareConfig config;
         try {
-            config = ConfigLoader.load(
-                    HardwareConfig.class,
-                    file == null
-                            ? ConfigSource.ofEnvironment(System.getenv(), ServerCommand.OTHER_VARIABLES)
-                            : ConfigSource.ofFile(file, System.getenv(), ServerCommand.OTHER_VARIABLES));
+            config = ConfigLoader.load(HardwareConfig.class, ServerCommand.source(file, System.getenv()));
         } catch (ConfigException e) {
             Journal.printError(e.getMessage());
             return ExitCode.USAGE;

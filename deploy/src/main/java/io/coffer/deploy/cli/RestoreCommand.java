@@ -143,7 +143,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private static <C> C load(Loader<C> loader, String file, String of) throws BackupException {
         try {
-            return loader.load(ConfigSource.ofFile(file, System.getenv(), ServerCommand.OTHER_VARIABLES));
+            return loader.load(ServerCommand.source(file, System.getenv()));
         } catch (ConfigException | IllegalArgumentException e) {
             throw new BackupException("the backup is of " + of + ", and needs such a configuration: " + e.getMessage());
         }

@@ -61,10 +61,7 @@ public final class RoleCommands {
         }
 
         final C load() throws ConfigException {
-            return load(
-                    file == null
-                            ? ConfigSource.ofEnvironment(System.getenv(), ServerCommand.OTHER_VARIABLES)
-                            : ConfigSource.ofFile(file, System.getenv(), ServerCommand.OTHER_VARIABLES));
+            return load(ServerCommand.source(file, System.getenv()));
         }
 
         @Override

@@ -185,6 +185,13 @@ public final class ServerCommand implements Callable<Integer> {
         }
     }
 
+    /** The source of a configuration: the variables, and the file if {@code --config} has named one. */
+    public static ConfigSource source(@Nullable String file, Map<String, String> environment) throws ConfigException {
+        return file == null
+                ? ConfigSource.ofEnvironment(environment, OTHER_VARIABLES)
+                : ConfigSource.ofFile(file, environment, OTHER_VARIABLES);
+    }
+
     /** An empty file is valid, but is rarely meant. */
     static void warnIfEmpty(@Nullable String file) throws ConfigException {
         if (file != null && ConfigSource.ofFile(file, Map.of(), Set.of()).isBlank()) {
@@ -196,9 +203,7 @@ public final class ServerCommand implements Callable<Integer> {
     public ServerConfig config(Map<String, String> environment) throws ConfigException {
         ServerConfig config = ConfigLoader.load(
                 ServerConfig.class,
-                file == null
-                        ? ConfigSource.ofEnvironment(MinioConventions.translated(environment), OTHER_VARIABLES)
-                        : ConfigSource.ofFile(file, environment, OTHER_VARIABLES));
+                source(file, file == null ? MinioConventions.translated(environment) : environment));
         if (!directories.isEmpty()) {
             config = config.withDirectories(MinioConventions.directories(directories));
         }

@@ -3,7 +3,6 @@ package io.coffer.deploy.cli.setup;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.ConfigException;
-import io.coffer.common.config.ConfigSource;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.rpc.JoinException;
@@ -82,8 +81,8 @@ abstract class HostCommand implements Callable<Integer> {
                 QuietLog _ = QuietLog.ofWaiting()) {
             if (ownConfiguration().isPresent()) {
                 runWithoutService(
-                        CombinedConfig.load(ConfigSource.ofFile(
-                                ownConfiguration().get(), machine.environment(), ServerCommand.OTHER_VARIABLES)),
+                        CombinedConfig.load(
+                                ServerCommand.source(ownConfiguration().get(), machine.environment())),
                         dialogue);
             } else {
                 run(dialogue);

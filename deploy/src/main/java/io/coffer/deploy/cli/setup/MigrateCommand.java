@@ -3,7 +3,6 @@ package io.coffer.deploy.cli.setup;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
-import io.coffer.common.config.ConfigSource;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -134,11 +133,7 @@ public final class MigrateCommand implements Callable<Integer> {
     }
 
     private ServerConfig singleNode() throws ConfigException, SetupException, IOException {
-        ServerConfig config = ConfigLoader.load(
-                ServerConfig.class,
-                file == null
-                        ? ConfigSource.ofEnvironment(machine.environment(), ServerCommand.OTHER_VARIABLES)
-                        : ConfigSource.ofFile(file, machine.environment(), ServerCommand.OTHER_VARIABLES));
+        ServerConfig config = ConfigLoader.load(ServerConfig.class, ServerCommand.source(file, machine.environment()));
         if (!directories.isEmpty()) {
             config = config.withDirectories(MinioConventions.directories(directories));
         }
