@@ -261,10 +261,7 @@ public final class BucketCommand extends Noun {
             name = "options",
             description = "Show the regions, protection policies and features for the caller's new buckets.")
     int options() throws AdminFailure {
-        try (AdminClient client = admin.client()) {
-            admin.print(client.get("bucket-options"));
-        }
-        return 0;
+        return get("bucket-options");
     }
 
     @Command(name = "misnamed", description = "List the buckets whose names break their owners' current naming rules.")
@@ -279,11 +276,6 @@ public final class BucketCommand extends Noun {
             name = "purges",
             description = "List the buckets that are being deleted with their contents, and the progress.")
     int purges() throws AdminFailure {
-        try (AdminClient client = admin.client()) {
-            admin.print(
-                    client.list(Map.of(), "purges"),
-                    List.of("bucket", "ownerId", "state", "versions", "bytes", "locked", "begun"));
-        }
-        return 0;
+        return list("purges", List.of("bucket", "ownerId", "state", "versions", "bytes", "locked", "begun"));
     }
 }

@@ -1,6 +1,5 @@
 package io.coffer.deploy.cli.admin.config;
 
-import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import java.util.List;
@@ -15,12 +14,7 @@ import picocli.CommandLine.Parameters;
 public final class CertificateCommand extends Noun {
     @Command(name = "list", description = "List the certificates, except those of dataservers, which renew themselves.")
     int list() throws AdminFailure {
-        try (AdminClient client = admin.client()) {
-            admin.print(
-                    client.list(Map.of(), "certificates"),
-                    List.of("kind", "name", "node?", "expires", "state", "nextRenewal?", "lastError?"));
-        }
-        return 0;
+        return list("certificates", List.of("kind", "name", "node?", "expires", "state", "nextRenewal?", "lastError?"));
     }
 
     @Command(name = "renew", description = "Order a certificate by ACME now, or retry a failed order without waiting.")

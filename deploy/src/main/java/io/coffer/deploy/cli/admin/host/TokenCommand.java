@@ -56,9 +56,6 @@ public final class TokenCommand extends Noun {
     @Command(name = "delete", description = "Revoke a token.")
     int delete(@Parameters(paramLabel = "ID") String id, @Mixin Confirmation confirmation) throws AdminFailure {
         confirmation.ask(admin, "Revoke the token " + id + "?");
-        try (AdminClient client = admin.client()) {
-            client.tell("DELETE", "tokens", id);
-        }
-        return 0;
+        return tell("DELETE", "tokens", id);
     }
 }

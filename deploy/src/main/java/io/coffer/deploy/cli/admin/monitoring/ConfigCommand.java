@@ -174,7 +174,7 @@ public final class ConfigCommand extends Noun {
                     "Test a change without storing it. Without one, test the settings in effect, or those of one section.")
     int test(@Mixin Change change) throws AdminFailure {
         JsonNode outcome =
-                post(change.isEmpty() ? Map.of("section", change.section()) : document(change), "config", "test");
+                submit(change.isEmpty() ? Map.of("section", change.section()) : document(change), "config", "test");
         if (!admin.printsJson() && !change.isEmpty()) {
             admin.print(
                     outcome.path("tests").isEmpty()
@@ -212,7 +212,7 @@ public final class ConfigCommand extends Noun {
     }
 
     private int store(Map<String, Object> document, boolean force) throws AdminFailure {
-        JsonNode outcome = post(document, "config");
+        JsonNode outcome = submit(document, "config");
         if (!admin.printsJson()) {
             if (outcome.path("changes").isEmpty()) {
                 admin.print("Nothing has changed.");
@@ -231,7 +231,7 @@ public final class ConfigCommand extends Noun {
     }
 
     /** Prints the outcome as JSON, or else its tests. */
-    private JsonNode post(Map<String, ?> document, String... path) throws AdminFailure {
+    private JsonNode submit(Map<String, ?> document, String... path) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             client.waitUpTo(PATIENCE);
             admin.progress("Checking the settings");

@@ -186,10 +186,7 @@ public final class BackupCommand extends Noun {
 
     @Command(name = "status", description = "Show the location, writer and progress of the latest backup.")
     int status() throws AdminFailure {
-        try (AdminClient client = admin.client()) {
-            admin.print(client.get("backup"));
-        }
-        return 0;
+        return get("backup");
     }
 
     /** Prepares a directory on this host. Its metaserver then writes, because another one may lack the directory. */

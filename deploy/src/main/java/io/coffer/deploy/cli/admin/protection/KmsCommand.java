@@ -1,6 +1,5 @@
 package io.coffer.deploy.cli.admin.protection;
 
-import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import java.util.Map;
@@ -17,9 +16,6 @@ public final class KmsCommand extends Noun {
             name = "rewrap",
             description = "Rewrap all keys with the current encryption key. Object data is not rewritten.")
     int rewrap() throws AdminFailure {
-        try (AdminClient client = admin.client()) {
-            admin.print(client.post(Map.of(), "kms", "rewrap"));
-        }
-        return 0;
+        return post(Map.of(), "kms", "rewrap");
     }
 }

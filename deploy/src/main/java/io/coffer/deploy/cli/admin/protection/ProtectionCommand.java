@@ -30,10 +30,7 @@ public final class ProtectionCommand extends Noun {
             throws AdminFailure {
         Map<String, String> fields = options.fields();
         fields.put("name", name);
-        try (AdminClient client = admin.client()) {
-            admin.print(client.post(fields, PROTECTION, POLICIES));
-        }
-        return 0;
+        return post(fields, PROTECTION, POLICIES);
     }
 
     @Command(name = "list", description = "List the policies that are defined or in use.")
@@ -61,10 +58,7 @@ public final class ProtectionCommand extends Noun {
     @Command(name = "show", description = "Show one policy.")
     int show(@Parameters(paramLabel = "NAME", description = "A policy, or a scheme such as ec-4+2.") String name)
             throws AdminFailure {
-        try (AdminClient client = admin.client()) {
-            admin.print(client.get(PROTECTION, POLICIES, name));
-        }
-        return 0;
+        return get(PROTECTION, POLICIES, name);
     }
 
     @Command(name = "default", description = "Set the default policy of new buckets, and print the defaults.")

@@ -74,6 +74,14 @@ public abstract class Noun implements Callable<Integer> {
         return 0;
     }
 
+    /** Sends a document, and prints the answer, which must not be empty. */
+    public final int post(Map<String, ?> document, String... path) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            admin.print(client.post(document, path));
+        }
+        return 0;
+    }
+
     /** Sends a document, and prints the answer if there is one. */
     public final int send(String method, Map<String, ?> document, String... path) throws AdminFailure {
         try (AdminClient client = admin.client()) {
