@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -67,6 +68,14 @@ final class Dialogue {
             out.println(line);
             out.flush();
         }
+    }
+
+    /** Reports an error in the document and on the command's standard error, and returns the exit code. */
+    int fail(CommandSpec command, String message, int exitCode) {
+        document.put("error", message);
+        command.commandLine().getErr().println("coffer: " + message);
+        command.commandLine().getErr().flush();
+        return exitCode;
     }
 
     /** Reports a result under a key of the document, and as a line with a label. */

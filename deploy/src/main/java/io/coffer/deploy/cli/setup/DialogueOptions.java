@@ -47,9 +47,6 @@ final class DialogueOptions {
     }
 
     int fail(Dialogue dialogue, String message, int exitCode) {
-        dialogue.document().put("error", message);
-        spec.commandLine().getErr().println("coffer: " + message);
-        spec.commandLine().getErr().flush();
-        return exitCode;
+        return dialogue.fail(spec, message, exitCode);
     }
 }

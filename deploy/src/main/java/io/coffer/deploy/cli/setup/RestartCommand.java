@@ -78,10 +78,7 @@ public final class RestartCommand implements Callable<Integer> {
             run(dialogue);
             return ExitCode.OK;
         } catch (SetupException | ConfigException e) {
-            dialogue.document().put("error", e.getMessage());
-            spec.commandLine().getErr().println("coffer: " + e.getMessage());
-            spec.commandLine().getErr().flush();
-            return ExitCode.SOFTWARE;
+            return dialogue.fail(spec, String.valueOf(e.getMessage()), ExitCode.SOFTWARE);
         } finally {
             dialogue.end();
         }
