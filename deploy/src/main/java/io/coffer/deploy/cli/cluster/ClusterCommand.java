@@ -7,6 +7,7 @@ import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.deploy.backup.RestoreOptions;
 import io.coffer.deploy.backup.RestoreSource;
+import io.coffer.deploy.cli.CommandFamily;
 import io.coffer.deploy.cli.Progress;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.config.RootCredentials;
@@ -18,16 +19,13 @@ import java.io.Writer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,15 +35,11 @@ import tools.jackson.databind.node.ObjectNode;
         name = "cluster",
         description = "Run a cluster of separate processes on this host, for trials and tests.",
         synopsisSubcommandLabel = "COMMAND")
-public final class ClusterCommand implements Callable<Integer> {
+public final class ClusterCommand extends CommandFamily {
     private static final int DONE = 0;
     private static final int FAILED = 1;
     private static final int MAX_PROCESSES = 16;
     private static final int MAX_PORT = 65_535;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
-    private CommandSpec spec;
 
     @Option(
             names = "--dir",
@@ -62,11 +56,6 @@ public final class ClusterCommand implements Callable<Integer> {
     private boolean json;
 
     private Progress progress = new Progress(new PrintWriter(Writer.nullWriter()));
-
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Missing required command");
-    }
 
     @Command(name = "start", description = "Start the cluster, creating it if necessary, and wait until it is ready.")
     int start(

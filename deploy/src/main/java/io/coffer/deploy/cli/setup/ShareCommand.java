@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.setup;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.io.CloseStack;
+import io.coffer.deploy.cli.CommandFamily;
 import io.coffer.deploy.cli.StopSignal;
 import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.StartException;
@@ -24,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
             ShareCommand.Run.class
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
-public final class ShareCommand implements Callable<Integer> {
+public final class ShareCommand extends CommandFamily {
     private static final String STATE = "/var/lib/coffer-share";
     private static final String STATE_HELP =
             "The directory for file handles, SMB passwords and unfinished files. Default: " + STATE;
@@ -58,20 +58,12 @@ public final class ShareCommand implements Callable<Integer> {
 
     private final Machine machine;
 
-    @Spec
-    private CommandSpec spec;
-
     public ShareCommand() {
         this(Machine.local());
     }
 
     ShareCommand(Machine machine) {
         this.machine = machine;
-    }
-
-    @Override
-    public Integer call() {
-        throw new CommandLine.ParameterException(spec.commandLine(), "Missing required command");
     }
 
     /** The base class of the subcommands. */
@@ -103,15 +95,13 @@ public final class ShareCommand implements Callable<Integer> {
             try {
                 return run(new ShareHost(parent.machine, directory, dialogue), dialogue);
             } catch (ConfigException | IllegalArgumentException e) {
-                return fail(dialogue, String.valueOf(e.getMessage()), ExitCode.USAGE);
+                return dialogue.fail(spec, String.valueOf(e.getMessage()), ExitCode.USAGE);
             } catch (AccessDeniedException e) {
-                return fail(
-                        dialogue,
-                        "access to " + e.getFile() + " is denied: run this command as root",
-                        ExitCode.SOFTWARE);
+                return dialogue.fail(
+                        spec, "access to " + e.getFile() + " is denied: run this command as root", ExitCode.SOFTWARE);
             } catch (SetupException | StartException | IOException e) {
-                return fail(
-                        dialogue,
+                return dialogue.fail(
+                        spec,
                         e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()),
                         ExitCode.SOFTWARE);
             } finally {
@@ -130,13 +120,6 @@ public final class ShareCommand implements Callable<Integer> {
 
         DomainMembership.Administrator administrator(String user) throws StartException {
             return new DomainMembership.Administrator(user, secret("the password of " + user, PASSWORD));
-        }
-
-        private int fail(Dialogue dialogue, String message, int exitCode) {
-            dialogue.document().put("error", message);
-            spec.commandLine().getErr().println("coffer: " + message);
-            spec.commandLine().getErr().flush();
-            return exitCode;
         }
     }
 

@@ -1,37 +1,25 @@
 package io.coffer.deploy.cli.admin.protection;
 
+import io.coffer.deploy.cli.CommandFamily;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code coffer admin kms key}. */
 @Command(
         name = "key",
         description = "KMS keys, which are named by id, ARN or alias.",
         synopsisSubcommandLabel = "COMMAND")
-final class KmsKeyCommand implements Callable<Integer> {
+final class KmsKeyCommand extends CommandFamily {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private KmsCommand kms;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Missing required command");
-    }
 
     @Command(name = "create", description = "Create a key.")
     int create(
@@ -50,11 +38,7 @@ final class KmsKeyCommand implements Callable<Integer> {
                             description = "The id or name of the owning account. Default: the root account")
                     String account)
             throws AdminFailure {
-        try (AdminClient client = kms.admin.client()) {
-            kms.admin.print(
-                    client.post(Map.of("alias", alias, "description", description, "account", account), "kms", "keys"));
-        }
-        return 0;
+        return kms.post(Map.of("alias", alias, "description", description, "account", account), "kms", "keys");
     }
 
     @Command(
@@ -70,10 +54,7 @@ final class KmsKeyCommand implements Callable<Integer> {
                     List<String> accounts)
             throws AdminFailure {
         String users = accounts == null ? "" : String.join(",", accounts);
-        try (AdminClient client = kms.admin.client()) {
-            kms.admin.print(client.post(Map.of("users", users), "kms", "keys", id, "share"));
-        }
-        return 0;
+        return kms.post(Map.of("users", users), "kms", "keys", id, "share");
     }
 
     @Command(name = "list", description = "List keys.")
@@ -96,10 +77,7 @@ final class KmsKeyCommand implements Callable<Integer> {
 
     @Command(name = "rotate", description = "Add a key version, which new writes use.")
     int rotate(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
-        try (AdminClient client = kms.admin.client()) {
-            kms.admin.print(client.post(Map.of(), "kms", "keys", id, "rotate"));
-        }
-        return 0;
+        return kms.post(Map.of(), "kms", "keys", id, "rotate");
     }
 
     @Command(
@@ -107,10 +85,7 @@ final class KmsKeyCommand implements Callable<Integer> {
             description =
                     "Rewrap the data keys of a key's earlier versions with its newest version. Object data is not rewritten. This runs in the background; 'rewraps' shows the progress.")
     int rewrap(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
-        try (AdminClient client = kms.admin.client()) {
-            kms.admin.print(client.post(Map.of(), "kms", "keys", id, "rewrap"));
-        }
-        return 0;
+        return kms.post(Map.of(), "kms", "keys", id, "rewrap");
     }
 
     @Command(name = "rewraps", description = "Show the progress of rewraps.")

@@ -1,0 +1,18 @@
+package io.coffer.deploy.cli;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command that only has subcommands, and asks for one of them if it is called alone. */
+public abstract class CommandFamily implements Callable<Integer> {
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
+    protected CommandSpec spec;
+
+    @Override
+    public final Integer call() {
+        throw new ParameterException(spec.commandLine(), "Missing required command");
+    }
+}
