@@ -2,7 +2,6 @@ package io.coffer.gateway.feature.domain;
 
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostMatch;
@@ -121,7 +120,7 @@ public final class Domains {
                     Reason.TAKEN,
                     name + " is one of the store's own host names, by s3.domains and the templates of hosts");
         }
-        boolean ofNode = metadata.query(new ClusterQuery.GetClusterMap()).map().nodes().values().stream()
+        boolean ofNode = metadata.clusterMap().nodes().values().stream()
                 .anyMatch(node -> node.address().regionMatches(true, 0, name + ":", 0, name.length() + 1));
         if (ofNode) {
             throw new DomainException(Reason.TAKEN, name + " is the name of a node of the cluster");

@@ -230,7 +230,7 @@ public final class ClusterHealth implements Measured {
     }
 
     private Checked survey(boolean periodic) throws RefusedException, RequestException {
-        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap map = metadata.clusterMap();
         GroupAnswers groups = askGroups(map, periodic);
         RepairSurvey dataservers = RepairSurvey.ask(map, parts.disks());
         List<Disk> disks = DiskStates.now(map, dataservers::of);

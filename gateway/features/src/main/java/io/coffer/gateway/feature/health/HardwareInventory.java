@@ -14,7 +14,6 @@ import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -111,7 +110,7 @@ public final class HardwareInventory {
 
     /** Writes only after a change. */
     public void recordDrives() throws RefusedException, RequestException {
-        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap map = metadata.clusterMap();
         Map<NodeId, List<DiskId>> disks = disksByNode(map);
         for (Map.Entry<NodeId, HardwareReport> node : ask(map, _ -> true).entrySet()) {
             if (!node.getValue().disks().isEmpty()) {

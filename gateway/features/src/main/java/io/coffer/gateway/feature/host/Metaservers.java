@@ -7,7 +7,6 @@ import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.host.HostException.Reason;
@@ -28,7 +27,7 @@ public record Metaservers(MetadataService metadata, Protections protections) {
         if (added.draining()) {
             metadata.submit(new NodeCommand.SetNodeDraining(added.id(), false));
         }
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         List<NodeId> all = Stream.concat(Stream.of(added), available(map))
                 .map(Node::id)
                 .distinct()
@@ -59,7 +58,7 @@ public record Metaservers(MetadataService metadata, Protections protections) {
     /** Takes a draining metaserver out of the groups that its drain would not leave. */
     void leaveGroups(Node node) throws RefusedException, RequestException {
         boolean drains = node.state() == Node.State.UP;
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         GroupMoves moves = new GroupMoves(map, _ -> Long.MAX_VALUE);
         for (MetadataGroup group : groupsOf(map, node)) {
             List<NodeId> members = new ArrayList<>(group.membersExcept(node.id()));
@@ -106,9 +105,5 @@ public record Metaservers(MetadataService metadata, Protections protections) {
 
     private void setMembers(MetadataGroup group, List<NodeId> members) throws RefusedException, RequestException {
         metadata.submit(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
-    }
-
-    private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

@@ -5,7 +5,6 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.gateway.core.error.RequestException;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ public record AllGroups(MetadataService metadata, ClusterMap known) {
                     return false;
                 }
             }
-            groups = metadata.query(new ClusterQuery.GetClusterMap()).map().bucketGroups().stream()
+            groups = metadata.clusterMap().bucketGroups().stream()
                     .filter(group -> !asked.contains(group))
                     .toList();
         } while (!groups.isEmpty());

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.metadata;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.concurrent.CoarseWait;
@@ -199,6 +200,11 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     @Override
     public RequestException failure(RefusedException refused) {
         return Refusals.toS3(refused);
+    }
+
+    /** Reads the current cluster map from the system group, unlike {@link ClusterMapCache}. */
+    public ClusterMap clusterMap() throws RefusedException, RequestException {
+        return query(new ClusterQuery.GetClusterMap()).map();
     }
 
     /** Reads the system group's lock clock, which stands at the time of its last command. It writes nothing. */

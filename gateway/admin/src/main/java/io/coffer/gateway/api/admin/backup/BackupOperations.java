@@ -9,7 +9,6 @@ import io.coffer.common.backup.job.BackupSchedule;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.text.SecretText;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.safeguard.Act;
@@ -95,7 +94,7 @@ final class BackupOperations {
     ListedBackup create(AdminRequest request)
             throws AdminException, RefusedException, RequestException, BackupException {
         BackupOrder order = order(request, request.flag("takeOver"));
-        writerOf(order, map());
+        writerOf(order, metadata.clusterMap());
         if (!request.has("every") || order.takeOver()) {
             describe(request, order);
             request.protect(Act.CHANGE_BACKUPS, SUBJECT);
@@ -123,7 +122,7 @@ final class BackupOperations {
 
     private ListedBackup begin(BackupOrder order)
             throws AdminException, RefusedException, RequestException, BackupException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         BackupJob job = jobs.begin(order, writerOf(order, map))
                 .orElseThrow(() -> new AdminException(
                         409, "BackupRunning", "another backup is under way: wait until it has ended"));
@@ -136,12 +135,16 @@ final class BackupOperations {
                 jobs.agenda()
                         .job()
                         .orElseThrow(() -> new AdminException(404, "NoSuchBackup", "no backup has been begun")),
-                map());
+                metadata.clusterMap());
     }
 
     /** @param verify the id of a backup to verify, or empty */
     StoredBackups askWriter(String verify) throws AdminException, RefusedException, RequestException, BackupException {
-        return peers.ask(writerOf(schedule().order(), map()), StoredBackups.TOPIC, verify, StoredBackups.class)
+        return peers.ask(
+                        writerOf(schedule().order(), metadata.clusterMap()),
+                        StoredBackups.TOPIC,
+                        verify,
+                        StoredBackups.class)
                 .orElseThrow(() -> new BackupException("the metaserver that writes the backups does not answer"));
     }
 
@@ -186,7 +189,7 @@ final class BackupOperations {
         }
         BackupOrder order = order(request, false);
         BackupSchedule schedule = wanted(request, order);
-        writerOf(order, map());
+        writerOf(order, metadata.clusterMap());
         if (!isNew(schedule)) {
             return ListedSchedule.of(schedule());
         }
@@ -248,9 +251,5 @@ final class BackupOperations {
                         order.node().isEmpty()
                                 ? "no metaserver is up"
                                 : "no metaserver called '" + order.node() + "' is up"));
-    }
-
-    private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

@@ -10,7 +10,6 @@ import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.api.admin.domain.SharedAddressRoutes;
 import io.coffer.gateway.api.admin.hardware.DiskOperations;
 import io.coffer.gateway.api.admin.monitoring.CapacityReport;
@@ -61,7 +60,7 @@ final class ClusterOperations {
     }
 
     Page<ClusterJson.ListedVolume> listVolumes(AdminRequest request) throws RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         return Page.all(map.volumes().values().stream()
                 .sorted(Comparator.comparing(Volume::id))
                 .map(volume -> ClusterJson.ListedVolume.of(map, volume))
@@ -122,9 +121,5 @@ final class ClusterOperations {
 
     private static <T> int count(Collection<T> values, java.util.function.Predicate<T> which) {
         return (int) values.stream().filter(which).count();
-    }
-
-    private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

@@ -7,7 +7,6 @@ import io.coffer.common.job.JobReport;
 import io.coffer.common.job.JobStatus;
 import io.coffer.common.job.JobStore;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -156,7 +155,7 @@ final class JobOperations {
     }
 
     private List<NodeReport> reports() throws RefusedException, RequestException {
-        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap map = metadata.clusterMap();
         return RepairSurvey.ask(map, parts.disks())
                 .withChecks(store.reports(map), map, parts.clock().millis())
                 .entrySet()

@@ -10,7 +10,6 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobStore;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.placement.RebalancePlan;
 import io.coffer.common.placement.RebalancePlanner;
@@ -135,7 +134,7 @@ final class RebalanceOperations {
     /** @param label the name of a preference; empty for the stored one */
     private RebalancePreview preview(String label) throws RefusedException, RequestException {
         RebalancePreference preference = label.isEmpty() ? RebalancePreference.read(metadata) : parse(label);
-        ClusterMap newest = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap newest = metadata.clusterMap();
         MemberSizes sizes = new MemberSizes(RepairSurvey.ask(newest, parts.disks()).answers().values().stream()
                 .flatMap(List::stream)
                 .toList());

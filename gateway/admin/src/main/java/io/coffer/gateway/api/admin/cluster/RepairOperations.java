@@ -2,7 +2,6 @@ package io.coffer.gateway.api.admin.cluster;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.repair.StandInBacklog;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -21,7 +20,7 @@ final class RepairOperations {
     }
 
     RepairJson status(AdminRequest request) throws RefusedException, RequestException {
-        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap map = metadata.clusterMap();
         StandInBacklog standIns = RepairSurvey.standIns(metadata, map, metadata.silent(map.bucketGroups()));
         return RepairJson.of(
                 map,

@@ -71,7 +71,7 @@ final class UpgradeOperations {
     }
 
     private UpgradeStatus status() throws RefusedException, RequestException {
-        return status(map(), metadata.query(new ClusterQuery.GetClusterId()));
+        return status(metadata.clusterMap(), metadata.query(new ClusterQuery.GetClusterId()));
     }
 
     private static UpgradeStatus status(ClusterMap map, ClusterIdReply cluster) {
@@ -100,7 +100,7 @@ final class UpgradeOperations {
     /** Takes the cluster to the newest version that its nodes know, for good. */
     UpgradeStatus finish(AdminRequest request) throws AdminException, RefusedException, RequestException {
         boolean ignoreAway = request.flag("ignoreAway");
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         ClusterIdReply cluster = metadata.query(new ClusterQuery.GetClusterId());
         UpgradeStatus before = status(map, cluster);
         if (before.finished()) {
@@ -124,11 +124,7 @@ final class UpgradeOperations {
     }
 
     UpgradeCheck check(AdminRequest request) throws RefusedException, RequestException {
-        UpgradeReadiness readiness = UpgradeReadiness.of(map(), metadata, health, copied);
+        UpgradeReadiness readiness = UpgradeReadiness.of(metadata.clusterMap(), metadata, health, copied);
         return new UpgradeCheck(readiness.obstacles().isEmpty(), readiness.obstacles(), readiness.warnings());
-    }
-
-    private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

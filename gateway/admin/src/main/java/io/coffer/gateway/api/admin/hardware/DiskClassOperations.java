@@ -9,7 +9,6 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.placement.DrainForecast;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -74,7 +73,7 @@ final class DiskClassOperations {
         boolean force = request.switchedOn("force");
         String typed = request.required("diskClass");
         DiskClass target = parse(typed);
-        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap map = metadata.clusterMap();
         if (!map.diskClasses().contains(target) && names.isSerialNumber(map, typed)) {
             throw AdminException.invalid(
                     "'" + typed + "' is the serial number of a disk; give a class such as flash after the disks");

@@ -14,7 +14,6 @@ import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -100,7 +99,7 @@ public final class DiskOperations {
             Condition smart) {}
 
     Page<ListedDisk> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Map<DiskId, Long> data = new HashMap<>();
         if (request.switchedOn("data")) {
             RepairSurvey.ask(map, statuses).disks().forEach(status -> data.put(status.disk(), status.liveBytes()));
@@ -181,7 +180,7 @@ public final class DiskOperations {
      * which its node knows that. The failed disks that were at the same path are given up with it.
      */
     void replace(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Disk lost = names.failedDisk(map, request.path("disk"));
         if (!mayBeLost(map, lost)) {
             throw new AdminException(
@@ -217,14 +216,10 @@ public final class DiskOperations {
 
     /** Gives a disk to the dataserver at which it is mounted now. */
     void adopt(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         DiskId disk = names.failedDisk(map, request.path("disk")).id();
         String named = request.required("node");
         NodeId node = HardwareNames.node(map, named).id();
         metadata.submit(new NodeCommand.ReassignDisk(disk, node));
-    }
-
-    private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

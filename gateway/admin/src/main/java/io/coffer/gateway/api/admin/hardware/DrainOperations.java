@@ -4,7 +4,6 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -45,7 +44,7 @@ final class DrainOperations {
             String obstacle) {}
 
     Page<ListedDrain> list(AdminRequest request) throws RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         return Page.all(drains.all(map).stream()
                 .map(progress -> listed(map, progress))
                 .sorted(Comparator.comparing(ListedDrain::node).thenComparing(ListedDrain::path))
@@ -67,35 +66,31 @@ final class DrainOperations {
 
     void drainDisk(AdminRequest request) throws AdminException, RefusedException, RequestException {
         boolean force = request.switchedOn("force");
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Disk disk = names.disk(map, request.path("disk"));
         HostErrors.translated(() -> drains.drainDisk(map, disk, force));
     }
 
     void undrainDisk(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Disk disk = names.disk(map, request.path("disk"));
         HostErrors.translated(() -> drains.undrainDisk(map, disk));
     }
 
     void drainNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
         boolean force = request.switchedOn("force");
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Node node = HardwareNames.node(map, request.path("node"));
         HostErrors.translated(() -> drains.drainNode(map, node, force));
     }
 
     void undrainNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        drains.undrainNode(HardwareNames.node(map(), request.path("node")));
+        drains.undrainNode(HardwareNames.node(metadata.clusterMap(), request.path("node")));
     }
 
     void removeDisk(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Disk disk = names.failedDisk(map, request.path("disk"));
         HostErrors.translated(() -> drains.removeDisk(map, disk));
-    }
-
-    private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

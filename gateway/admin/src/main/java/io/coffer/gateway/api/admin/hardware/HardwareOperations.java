@@ -13,7 +13,6 @@ import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.hardware.Sensor;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -99,7 +98,7 @@ final class HardwareOperations {
     }
 
     private Page<ListedDrive> drives() throws RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         List<ListedDrive> listed = new ArrayList<>();
         for (Map.Entry<NodeId, HardwareReport> node : reports(map)) {
             for (DriveHealth health : node.getValue().drives()) {
@@ -127,7 +126,7 @@ final class HardwareOperations {
     }
 
     private Page<ListedSensor> sensors() throws RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         return Page.all(reports(map).stream()
                 .flatMap(node -> node.getValue().sensors().stream()
                         .map(sensor -> new ListedSensor(
@@ -147,7 +146,7 @@ final class HardwareOperations {
     }
 
     private void locate(AdminRequest request, boolean on) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Disk disk = new HardwareNames(hardware).disk(map, request.path("disk"));
         Drive drive = hardware.survey(map, disk.node()::equals)
                 .getOrDefault(disk.node(), HardwareReport.NONE)
@@ -164,9 +163,5 @@ final class HardwareOperations {
                     "LedUnavailable",
                     "the LED of the drive (" + drive.describe() + ") cannot be switched: " + e.getMessage());
         }
-    }
-
-    private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

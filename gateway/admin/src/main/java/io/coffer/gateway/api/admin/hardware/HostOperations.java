@@ -11,7 +11,6 @@ import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Node.Departure;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.hardware.HostJson.ListedHost;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -98,14 +97,14 @@ final class HostOperations {
     }
 
     private Page<ListedHost> list() throws RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         HostSurvey survey = hosts.survey(map);
         return Page.all(
                 Host.allOf(map).stream().map(host -> listed(survey, host)).toList());
     }
 
     private HostJson.ShownHost show(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Host host = HardwareNames.host(map, request.path("host"));
         return new HostJson.ShownHost(
                 listed(hosts.survey(map), host),
@@ -114,7 +113,7 @@ final class HostOperations {
     }
 
     private ListedHost maintain(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Host host = HardwareNames.host(map, request.path("host"));
         Duration duration = MaintenanceOperations.duration(request);
         boolean force = request.flag("force");
@@ -123,7 +122,7 @@ final class HostOperations {
     }
 
     private ListedHost resume(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Host host = HardwareNames.host(map, request.path("host"));
         maintenance.end(map, host.nodes());
         return afterChange(map, host);
@@ -133,7 +132,7 @@ final class HostOperations {
     private ListedHost empty(AdminRequest request, boolean leaves)
             throws AdminException, RefusedException, RequestException {
         boolean force = request.switchedOn("force");
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Host host = HardwareNames.host(map, request.path("host"));
         HostErrors.translated(() -> hosts.checkDrain(map, host, leaves, force));
         if (leaves
@@ -146,7 +145,7 @@ final class HostOperations {
     }
 
     private ListedHost undrain(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Host host = HardwareNames.host(map, request.path("host"));
         hosts.undrain(host);
         return afterChange(map, host);
@@ -156,7 +155,7 @@ final class HostOperations {
             throws AdminException, RefusedException, RequestException {
         boolean force = request.flag("force");
         Duration ttl = TokenOperations.ttl(request.optional("ttl"));
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Host host = HardwareNames.host(map, request.path("host"));
         HostErrors.translated(() -> hosts.checkReplacement(map, host, force));
         TokenOperations.CreatedToken token = tokens.createForHosts(request, ttl, host.nodes());
@@ -166,7 +165,7 @@ final class HostOperations {
 
     /** An empty host may be gone already, and is then described as it was about to leave. */
     private ListedHost afterChange(ClusterMap before, Host host) throws RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         for (Host now : Host.allOf(map)) {
             if (now.location().equals(host.location())) {
                 return listed(hosts.survey(map), now);
@@ -211,9 +210,5 @@ final class HostOperations {
                 status.groups(),
                 status.leftBytes(),
                 status.obstacle());
-    }
-
-    private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

@@ -3,7 +3,6 @@ package io.coffer.gateway.api.admin.hardware;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -35,7 +34,7 @@ final class MaintenanceOperations {
     }
 
     ListedNode maintain(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Node node = HardwareNames.node(map, request.path("node"));
         try {
             long until = maintenance.begin(map, node, duration(request), request.flag("force"));
@@ -55,11 +54,7 @@ final class MaintenanceOperations {
     }
 
     void resume(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         maintenance.end(map, List.of(HardwareNames.node(map, request.path("node"))));
-    }
-
-    private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

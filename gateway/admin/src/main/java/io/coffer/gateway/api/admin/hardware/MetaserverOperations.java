@@ -3,7 +3,6 @@ package io.coffer.gateway.api.admin.hardware;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.core.error.RequestException;
@@ -21,11 +20,11 @@ final class MetaserverOperations {
     }
 
     void add(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        metaservers.add(metaserver(map(), request));
+        metaservers.add(metaserver(metadata.clusterMap(), request));
     }
 
     void remove(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         Node node = metaserver(map, request);
         HostErrors.translated(() -> metaservers.remove(map, node));
     }
@@ -36,9 +35,5 @@ final class MetaserverOperations {
             throw AdminException.invalid(node.label() + " is no metaserver");
         }
         return node;
-    }
-
-    private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

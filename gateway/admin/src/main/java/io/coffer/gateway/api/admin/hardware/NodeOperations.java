@@ -1,9 +1,7 @@
 package io.coffer.gateway.api.admin.hardware;
 
-import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -22,7 +20,7 @@ final class NodeOperations {
     }
 
     Page<ListedNode> listNodes(AdminRequest request) throws RefusedException, RequestException {
-        return Page.all(map().nodes().values().stream()
+        return Page.all(metadata.clusterMap().nodes().values().stream()
                 .map(ListedNode::of)
                 .sorted(Comparator.comparing(node -> node.role() + " " + node.name()))
                 .toList());
@@ -58,10 +56,6 @@ final class NodeOperations {
     }
 
     private Node node(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        return HardwareNames.node(map(), request.path("node"));
-    }
-
-    private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.query(new ClusterQuery.GetClusterMap()).map();
+        return HardwareNames.node(metadata.clusterMap(), request.path("node"));
     }
 }

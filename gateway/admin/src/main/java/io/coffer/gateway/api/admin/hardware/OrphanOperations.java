@@ -4,7 +4,6 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.HeldOrphans.Reason;
 import io.coffer.common.metadata.value.NamedValue;
@@ -60,7 +59,7 @@ final class OrphanOperations {
     }
 
     Page<ListedOrphans> list(AdminRequest request) throws RefusedException, RequestException {
-        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap map = metadata.clusterMap();
         return Page.all(held().items().stream()
                 .map(item -> ListedOrphans.of(map, item))
                 .sorted(Comparator.comparing(ListedOrphans::node).thenComparing(ListedOrphans::path))
@@ -82,9 +81,7 @@ final class OrphanOperations {
     /** Orphans may still be held for the id of a disk that has left the map. */
     private String idOf(String named) throws AdminException, RefusedException, RequestException {
         try {
-            return names.disk(metadata.query(new ClusterQuery.GetClusterMap()).map(), named)
-                    .id()
-                    .toString();
+            return names.disk(metadata.clusterMap(), named).id().toString();
         } catch (AdminException e) {
             if (e.status() != 404) {
                 throw e;

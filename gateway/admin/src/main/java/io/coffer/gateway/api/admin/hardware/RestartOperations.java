@@ -5,7 +5,6 @@ import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -50,8 +49,7 @@ public final class RestartOperations {
     }
 
     private Page<ListedRestart> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map =
-                parts.metadata().query(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap map = parts.metadata().clusterMap();
         List<List<Node>> chosen = choose(map, request.parameter("host"), request.parameter("node"));
         Set<GroupId> silent = parts.metadata().silent(map.groups().keySet());
         String configured = parts.protections().configured();

@@ -142,7 +142,7 @@ final class TokenOperations {
     }
 
     private List<HostPort> metaservers(List<Node> replaced) throws AdminException, RefusedException, RequestException {
-        List<HostPort> addresses = metadata.query(new ClusterQuery.GetClusterMap()).map().nodes().values().stream()
+        List<HostPort> addresses = metadata.clusterMap().nodes().values().stream()
                 .filter(node -> node.role() == Node.Role.METASERVER)
                 .filter(node -> node.state() == Node.State.UP || !node.isDeparting() && !replaced.contains(node))
                 .sorted(Comparator.comparing((Node node) -> node.state() != Node.State.UP)

@@ -8,7 +8,6 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
@@ -111,7 +110,7 @@ public record GroupListing(MetadataService metadata) {
     }
 
     private Page<ListedGroup> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap map = metadata.clusterMap();
         SplitSurvey survey = request.switchedOn("splits") && !map.groups().isEmpty()
                 ? new SplitSurvey(metadata, map, map.bucketGroups())
                 : null;

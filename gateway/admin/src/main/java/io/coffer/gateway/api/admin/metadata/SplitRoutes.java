@@ -6,7 +6,6 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.split.Cut;
 import io.coffer.common.metadata.split.PartitionsPage;
 import io.coffer.common.metadata.split.RenameUse;
@@ -130,7 +129,7 @@ public final class SplitRoutes {
 
     private BucketPartitions show(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Bucket bucket = named.allowed(request);
-        ClusterMap map = map();
+        ClusterMap map = metadata.clusterMap();
         SplitSurvey survey = new SplitSurvey(
                 metadata,
                 map,
@@ -236,14 +235,10 @@ public final class SplitRoutes {
 
     private Bucket splittable(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Bucket bucket = named.allowed(request);
-        if (map().groups().isEmpty()) {
+        if (metadata.clusterMap().groups().isEmpty()) {
             throw new AdminException(
                     409, "OneProcess", "a single-node deployment has one group for all buckets, and never splits it");
         }
         return bucket;
-    }
-
-    private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

@@ -2,7 +2,6 @@ package io.coffer.gateway.api.admin.monitoring;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -81,8 +80,7 @@ final class HealthOperations {
     }
 
     Page<ListedCertificate> certificates(AdminRequest request) throws RefusedException, RequestException {
-        ClusterMap map =
-                parts.metadata().query(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap map = parts.metadata().clusterMap();
         long now = parts.clock().millis();
         return Page.all(health.certificates().all(map).stream()
                 .map(one -> new ListedCertificate(

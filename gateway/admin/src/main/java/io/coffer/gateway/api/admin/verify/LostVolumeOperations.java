@@ -11,7 +11,6 @@ import io.coffer.common.cluster.VolumeLoss;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -120,7 +119,7 @@ final class LostVolumeOperations {
     }
 
     private Page<LostVolume> list(AdminRequest request) throws RefusedException, RequestException {
-        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap map = metadata.clusterMap();
         return Page.all(volumes.of(map).stream()
                 .map(lost -> describe(map, lost.volume(), lost.listing()))
                 .toList());
@@ -155,8 +154,7 @@ final class LostVolumeOperations {
         }
         try {
             VolumeId id = new VolumeId(Long.parseLong(named));
-            VolumeListing listing = volumes.requireLost(
-                    metadata.query(new ClusterQuery.GetClusterMap()).map(), id, request.flag("discardReadable"));
+            VolumeListing listing = volumes.requireLost(metadata.clusterMap(), id, request.flag("discardReadable"));
             request.note("lostObjects", Long.toString(listing.lost()));
             request.note("readableObjects", Long.toString(listing.readable()));
             request.protect(Act.GIVE_UP_DATA, "volume " + named);
