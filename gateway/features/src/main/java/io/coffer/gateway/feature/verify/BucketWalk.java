@@ -83,13 +83,9 @@ final class BucketWalk {
     }
 
     private @Nullable InBucket bucketAfter(String name) throws RequestException {
-        try {
-            List<Bucket> next = metadata.query(new BucketQuery.ListBuckets(null, "", name, "", 1, false, true))
-                    .buckets();
-            return next.isEmpty() ? null : InBucket.start(next.getFirst().qualifiedName());
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        List<Bucket> next = metadata.read(new BucketQuery.ListBuckets(null, "", name, "", 1, false, true))
+                .buckets();
+        return next.isEmpty() ? null : InBucket.start(next.getFirst().qualifiedName());
     }
 
     private @Nullable InBucket advance(Bucket bucket, InBucket at) throws RequestException {

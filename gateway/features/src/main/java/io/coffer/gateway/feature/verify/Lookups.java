@@ -141,15 +141,8 @@ final class Lookups {
 
     /** A volume as it is now, which a map may not know yet. */
     Optional<Volume> volume(VolumeId id) throws RequestException {
-        try {
-            return Optional.of(
-                    metadata.query(new ClusterQuery.GetMemberMarks(id, 0)).volume());
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_VOLUME) {
-                return Optional.empty();
-            }
-            throw Refusals.toS3(e);
-        }
+        return metadata.readIfPresent(new ClusterQuery.GetMemberMarks(id, 0), Refusal.NO_SUCH_VOLUME)
+                .map(found -> found.volume());
     }
 
     /** Those of the extents that no group counts. */

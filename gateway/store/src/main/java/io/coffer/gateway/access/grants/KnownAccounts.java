@@ -2,7 +2,6 @@ package io.coffer.gateway.access.grants;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountQuery;
@@ -17,7 +16,6 @@ import io.coffer.gateway.core.policy.PrincipalName;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Page;
 import io.coffer.gateway.store.metadata.Pages;
-import io.coffer.gateway.store.metadata.Refusals;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,28 +64,17 @@ public final class KnownAccounts {
         }
 
         private Page<Account> pageWithEmail(String address, String tenant, String after) throws RequestException {
-            try {
-                return Page.byName(
-                        metadata.query(new IdentityQuery.PageAccounts(tenant, after, IdentityQuery.MAX_PAGE, address))
-                                .accounts(),
-                        IdentityQuery.MAX_PAGE,
-                        Account::name);
-            } catch (RefusedException e) {
-                throw Refusals.toS3(e);
-            }
+            return Page.byName(
+                    metadata.read(new IdentityQuery.PageAccounts(tenant, after, IdentityQuery.MAX_PAGE, address))
+                            .accounts(),
+                    IdentityQuery.MAX_PAGE,
+                    Account::name);
         }
 
         private Optional<Account> one(SystemGroupQuery<AccountReply> query) throws RequestException {
             Optional<Account> account = found.get(query);
             if (account == null) {
-                try {
-                    account = Optional.of(metadata.query(query).account());
-                } catch (RefusedException e) {
-                    if (e.refusal() != Refusal.NO_SUCH_ACCOUNT) {
-                        throw Refusals.toS3(e);
-                    }
-                    account = Optional.empty();
-                }
+                account = metadata.readIfPresent(query, Refusal.NO_SUCH_ACCOUNT).map(reply -> reply.account());
                 found.put(query, account);
             }
             return account;
@@ -126,16 +113,9 @@ public final class KnownAccounts {
             if (name.isEmpty()) {
                 return Optional.empty();
             }
-            try {
-                return metadata.query(new IdentityQuery.FindEntity(account, kind, name)).entities().stream()
-                        .map(Entity::info)
-                        .findFirst();
-            } catch (RefusedException e) {
-                if (e.refusal() == Refusal.NO_SUCH_ACCOUNT) {
-                    return Optional.empty();
-                }
-                throw Refusals.toS3(e);
-            }
+            return metadata.readIfPresent(new IdentityQuery.FindEntity(account, kind, name), Refusal.NO_SUCH_ACCOUNT)
+                    .flatMap(
+                            reply -> reply.entities().stream().map(Entity::info).findFirst());
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.coffer.gateway.access.safeguard;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -12,7 +11,6 @@ import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
-import io.coffer.gateway.store.metadata.Refusals;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -111,13 +109,9 @@ public final class ActCheck {
             return false;
         }
         String origin = signed.standing().lineage().accessKey();
-        try {
-            return AccessKey.looksLikeHostKey(origin)
-                    && parts.metadata().query(new IdentityQuery.GetKey(origin)).keys().stream()
-                            .anyMatch(AccessKey::isHostKey);
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        return AccessKey.looksLikeHostKey(origin)
+                && parts.metadata().read(new IdentityQuery.GetKey(origin)).keys().stream()
+                        .anyMatch(AccessKey::isHostKey);
     }
 
     /** The same for an act on a bucket or on its versions. */

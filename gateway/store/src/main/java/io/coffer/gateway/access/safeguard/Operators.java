@@ -1,14 +1,12 @@
 package io.coffer.gateway.access.safeguard;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Refusals;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,15 +14,11 @@ import java.util.stream.Stream;
 record Operators(MetadataService metadata) {
     /** NONE for a user that is deleted or disabled. */
     OperatorRole roleOf(String user) throws RequestException {
-        try {
-            return metadata.query(new IdentityQuery.GetEntities(List.of(user))).entities().stream()
-                    .flatMap(one ->
-                            one instanceof User found && found.enabled() ? Stream.of(found.operator()) : Stream.of())
-                    .findFirst()
-                    .orElse(OperatorRole.NONE);
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        return metadata.read(new IdentityQuery.GetEntities(List.of(user))).entities().stream()
+                .flatMap(
+                        one -> one instanceof User found && found.enabled() ? Stream.of(found.operator()) : Stream.of())
+                .findFirst()
+                .orElse(OperatorRole.NONE);
     }
 
     /** @param holder the id of a user, or that of an account for its root */
@@ -32,12 +26,8 @@ record Operators(MetadataService metadata) {
         if (!holder.matches("\\d+")) {
             return roleOf(holder).isOfCluster();
         }
-        try {
-            return metadata.query(new AccountQuery.GetAccount(new AccountId(holder)))
-                    .account()
-                    .root();
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        return metadata.read(new AccountQuery.GetAccount(new AccountId(holder)))
+                .account()
+                .root();
     }
 }

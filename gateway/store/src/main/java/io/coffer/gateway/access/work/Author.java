@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.work;
 
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.gateway.access.federation.KeystoneLogins;
@@ -10,7 +9,6 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.FactorFacts;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Refusals;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -65,15 +63,11 @@ public record Author(
     private static Map<String, String> ownTags(Principal.RoleSession session, MetadataService metadata)
             throws RequestException {
         Map<String, String> tags = new TreeMap<>(session.tags());
-        try {
-            Entity role = new Holders(metadata.query(
-                            new IdentityQuery.ResolveEntities(session.account(), List.of(session.roleId()))))
-                    .entity(session.roleId());
-            if (role != null) {
-                role.info().tags().forEach((key, value) -> tags.remove(key.toLowerCase(Locale.ROOT), value));
-            }
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
+        Entity role = new Holders(
+                        metadata.read(new IdentityQuery.ResolveEntities(session.account(), List.of(session.roleId()))))
+                .entity(session.roleId());
+        if (role != null) {
+            role.info().tags().forEach((key, value) -> tags.remove(key.toLowerCase(Locale.ROOT), value));
         }
         return tags;
     }

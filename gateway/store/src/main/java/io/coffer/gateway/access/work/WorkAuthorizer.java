@@ -2,7 +2,6 @@ package io.coffer.gateway.access.work;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.encryption.KeyUsers;
@@ -33,7 +32,6 @@ import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Refusals;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -87,15 +85,9 @@ public final class WorkAuthorizer implements WorkRights {
     }
 
     private boolean isDeleted(AccountId account) throws RequestException {
-        try {
-            parts.metadata().query(new AccountQuery.GetAccount(account));
-            return false;
-        } catch (RefusedException e) {
-            if (e.refusal() != Refusal.NO_SUCH_ACCOUNT) {
-                throw Refusals.toS3(e);
-            }
-            return true;
-        }
+        return parts.metadata()
+                .readIfPresent(new AccountQuery.GetAccount(account), Refusal.NO_SUCH_ACCOUNT)
+                .isEmpty();
     }
 
     private void requireAction(Authors.@Nullable Present who, Need.Action need) throws RequestException {

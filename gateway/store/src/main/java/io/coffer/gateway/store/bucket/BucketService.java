@@ -147,11 +147,7 @@ public final class BucketService {
 
     /** Orders the deletion of a bucket with all its unlocked versions. Its contents are hidden from now on. */
     public void purge(Bucket bucket) throws RequestException {
-        try {
-            metadata.submit(new BucketCommand.BeginPurge(bucket.id()));
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        metadata.write(new BucketCommand.BeginPurge(bucket.id()));
     }
 
     public boolean isBeingPurged(Bucket bucket) throws RequestException {
@@ -175,11 +171,7 @@ public final class BucketService {
 
     /** The purges of buckets, with those in progress first. */
     public List<Purge> purges() throws RequestException {
-        try {
-            return metadata.query(new BucketQuery.ListPurges()).purges();
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        return metadata.read(new BucketQuery.ListPurges()).purges();
     }
 
     /**
@@ -191,27 +183,19 @@ public final class BucketService {
      */
     public BucketsReply list(@Nullable AccountId owner, String prefix, String after, String region, int limit)
             throws RequestException {
-        return list(new BucketQuery.ListBuckets(owner, prefix, after, region, limit));
+        return metadata.read(new BucketQuery.ListBuckets(owner, prefix, after, region, limit));
     }
 
     /** The same with views, for the listings of clients. */
     public BucketsReply listWithViews(AccountId owner, String prefix, String after, String region, int limit)
             throws RequestException {
-        return list(new BucketQuery.ListBuckets(owner, prefix, after, region, limit, true, false));
+        return metadata.read(new BucketQuery.ListBuckets(owner, prefix, after, region, limit, true, false));
     }
 
     /** The same with the deleted buckets that recovery windows keep, for work on stored data. */
     public BucketsReply listWithDeleted(@Nullable AccountId owner, String prefix, String after, int limit)
             throws RequestException {
-        return list(new BucketQuery.ListBuckets(owner, prefix, after, "", limit, false, true));
-    }
-
-    private BucketsReply list(BucketQuery.ListBuckets query) throws RequestException {
-        try {
-            return metadata.query(query);
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        return metadata.read(new BucketQuery.ListBuckets(owner, prefix, after, "", limit, false, true));
     }
 
     /** The buckets of an account, or those of all for null, for a walk with {@link Pages}. */
@@ -225,7 +209,8 @@ public final class BucketService {
 
     private Pages.Source<Bucket, RuntimeException> pages(@Nullable AccountId owner, boolean views) {
         return after -> {
-            BucketsReply page = list(new BucketQuery.ListBuckets(owner, "", after, "", Query.MAX_PAGE, views, false));
+            BucketsReply page =
+                    metadata.read(new BucketQuery.ListBuckets(owner, "", after, "", Query.MAX_PAGE, views, false));
             return new Page<>(
                     page.buckets(), page.truncated() ? page.buckets().getLast().qualifiedName() : "");
         };
@@ -268,14 +253,10 @@ public final class BucketService {
 
     /** @param keepsRetention whether it fails with OperationAborted if a stronger default retention is stored by then */
     public void set(Bucket bucket, BucketSetting setting, boolean keepsRetention) throws RequestException {
-        try {
-            Bucket changed = metadata.submit(new BucketCommand.SetBucketSetting(bucket.id(), setting, keepsRetention))
-                    .bucket();
-            buckets.put(changed);
-            settle(changed);
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        Bucket changed = metadata.write(new BucketCommand.SetBucketSetting(bucket.id(), setting, keepsRetention))
+                .bucket();
+        buckets.put(changed);
+        settle(changed);
     }
 
     /**
@@ -368,52 +349,31 @@ public final class BucketService {
     }
 
     private Optional<Bucket> find(SystemGroupQuery<BucketReply> query) throws RequestException {
-        try {
-            return Optional.of(metadata.query(query).bucket());
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_BUCKET) {
-                return Optional.empty();
-            }
-            throw Refusals.toS3(e);
-        }
+        return metadata.readIfPresent(query, Refusal.NO_SUCH_BUCKET).map(found -> found.bucket());
     }
 
     /** A document as it is stored now; null if the bucket has none. */
     public @Nullable BucketDocumentReply stored(Bucket bucket, DocumentKind kind)
             throws RefusedException, RequestException {
-        try {
-            return metadata.query(new BucketQuery.GetBucketDocument(bucket.id(), kind));
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
-                return null;
-            }
-            throw e;
-        }
+        return metadata.queryIfPresent(new BucketQuery.GetBucketDocument(bucket.id(), kind), Refusal.NO_SUCH_DOCUMENT)
+                .orElse(null);
     }
 
     private void setDocument(Bucket bucket, DocumentKind kind, @Nullable ByteBuffer content) throws RequestException {
-        try {
-            buckets.put(metadata.submit(new BucketCommand.SetBucketDocument(bucket.id(), kind, content))
-                    .bucket());
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        buckets.put(metadata.write(new BucketCommand.SetBucketDocument(bucket.id(), kind, content))
+                .bucket());
     }
 
     /** Whether any bucket of the account has MFA delete. */
     public static boolean hasMfaDelete(MetadataService metadata, AccountId account) throws RequestException {
-        try {
-            for (String after = ""; ; ) {
-                BucketsReply page = metadata.query(new BucketQuery.ListBuckets(account, "", after, "", Query.MAX_PAGE));
-                boolean found = page.buckets().stream()
-                        .anyMatch(bucket -> bucket.settings().partition().mfaDelete());
-                if (found || !page.truncated()) {
-                    return found;
-                }
-                after = page.buckets().getLast().qualifiedName();
+        for (String after = ""; ; ) {
+            BucketsReply page = metadata.read(new BucketQuery.ListBuckets(account, "", after, "", Query.MAX_PAGE));
+            boolean found = page.buckets().stream()
+                    .anyMatch(bucket -> bucket.settings().partition().mfaDelete());
+            if (found || !page.truncated()) {
+                return found;
             }
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
+            after = page.buckets().getLast().qualifiedName();
         }
     }
 }

@@ -284,13 +284,9 @@ public final class Allowances {
     }
 
     private Quantity readFree(long quota) throws RequestException {
-        try {
-            return metadata.query(new QuotaQuery.GetQuota(quota))
-                    .first()
-                    .map(Quota::free)
-                    .orElse(Quantity.ZERO);
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        return metadata.read(new QuotaQuery.GetQuota(quota))
+                .first()
+                .map(Quota::free)
+                .orElse(Quantity.ZERO);
     }
 }

@@ -5,7 +5,6 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
@@ -112,18 +111,11 @@ public final class BucketCache {
 
     /** The tenant of a bucket's owner as it was at most a second ago; empty if it has none, or is gone. */
     public String tenantOf(AccountId owner) throws RequestException {
-        return tenants.get(owner, () -> {
-            try {
-                return metadata.query(new AccountQuery.GetAccount(owner))
-                        .account()
-                        .tenant();
-            } catch (RefusedException e) {
-                if (e.refusal() == Refusal.NO_SUCH_ACCOUNT) {
-                    return "";
-                }
-                throw Refusals.toS3(e);
-            }
-        });
+        return tenants.get(
+                owner,
+                () -> metadata.readIfPresent(new AccountQuery.GetAccount(owner), Refusal.NO_SUCH_ACCOUNT)
+                        .map(found -> found.account().tenant())
+                        .orElse(""));
     }
 
     private @Nullable Bucket recent(BucketName name) {

@@ -3,7 +3,6 @@ package io.coffer.gateway.store.metadata;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Sites;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.InstantSource;
@@ -98,11 +97,7 @@ public final class ClusterMapCache {
         long number = begun + 1;
         begun = number;
         long now = clock.millis();
-        try {
-            map = metadata.query(new ClusterQuery.GetClusterMap()).map();
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        map = metadata.read(new ClusterQuery.GetClusterMap()).map();
         fetchedMillis = now;
         done = number;
         return map;

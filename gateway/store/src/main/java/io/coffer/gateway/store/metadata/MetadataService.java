@@ -172,19 +172,12 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     }
 
     private @Nullable Bucket find(BucketName name) throws RequestException {
-        try {
-            Bucket bucket = query(new BucketQuery.GetBucket(name.folded())).bucket();
-            return bucket.state() != Bucket.State.CREATING
-                            && bucket.state() != Bucket.State.DELETED
-                            && bucket.isNamed(name)
-                    ? bucket
-                    : null;
-        } catch (RefusedException e) {
-            if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
-                throw Refusals.toS3(e);
-            }
-            return null;
-        }
+        return readIfPresent(new BucketQuery.GetBucket(name.folded()), Refusal.NO_SUCH_BUCKET)
+                .map(found -> found.bucket())
+                .filter(bucket -> bucket.state() != Bucket.State.CREATING
+                        && bucket.state() != Bucket.State.DELETED
+                        && bucket.isNamed(name))
+                .orElse(null);
     }
 
     @Override
@@ -202,6 +195,47 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         return Refusals.toS3(refused);
     }
 
+    /** Asks the system group. A refusal becomes its S3 error. */
+    public <R extends Reply> R read(SystemGroupQuery<R> query) throws RequestException {
+        try {
+            return query(query);
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** Commits a command in the system group. A refusal becomes its S3 error. */
+    public <R extends Reply> R write(SystemGroupCommand<R> command) throws RequestException {
+        try {
+            return submit(command);
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** Asks the system group for something that may not exist. Empty if the query is refused with {@code missing}. */
+    public <R extends Reply> Optional<R> queryIfPresent(SystemGroupQuery<R> query, Refusal missing)
+            throws RefusedException, RequestException {
+        try {
+            return Optional.of(query(query));
+        } catch (RefusedException e) {
+            if (e.refusal() != missing) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Like {@link #queryIfPresent}, but any other refusal becomes its S3 error. */
+    public <R extends Reply> Optional<R> readIfPresent(SystemGroupQuery<R> query, Refusal missing)
+            throws RequestException {
+        try {
+            return queryIfPresent(query, missing);
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
     /** Reads the current cluster map from the system group, unlike {@link ClusterMapCache}. */
     public ClusterMap clusterMap() throws RefusedException, RequestException {
         return query(new ClusterQuery.GetClusterMap()).map();
@@ -209,12 +243,8 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
 
     /** Reads the system group's lock clock, which stands at the time of its last command. It writes nothing. */
     public LockTime lastLockTime() throws RequestException {
-        try {
-            // Every page of recovery windows carries the clocks, including the empty one after the last.
-            return query(new WindowQuery.ListWindows(Long.MAX_VALUE)).time();
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        // Every page of recovery windows carries the clocks, including the empty one after the last.
+        return read(new WindowQuery.ListWindows(Long.MAX_VALUE)).time();
     }
 
     /** Advances the system group's lock clock to the present, and reads it. That costs a command, which changes nothing else. */
@@ -271,11 +301,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
      */
     public boolean hasReached(int wanted) throws RequestException {
         if (version < wanted) {
-            try {
-                version = query(new ClusterQuery.GetClusterId()).version();
-            } catch (RefusedException e) {
-                throw Refusals.toS3(e);
-            }
+            version = read(new ClusterQuery.GetClusterId()).version();
         }
         return version >= wanted;
     }
@@ -298,11 +324,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     public String clusterId() throws RequestException {
         String known = clusterId;
         if (known == null) {
-            try {
-                known = String.valueOf(query(new ClusterQuery.GetClusterId()).cluster());
-            } catch (RefusedException e) {
-                throw Refusals.toS3(e);
-            }
+            known = String.valueOf(read(new ClusterQuery.GetClusterId()).cluster());
             clusterId = known;
         }
         return known;

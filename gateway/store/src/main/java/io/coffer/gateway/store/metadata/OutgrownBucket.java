@@ -16,17 +16,11 @@ public record OutgrownBucket(Bucket bucket, OutgrownGroups.Entry entry) {
         List<OutgrownBucket> found = new ArrayList<>();
         for (OutgrownGroups.Entry entry :
                 OutgrownGroups.in(metadata).read().value().entries()) {
-            try {
-                Bucket bucket = metadata.query(new BucketQuery.GetBucketById(entry.bucket()))
-                        .bucket();
-                if (!bucket.allowsCuts() && bucket.partitionIn(entry.group()).isPresent()) {
-                    found.add(new OutgrownBucket(bucket, entry));
-                }
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
-                    throw e;
-                }
-            }
+            metadata.queryIfPresent(new BucketQuery.GetBucketById(entry.bucket()), Refusal.NO_SUCH_BUCKET)
+                    .map(reply -> reply.bucket())
+                    .filter(bucket -> !bucket.allowsCuts()
+                            && bucket.partitionIn(entry.group()).isPresent())
+                    .ifPresent(bucket -> found.add(new OutgrownBucket(bucket, entry)));
         }
         return found;
     }

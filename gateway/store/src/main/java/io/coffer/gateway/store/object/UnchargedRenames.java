@@ -12,7 +12,6 @@ import io.coffer.common.metadata.quota.QuotaCommand;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Refusals;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -66,10 +65,6 @@ record UnchargedRenames(MetadataService metadata) {
 
     /** The first step is committed, so this throws no refusal, which would make the caller free the bytes. */
     void beginEpochs(Bucket bucket) throws RequestException {
-        try {
-            metadata.submit(new QuotaCommand.BeginEpochs(bucket.id()));
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        metadata.write(new QuotaCommand.BeginEpochs(bucket.id()));
     }
 }

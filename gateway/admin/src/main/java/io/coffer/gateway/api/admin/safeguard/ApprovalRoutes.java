@@ -6,8 +6,6 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.gateway.access.identity.Caller;
@@ -28,7 +26,6 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.store.metadata.Refusals;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -226,17 +223,11 @@ public final class ApprovalRoutes {
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList()) {
-            try {
-                Account account = parts.metadata()
-                        .query(new AccountQuery.GetAccount(new AccountId(owner)))
-                        .account();
-                if (IdentityAccess.administers(caller, account)) {
-                    owned.add(owner);
-                }
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.NO_SUCH_ACCOUNT) {
-                    throw Refusals.toS3(e);
-                }
+            if (parts.metadata()
+                    .readIfPresent(new AccountQuery.GetAccount(new AccountId(owner)), Refusal.NO_SUCH_ACCOUNT)
+                    .filter(found -> IdentityAccess.administers(caller, found.account()))
+                    .isPresent()) {
+                owned.add(owner);
             }
         }
         return owned;

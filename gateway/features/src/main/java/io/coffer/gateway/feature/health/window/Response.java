@@ -83,15 +83,9 @@ public record Response(
     }
 
     static boolean isEnabled(MetadataService metadata, String accessKey) throws RefusedException, RequestException {
-        try {
-            AccessKey key =
-                    metadata.query(new IdentityQuery.ResolveKey(accessKey)).key();
-            return key != null && key.enabled();
-        } catch (RefusedException e) {
-            if (e.refusal() != Refusal.NO_SUCH_ACCESS_KEY) {
-                throw e;
-            }
-            return false;
-        }
+        return metadata.queryIfPresent(new IdentityQuery.ResolveKey(accessKey), Refusal.NO_SUCH_ACCESS_KEY)
+                .map(found -> found.key())
+                .filter(AccessKey::enabled)
+                .isPresent();
     }
 }

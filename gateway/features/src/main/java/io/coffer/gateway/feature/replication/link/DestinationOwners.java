@@ -2,7 +2,6 @@ package io.coffer.gateway.feature.replication.link;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.replica.RemoteBucket;
@@ -12,7 +11,6 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.store.metadata.Pages;
-import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClaim;
 import io.coffer.gateway.store.remote.RemoteClaims;
@@ -201,17 +199,10 @@ public record DestinationOwners(OwnSite site) {
     }
 
     public boolean isRoot(AccountId account) throws RequestException {
-        try {
-            return site.metadata()
-                    .query(new AccountQuery.GetAccount(account))
-                    .account()
-                    .root();
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_ACCOUNT) {
-                return false;
-            }
-            throw Refusals.toS3(e);
-        }
+        return site.metadata()
+                .readIfPresent(new AccountQuery.GetAccount(account), Refusal.NO_SUCH_ACCOUNT)
+                .map(found -> found.account().root())
+                .orElse(false);
     }
 
     private RemoteClaims claims() {

@@ -59,14 +59,9 @@ record AccountItems(MetadataService metadata, NamedFields values) implements Ite
     }
 
     private @Nullable Account find(SystemGroupQuery<AccountReply> query) throws RefusedException, RequestException {
-        try {
-            return metadata.query(query).account();
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_ACCOUNT) {
-                return null;
-            }
-            throw e;
-        }
+        return metadata.queryIfPresent(query, Refusal.NO_SUCH_ACCOUNT)
+                .map(AccountReply::account)
+                .orElse(null);
     }
 
     private @Nullable Account find(String id) throws RefusedException, RequestException {
