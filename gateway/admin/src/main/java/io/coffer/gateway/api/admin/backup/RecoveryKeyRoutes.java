@@ -70,12 +70,7 @@ public record RecoveryKeyRoutes(AdminParts parts, DiskBackups backups, BooleanSu
     /** It needs no approval, because only the caller of an approved creation knows the new key. */
     private ConfirmedRecoveryKey confirm(AdminRequest request)
             throws AdminException, BackupException, RequestException {
-        RecoveryKey stored;
-        try {
-            stored = RecoveryKey.parse(request.required("key"));
-        } catch (IllegalArgumentException e) {
-            throw AdminException.invalid(String.valueOf(e.getMessage()));
-        }
+        RecoveryKey stored = AdminException.validated(() -> RecoveryKey.parse(request.required("key")));
         requireSupport();
         Optional<RecoveryKeys> before = backups.keys();
         if (before.isEmpty() || !backups.confirmKey(stored)) {

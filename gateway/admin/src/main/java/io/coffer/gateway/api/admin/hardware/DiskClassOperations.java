@@ -95,11 +95,7 @@ final class DiskClassOperations {
     }
 
     private static DiskClass parse(String typed) throws AdminException {
-        try {
-            return DiskClass.parse(typed);
-        } catch (IllegalArgumentException e) {
-            throw AdminException.invalid(String.valueOf(e.getMessage()));
-        }
+        return AdminException.validated(() -> DiskClass.parse(typed));
     }
 
     private static ReclassedDisk planned(ClusterMap map, DrainForecast forecast, Disk disk, DiskClass target) {

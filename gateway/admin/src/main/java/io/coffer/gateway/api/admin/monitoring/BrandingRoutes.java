@@ -106,12 +106,8 @@ public final class BrandingRoutes {
     }
 
     private static Branding given(AdminRequest request) throws AdminException {
-        Branding branding;
-        try {
-            branding = Branding.checked(request.optional("name"), request.optional("accent"), request.optional("logo"));
-        } catch (IllegalArgumentException e) {
-            throw AdminException.invalid(String.valueOf(e.getMessage()));
-        }
+        Branding branding = AdminException.validated(
+                () -> Branding.checked(request.optional("name"), request.optional("accent"), request.optional("logo")));
         request.note("logo", branding.logo().isEmpty() ? "default" : "custom");
         return branding;
     }

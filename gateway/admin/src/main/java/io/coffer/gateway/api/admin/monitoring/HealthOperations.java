@@ -97,12 +97,7 @@ final class HealthOperations {
     }
 
     void renewCertificate(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        String name;
-        try {
-            name = AcmeSettings.name(request.required("name"));
-        } catch (IllegalArgumentException e) {
-            throw AdminException.invalid(String.valueOf(e.getMessage()));
-        }
+        String name = AdminException.validated(() -> AcmeSettings.name(request.required("name")));
         if (!new AcmeLedger(parts.metadata()).renew(name, parts.clock().millis())) {
             throw new AdminException(404, "NoSuchCertificate", "no certificate for " + name + " is ordered by ACME");
         }

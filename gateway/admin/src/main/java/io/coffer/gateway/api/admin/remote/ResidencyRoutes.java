@@ -165,10 +165,6 @@ public final class ResidencyRoutes {
         if (destination.isEmpty() || destination.contains("/")) {
             throw AdminException.invalid("an allowance for sites takes the name of a remote, without a bucket");
         }
-        try {
-            return Allowance.ofAll(Sites.parse(sites), destination);
-        } catch (IllegalArgumentException e) {
-            throw AdminException.invalid(String.valueOf(e.getMessage()));
-        }
+        return AdminException.validated(() -> Allowance.ofAll(Sites.parse(sites), destination));
     }
 }

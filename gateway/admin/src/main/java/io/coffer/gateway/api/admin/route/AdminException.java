@@ -20,6 +20,21 @@ public final class AdminException extends Exception {
         return new AdminException(400, "InvalidArgument", message);
     }
 
+    /** Reads a value that the caller has sent. */
+    @FunctionalInterface
+    public interface Input<T> {
+        T read() throws AdminException;
+    }
+
+    /** Reads an input, and reports an {@link IllegalArgumentException} to the caller with its message. */
+    public static <T> T validated(Input<T> input) throws AdminException {
+        try {
+            return input.read();
+        } catch (IllegalArgumentException e) {
+            throw invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
     public static AdminException denied(String message) {
         return new AdminException(403, "AccessDenied", message);
     }

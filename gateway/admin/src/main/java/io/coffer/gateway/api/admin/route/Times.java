@@ -74,11 +74,7 @@ public final class Times {
 
     /** A month such as {@code 2030-01}. Empty stands for the current one. */
     public static YearMonth month(String text, InstantSource clock) throws AdminException {
-        try {
-            return text.isEmpty() ? Months.current(clock) : Months.parse(text, clock);
-        } catch (IllegalArgumentException e) {
-            throw AdminException.invalid(String.valueOf(e.getMessage()));
-        }
+        return AdminException.validated(() -> text.isEmpty() ? Months.current(clock) : Months.parse(text, clock));
     }
 
     /** Empty for 0, which stands for never. */

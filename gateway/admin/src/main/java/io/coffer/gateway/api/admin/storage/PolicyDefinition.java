@@ -92,11 +92,7 @@ final class PolicyDefinition {
 
     /** Reads a scheme that may name sites. */
     static ProtectionScheme scheme(String text) throws AdminException {
-        try {
-            return ProtectionScheme.parseWithSites(text);
-        } catch (IllegalArgumentException e) {
-            throw AdminException.invalid(String.valueOf(e.getMessage()));
-        }
+        return AdminException.validated(() -> ProtectionScheme.parseWithSites(text));
     }
 
     /** Those of a policy's schemes that name sites. */

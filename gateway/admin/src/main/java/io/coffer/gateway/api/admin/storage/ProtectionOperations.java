@@ -174,11 +174,7 @@ final class ProtectionOperations {
     }
 
     private static String name(String typed, UnaryOperator<String> reader) throws AdminException {
-        try {
-            return reader.apply(typed);
-        } catch (IllegalArgumentException e) {
-            throw AdminException.invalid(String.valueOf(e.getMessage()));
-        }
+        return AdminException.validated(() -> reader.apply(typed));
     }
 
     void requirePossible(ClusterMap map, ProtectionPolicy policy) throws AdminException {
