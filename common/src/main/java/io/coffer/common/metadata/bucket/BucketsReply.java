@@ -21,4 +21,9 @@ public record BucketsReply(List<Bucket> buckets, boolean truncated) implements R
     public static BucketsReply fromMessage(ReplyMessages.BucketsReply m) {
         return new BucketsReply(Messages.map(m.getBucketsList(), Bucket::fromMessage), m.getTruncated());
     }
+
+    /** The name after which the next page begins. Empty if this page is the last. */
+    public String next() {
+        return truncated ? buckets.getLast().qualifiedName() : "";
+    }
 }

@@ -211,8 +211,7 @@ public final class BucketService {
         return after -> {
             BucketsReply page =
                     metadata.read(new BucketQuery.ListBuckets(owner, "", after, "", Query.MAX_PAGE, views, false));
-            return new Page<>(
-                    page.buckets(), page.truncated() ? page.buckets().getLast().qualifiedName() : "");
+            return new Page<>(page.buckets(), page.next());
         };
     }
 

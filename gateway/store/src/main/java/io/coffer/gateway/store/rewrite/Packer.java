@@ -138,7 +138,7 @@ public final class Packer implements Step {
                 }
             }
         }
-        after = page.truncated() ? page.buckets().getLast().qualifiedName() : "";
+        after = page.next();
         if (after.isEmpty()) {
             lastWalks.keySet().retainAll(swept);
             swept.clear();

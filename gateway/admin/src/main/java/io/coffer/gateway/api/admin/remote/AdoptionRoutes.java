@@ -146,7 +146,7 @@ public final class AdoptionRoutes {
         for (Bucket bucket : page.buckets()) {
             adoptions.status(bucket).ifPresent(status -> listed.add(listed(bucket, status)));
         }
-        return Page.of(listed, page.truncated() ? page.buckets().getLast().qualifiedName() : "");
+        return Page.of(listed, page.next());
     }
 
     private ListedAdoption get(AdminRequest request) throws AdminException, RefusedException, RequestException {

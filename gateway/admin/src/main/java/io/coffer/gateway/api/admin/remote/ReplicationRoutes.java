@@ -188,7 +188,7 @@ public final class ReplicationRoutes {
         for (Bucket bucket : page.buckets()) {
             listed.addAll(list(request, bucket));
         }
-        return Page.of(listed, page.truncated() ? page.buckets().getLast().qualifiedName() : "");
+        return Page.of(listed, page.next());
     }
 
     private List<ListedReplication> list(AdminRequest request, Bucket bucket)

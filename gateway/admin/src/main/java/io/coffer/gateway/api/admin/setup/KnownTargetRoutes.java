@@ -109,7 +109,7 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
                 targets.survey().examine(page.buckets()).stream()
                         .map(state -> ListedTarget.of(state, request.language()))
                         .toList(),
-                page.truncated() ? page.buckets().getLast().qualifiedName() : "");
+                page.next());
     }
 
     private ListedTarget accept(AdminRequest request) throws AdminException, RefusedException, RequestException {

@@ -171,7 +171,6 @@ final class BucketOperations {
         BucketsReply page = withDeleted
                 ? buckets.listWithDeleted(owner, prefix, after, limit)
                 : buckets.list(owner, prefix, after, "", limit);
-        return Page.of(
-                page.buckets(), page.truncated() ? page.buckets().getLast().qualifiedName() : "");
+        return Page.of(page.buckets(), page.next());
     }
 }
