@@ -146,16 +146,10 @@ public final class AccountKeys {
 
     /** Users choose the ids of their keys, so one of them may have taken this one. */
     private void requireNobodyElses(AccountId root, String accessKey) throws RefusedException, RequestException {
-        AccessKey key;
-        try {
-            key = metadata.query(new AccountQuery.GetAccessKey(accessKey)).key();
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_ACCESS_KEY) {
-                return;
-            }
-            throw e;
-        }
-        if (!key.account().equals(root) || !key.user().isEmpty()) {
+        AccessKey key = metadata.queryIfPresent(new AccountQuery.GetAccessKey(accessKey), Refusal.NO_SUCH_ACCESS_KEY)
+                .map(found -> found.key())
+                .orElse(null);
+        if (key != null && (!key.account().equals(root) || !key.user().isEmpty())) {
             throw new RefusedException(
                     Refusal.ACCESS_KEY_EXISTS, "a user or another account has a key with this id: choose another one");
         }

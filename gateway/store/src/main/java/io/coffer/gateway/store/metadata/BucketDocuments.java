@@ -4,7 +4,6 @@ import io.coffer.common.cache.BoundedCache;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.BucketQuery;
@@ -72,14 +71,11 @@ public final class BucketDocuments {
     }
 
     private @Nullable Kept fetch(Name name, AccountId owner, Parser<?> parser) throws RequestException {
-        BucketDocumentReply reply;
-        try {
-            reply = metadata.query(new BucketQuery.GetBucketDocument(name.bucket, name.kind));
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
-                return null;
-            }
-            throw Refusals.toS3(e);
+        BucketDocumentReply reply = metadata.readIfPresent(
+                        new BucketQuery.GetBucketDocument(name.bucket, name.kind), Refusal.NO_SUCH_DOCUMENT)
+                .orElse(null);
+        if (reply == null) {
+            return null;
         }
         long stored = reply.content().remaining();
         Object parsed = parser.parse(reply.content());
