@@ -6,8 +6,8 @@ import com.google.protobuf.Parser;
 import java.util.function.Function;
 
 /** Rows that are one message. */
-record MessageCodec<V, M extends MessageLite>(Parser<M> parser, Function<V, M> encoder, Function<M, V> decoder)
-        implements Table.Codec<V> {
+record MessageCodec<V, M extends MessageLite>(
+        Parser<? extends M> parser, Function<V, M> encoder, Function<M, V> decoder) implements Table.Codec<V> {
     @Override
     public byte[] encode(V value) {
         return encoder.apply(value).toByteArray();

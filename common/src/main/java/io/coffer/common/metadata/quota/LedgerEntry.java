@@ -1,7 +1,6 @@
 package io.coffer.common.metadata.quota;
 
 import io.coffer.common.id.GroupId;
-import io.coffer.proto.metadata.QuotaMessages;
 
 /**
  * The system group's record of one bucket group's allowance.
@@ -14,22 +13,5 @@ public record LedgerEntry(GroupId group, Quantity granted, Allowance recalled, l
     /** The most that the group can use without another grant. */
     public Quantity committed() {
         return recalled.used().plus(granted.minus(recalled.received()));
-    }
-
-    public QuotaMessages.LedgerEntry toMessage() {
-        return QuotaMessages.LedgerEntry.newBuilder()
-                .setGroup(group.value())
-                .setGranted(granted.toMessage())
-                .setRecalled(recalled.toMessage())
-                .setEpoch(epoch)
-                .build();
-    }
-
-    public static LedgerEntry fromMessage(QuotaMessages.LedgerEntry m) {
-        return new LedgerEntry(
-                new GroupId(m.getGroup()),
-                Quantity.fromMessage(m.getGranted()),
-                Allowance.fromMessage(m.getRecalled()),
-                m.getEpoch());
     }
 }

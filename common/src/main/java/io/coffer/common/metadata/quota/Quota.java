@@ -1,10 +1,8 @@
 package io.coffer.common.metadata.quota;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.proto.metadata.QuotaMessages;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -74,28 +72,5 @@ public record Quota(
                 Refusal.QUOTA_EXCEEDED,
                 "The " + holder.kind() + "'s quota of " + unit + " is " + limit + ", with " + used
                         + " in use. The request needs " + needed + " more.");
-    }
-
-    public QuotaMessages.Quota toMessage() {
-        return QuotaMessages.Quota.newBuilder()
-                .setId(id)
-                .setHolder(holder.toMessage())
-                .setName(name)
-                .setLimits(limits.toMessage())
-                .setEpoch(epoch)
-                .setCharged(charged)
-                .addAllLedger(Messages.map(ledger, LedgerEntry::toMessage))
-                .build();
-    }
-
-    public static Quota fromMessage(QuotaMessages.Quota m) {
-        return new Quota(
-                m.getId(),
-                QuotaHolder.fromMessage(m.getHolder()),
-                m.getName(),
-                QuotaLimits.fromMessage(m.getLimits()),
-                m.getEpoch(),
-                m.getCharged(),
-                Messages.map(m.getLedgerList(), LedgerEntry::fromMessage));
     }
 }

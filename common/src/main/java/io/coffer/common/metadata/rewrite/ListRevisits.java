@@ -1,7 +1,6 @@
 package io.coffer.common.metadata.rewrite;
 
 import io.coffer.common.metadata.BucketGroupQuery;
-import io.coffer.proto.metadata.RewriteMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,17 +8,4 @@ import org.jspecify.annotations.Nullable;
  *
  * @param after null to begin with the first
  */
-public record ListRevisits(@Nullable Revisit after, int limit) implements BucketGroupQuery<RevisitsReply> {
-    public RewriteMessages.ListRevisits toMessage() {
-        RewriteMessages.ListRevisits.Builder m =
-                RewriteMessages.ListRevisits.newBuilder().setLimit(limit);
-        if (after != null) {
-            m.setAfter(after.toMessage());
-        }
-        return m.build();
-    }
-
-    public static ListRevisits fromMessage(RewriteMessages.ListRevisits m) {
-        return new ListRevisits(m.hasAfter() ? Revisit.fromMessage(m.getAfter()) : null, m.getLimit());
-    }
-}
+public record ListRevisits(@Nullable Revisit after, int limit) implements BucketGroupQuery<RevisitsReply> {}

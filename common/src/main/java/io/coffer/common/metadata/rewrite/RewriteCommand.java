@@ -1,11 +1,13 @@
 package io.coffer.common.metadata.rewrite;
 
+import io.coffer.common.codec.DerivedCodec;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.identity.CountReply;
 import io.coffer.proto.metadata.CommandMessages;
+import io.coffer.proto.metadata.RewriteMessages;
 import java.util.List;
 
 /** The commands that conversions and packing send to bucket groups. Clients see none of their effects. */
@@ -36,7 +38,7 @@ public sealed interface RewriteCommand<R extends Reply> extends BucketGroupComma
     record FinishRevisit(Revisit revisit) implements RewriteCommand<Reply.Done> {
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.setFinishRevisit(revisit.toMessage());
+            envelope.setFinishRevisit(DerivedCodec.encode(revisit, RewriteMessages.Revisit.class));
         }
     }
 }

@@ -1,13 +1,11 @@
 package io.coffer.common.metadata.split;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.proto.metadata.SplitMessages;
 import java.util.List;
 
 /**
@@ -59,28 +57,5 @@ public record Fork(
                 : List.of(
                         new Partition(lower, before.startKey(), key, parent, epoch),
                         new Partition(upper, key, before.endKey(), child, epoch));
-    }
-
-    public SplitMessages.Fork toMessage() {
-        return SplitMessages.Fork.newBuilder()
-                .setParent(parent.value())
-                .setChild(child.value())
-                .setLower(lower.value())
-                .setUpper(upper.value())
-                .addAllBuckets(Messages.map(buckets, BucketId::value))
-                .setKey(key)
-                .setNeedsConsent(needsConsent)
-                .build();
-    }
-
-    public static Fork fromMessage(SplitMessages.Fork m) {
-        return new Fork(
-                new GroupId(m.getParent()),
-                new GroupId(m.getChild()),
-                new PartitionId(m.getLower()),
-                new PartitionId(m.getUpper()),
-                Messages.map(m.getBucketsList(), BucketId::new),
-                m.getKey(),
-                m.getNeedsConsent());
     }
 }

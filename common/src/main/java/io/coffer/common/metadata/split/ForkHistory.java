@@ -1,8 +1,6 @@
 package io.coffer.common.metadata.split;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.GroupId;
-import io.coffer.proto.metadata.SplitMessages;
 import java.util.List;
 
 /**
@@ -19,20 +17,5 @@ public record ForkHistory(List<Relative> relatives, long rowsKept) {
 
     public ForkHistory {
         relatives = List.copyOf(relatives);
-    }
-
-    public SplitMessages.ForkHistory toMessage() {
-        SplitMessages.ForkHistory.Builder m =
-                SplitMessages.ForkHistory.newBuilder().setRowsKept(rowsKept);
-        relatives.forEach(relative ->
-                m.addRelativesBuilder().setGroup(relative.group().value()).setNewestMillis(relative.newestMillis()));
-        return m.build();
-    }
-
-    public static ForkHistory fromMessage(SplitMessages.ForkHistory m) {
-        return new ForkHistory(
-                Messages.map(
-                        m.getRelativesList(), one -> new Relative(new GroupId(one.getGroup()), one.getNewestMillis())),
-                m.getRowsKept());
     }
 }

@@ -1,9 +1,11 @@
 package io.coffer.common.metadata.split;
 
+import io.coffer.common.codec.DerivedCodec;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.proto.metadata.CommandMessages;
+import io.coffer.proto.metadata.SplitMessages;
 
 /** The steps of a split in the group that is divided. All may be repeated. See {@code docs/internals/decisions/0054-splitting-groups.md}. */
 public sealed interface SplitCommand extends BucketGroupCommand<SplitState> {
@@ -29,7 +31,7 @@ public sealed interface SplitCommand extends BucketGroupCommand<SplitState> {
     record ForkGroup(Fork fork) implements SplitCommand {
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.setForkGroup(fork.toMessage());
+            envelope.setForkGroup(DerivedCodec.encode(fork, SplitMessages.Fork.class));
         }
     }
 

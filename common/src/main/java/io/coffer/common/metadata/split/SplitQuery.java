@@ -20,5 +20,5 @@ public sealed interface SplitQuery<R extends Reply> extends BucketGroupQuery<R> 
     record ListPartitions(long start) implements SplitQuery<PartitionsPage> {}
 
     /** Finds the extents that the group references, or has queued for a time from which it keeps them for a backup. */
-    record FindNeeded(List<ExtentId> extents, long keptFromMillis) implements SplitQuery<NeededExtents> {}
+    record FindNeeded(List<ExtentId> extents, long keptFromMillis) implements SplitQuery<NeededReply> {}
 }

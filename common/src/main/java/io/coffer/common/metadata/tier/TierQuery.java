@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.tier;
 
+import io.coffer.common.codec.DerivedCodec;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VersionId;
@@ -11,6 +12,7 @@ import io.coffer.common.metadata.object.RunsReply;
 import io.coffer.common.metadata.rewrite.ListRevisits;
 import io.coffer.common.metadata.rewrite.RevisitsReply;
 import io.coffer.proto.metadata.QueryMessages;
+import io.coffer.proto.metadata.RewriteMessages;
 import io.coffer.proto.metadata.TierMessages;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +22,7 @@ public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
     record ListMoves(ListRevisits page) implements TierQuery<RevisitsReply> {
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.setListMoves(page.toMessage());
+            envelope.setListMoves(DerivedCodec.encode(page, RewriteMessages.ListRevisits.class));
         }
     }
 
@@ -31,7 +33,7 @@ public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
     record ListNewLocks(ListRevisits page) implements TierQuery<RevisitsReply> {
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.setListNewLocks(page.toMessage());
+            envelope.setListNewLocks(DerivedCodec.encode(page, RewriteMessages.ListRevisits.class));
         }
     }
 

@@ -4,7 +4,6 @@ import io.coffer.common.codec.IdCodec;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.Tenant;
-import io.coffer.proto.metadata.UsageMessages;
 
 /** The name of a tenant, account or bucket, with the id that distinguishes it from earlier holders of the name. */
 public record UsageName(String name, long id) {
@@ -23,13 +22,5 @@ public record UsageName(String name, long id) {
     /** A view counts as its bucket, and a deleted bucket keeps its former name. */
     public static UsageName of(Bucket bucket) {
         return new UsageName(bucket.resourceName(), bucket.id().value());
-    }
-
-    UsageMessages.UsageName toMessage() {
-        return UsageMessages.UsageName.newBuilder().setName(name).setId(id).build();
-    }
-
-    static UsageName fromMessage(UsageMessages.UsageName m) {
-        return new UsageName(m.getName(), m.getId());
     }
 }

@@ -1,7 +1,7 @@
 package io.coffer.common.metadata.usage;
 
+import io.coffer.common.codec.DerivedCodec;
 import io.coffer.common.codec.IdCodec;
-import io.coffer.common.codec.Messages;
 import io.coffer.proto.metadata.UsageMessages;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,12 +41,10 @@ public record UsageSubject(List<UsageName> path) {
     }
 
     public UsageMessages.UsageSubject toMessage() {
-        return UsageMessages.UsageSubject.newBuilder()
-                .addAllPath(Messages.map(path, UsageName::toMessage))
-                .build();
+        return DerivedCodec.encode(this, UsageMessages.UsageSubject.class);
     }
 
     public static UsageSubject fromMessage(UsageMessages.UsageSubject m) {
-        return new UsageSubject(Messages.map(m.getPathList(), UsageName::fromMessage));
+        return DerivedCodec.decode(m, UsageSubject.class);
     }
 }

@@ -1,8 +1,6 @@
 package io.coffer.common.metadata.usage;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.quota.Quantity;
-import io.coffer.proto.metadata.UsageMessages;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -42,17 +40,5 @@ public record UsageTotals(Traffic traffic, List<PolicyStorage> storage) {
     /** The size under all policies. */
     public Quantity size() {
         return storage.stream().map(PolicyStorage::size).reduce(Quantity.ZERO, Quantity::plus);
-    }
-
-    public UsageMessages.UsageTotals toMessage() {
-        return UsageMessages.UsageTotals.newBuilder()
-                .setTraffic(traffic.toMessage())
-                .addAllStorage(Messages.map(storage, PolicyStorage::toMessage))
-                .build();
-    }
-
-    public static UsageTotals fromMessage(UsageMessages.UsageTotals m) {
-        return new UsageTotals(
-                Traffic.fromMessage(m.getTraffic()), Messages.map(m.getStorageList(), PolicyStorage::fromMessage));
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.wire;
 
+import io.coffer.common.codec.DerivedCodec;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Query;
@@ -44,7 +45,6 @@ import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.split.Fork;
 import io.coffer.common.metadata.split.GetSplitStatus;
 import io.coffer.common.metadata.split.LayoutCommand;
-import io.coffer.common.metadata.split.NeededExtents;
 import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.common.metadata.split.SplitQuery;
 import io.coffer.common.metadata.split.SplitStatus;
@@ -94,7 +94,8 @@ public final class MetadataCodec {
             case PUT_PART -> UploadCommand.PutPart.fromMessage(m.getPutPart());
             case COMPLETE_UPLOAD -> UploadCommand.CompleteUpload.fromMessage(m.getCompleteUpload());
             case ABORT_UPLOAD -> UploadCommand.AbortUpload.fromMessage(m.getAbortUpload());
-            case FINISH_REVISIT -> new RewriteCommand.FinishRevisit(Revisit.fromMessage(m.getFinishRevisit()));
+            case FINISH_REVISIT ->
+                new RewriteCommand.FinishRevisit(DerivedCodec.decode(m.getFinishRevisit(), Revisit.class));
             case RECEIVE_RENAME -> TransferCommand.ReceiveRename.fromMessage(m.getReceiveRename());
             case FINISH_RENAME ->
                 new TransferCommand.FinishRename(ObjectCommand.RenameObject.fromMessage(m.getFinishRename()));
@@ -107,7 +108,7 @@ public final class MetadataCodec {
             case RELEASE_SOURCE ->
                 new TransferCommand.ReleaseSource(ObjectCommand.RenameObject.fromMessage(m.getReleaseSource()));
             case CANCEL_CUT -> new SplitCommand.CancelCut();
-            case FORK_GROUP -> new SplitCommand.ForkGroup(Fork.fromMessage(m.getForkGroup()));
+            case FORK_GROUP -> new SplitCommand.ForkGroup(DerivedCodec.decode(m.getForkGroup(), Fork.class));
             case BEGIN_SPLIT ->
                 new LayoutCommand.BeginSplit(new GroupId(m.getBeginSplit().getGroup()));
             case CANCEL_SPLIT ->
@@ -153,9 +154,10 @@ public final class MetadataCodec {
             case GET_SPLIT_STATE -> new SplitQuery.GetSplitState();
             case GET_SPLIT_STATUS ->
                 new GetSplitStatus(new GroupId(m.getGetSplitStatus().getGroup()));
-            case LIST_MOVES -> new TierQuery.ListMoves(ListRevisits.fromMessage(m.getListMoves()));
+            case LIST_MOVES -> new TierQuery.ListMoves(DerivedCodec.decode(m.getListMoves(), ListRevisits.class));
             case GET_RESTORE -> TierQuery.GetRestore.fromMessage(m.getGetRestore());
-            case LIST_NEW_LOCKS -> new TierQuery.ListNewLocks(ListRevisits.fromMessage(m.getListNewLocks()));
+            case LIST_NEW_LOCKS ->
+                new TierQuery.ListNewLocks(DerivedCodec.decode(m.getListNewLocks(), ListRevisits.class));
             case GET_COPY -> TierQuery.GetCopy.fromMessage(m.getGetCopy());
             case QUERY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty query");
             default -> DerivedRecords.query(m);
@@ -196,7 +198,6 @@ public final class MetadataCodec {
             case RESTORES -> RestoresReply.fromMessage(m.getRestores());
             case RENAMED -> RenamedReply.fromMessage(m.getRenamed());
             case SPLIT_STATUS -> SplitStatus.fromMessage(m.getSplitStatus());
-            case NEEDED -> NeededExtents.fromMessage(m.getNeeded());
             case KEPT -> KeptReply.fromMessage(m.getKept());
             case SEEN -> new FindSeen.Seen(m.getSeen().getVersionsList());
             case REPLY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty reply");

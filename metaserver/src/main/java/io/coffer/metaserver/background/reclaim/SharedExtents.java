@@ -4,7 +4,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.split.NeededExtents;
+import io.coffer.common.metadata.split.NeededReply;
 import io.coffer.common.metadata.split.SplitQuery;
 import io.coffer.metaserver.background.step.Calls;
 import java.util.ArrayDeque;
@@ -48,7 +48,7 @@ public final class SharedExtents {
                     .filter(id -> id.birthMillis() <= newest && !needed.contains(id))
                     .toList();
             if (!asked.isEmpty() && seen.add(group)) {
-                NeededExtents answer = calls.ask(group, new SplitQuery.FindNeeded(asked, kept.of(group)));
+                NeededReply answer = calls.ask(group, new SplitQuery.FindNeeded(asked, kept.of(group)));
                 needed.addAll(answer.extents());
                 answer.history()
                         .relatives()

@@ -39,8 +39,8 @@ public final class AccountRows {
     /** By account, and by user: the access key. */
     public static final Table<String> ACCESS_KEY_INDEX = new Table<>(Family.ACCESS_KEYS, ScalarRows.TEXT);
 
-    public static final Table<KeyUse> KEY_USES = Table.ofMessages(
-            Family.ACCESS_KEYS, IdentityMessages.KeyUse.parser(), KeyUse::toMessage, KeyUse::fromMessage);
+    public static final Table<KeyUse> KEY_USES =
+            Table.ofRecords(Family.ACCESS_KEYS, KeyUse.class, IdentityMessages.KeyUse.getDefaultInstance());
 
     public static final Table<Tenant> TENANTS =
             Table.ofMessages(Family.ACCOUNTS, IdentityMessages.Tenant.parser(), Tenant::toMessage, Tenant::fromMessage);

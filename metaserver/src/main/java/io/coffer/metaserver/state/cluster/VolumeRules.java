@@ -269,7 +269,7 @@ public final class VolumeRules {
             if (source.index() < 0 || source.index() >= volume.members().size()) {
                 throw new RefusedException(Refusal.INVALID_ARGUMENT, "no member " + source.index());
             }
-            isSourceSetBack |= setbacks(tx, c.volume(), source.index()) != source.count();
+            isSourceSetBack |= setbacks(tx, c.volume(), source.index()) != source.setbacks();
         }
         if (volume.epoch() != c.epoch() || marks(tx, c.volume(), c.index()) != c.marks() || isSourceSetBack) {
             throw new RefusedException(Refusal.STALE_EPOCH, Long.toString(volume.epoch()));

@@ -12,8 +12,8 @@ import java.util.Objects;
 
 /** The row with the groups that may name the same extents as this one. See {@code docs/internals/formats/splits.md}. */
 public final class Relatives {
-    private static final Table<ForkHistory> TABLE = Table.ofMessages(
-            Family.META, SplitMessages.ForkHistory.parser(), ForkHistory::toMessage, ForkHistory::fromMessage);
+    private static final Table<ForkHistory> TABLE =
+            Table.ofRecords(Family.META, ForkHistory.class, SplitMessages.ForkHistory.getDefaultInstance());
     private static final byte[] ROW = Keys.utf8("relatives");
 
     private Relatives() {}

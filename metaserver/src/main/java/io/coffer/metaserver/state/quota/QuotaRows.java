@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 public final class QuotaRows {
     /** In the system group, by {@link #quota}. */
     public static final Table<Quota> QUOTAS =
-            Table.ofMessages(Family.BUCKETS, QuotaMessages.Quota.parser(), Quota::toMessage, Quota::fromMessage);
+            Table.ofRecords(Family.BUCKETS, Quota.class, QuotaMessages.Quota.getDefaultInstance());
 
     /** In the system group, by {@link #holder}: the id. */
     public static final Table<Long> IDS = new Table<>(Family.BUCKETS, ScalarRows.NUMBER);

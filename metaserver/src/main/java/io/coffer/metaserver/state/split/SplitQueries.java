@@ -5,7 +5,7 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.split.NeededExtents;
+import io.coffer.common.metadata.split.NeededReply;
 import io.coffer.common.metadata.split.PartitionsPage;
 import io.coffer.common.metadata.split.SplitQuery;
 import io.coffer.metaserver.state.StateLimits;
@@ -62,7 +62,7 @@ public final class SplitQueries {
         if (q.extents().size() > StateLimits.MAX_EXTENTS) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, q.extents().size() + " extents");
         }
-        return new NeededExtents(
+        return new NeededReply(
                 q.extents().stream()
                         .filter(id -> {
                             StoredExtent extent = reader.get(ContentRows.EXTENTS, ContentRows.extent(id));

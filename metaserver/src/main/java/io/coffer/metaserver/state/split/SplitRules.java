@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SplitRules {
     private static final Table<Fork> FORKS =
-            Table.ofMessages(Family.META, SplitMessages.Fork.parser(), Fork::toMessage, Fork::fromMessage);
+            Table.ofRecords(Family.META, Fork.class, SplitMessages.Fork.getDefaultInstance());
     private static final byte[] FORK_ROW = Keys.utf8("fork");
 
     private final GroupId self;

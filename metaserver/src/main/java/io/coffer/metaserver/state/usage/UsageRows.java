@@ -25,15 +25,15 @@ final class UsageRows {
 
     static final Table<Series> SERIES =
             Table.ofMessages(Family.CLUSTER, UsageMessages.UsageSeriesRow.parser(), Series::toRow, Series::fromRow);
-    static final Table<UsageTotals> TOTALS = Table.ofMessages(
-            Family.CLUSTER, UsageMessages.UsageTotals.parser(), UsageTotals::toMessage, UsageTotals::fromMessage);
+    static final Table<UsageTotals> TOTALS =
+            Table.ofRecords(Family.CLUSTER, UsageTotals.class, UsageMessages.UsageTotals.getDefaultInstance());
     static final Table<RecordedSize> SIZES = Table.ofMessages(
             Family.CLUSTER, UsageMessages.RecordedSizeRow.parser(), RecordedSize::toRow, RecordedSize::fromRow);
     static final Table<Note> NOTES =
             Table.ofMessages(Family.CLUSTER, UsageMessages.UsageNoteRow.parser(), Note::toRow, Note::fromRow);
 
-    static final Table<UsageExpiry> EXPIRY = Table.ofMessages(
-            Family.META, UsageMessages.UsageExpiry.parser(), UsageExpiry::toMessage, UsageExpiry::fromMessage);
+    static final Table<UsageExpiry> EXPIRY =
+            Table.ofRecords(Family.META, UsageExpiry.class, UsageMessages.UsageExpiry.getDefaultInstance());
     static final byte[] EXPIRY_ROW = Keys.utf8("usage-expiry");
 
     /** In {@code Tables.NUMBERS}. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.cluster.GroupLoad;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.codec.DerivedCodec;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -36,6 +37,7 @@ import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import io.coffer.metaserver.state.quota.Ledgers;
+import io.coffer.proto.metadata.QuotaMessages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -206,7 +208,10 @@ final class LargeMapTest {
                 ledger);
         QuotaCommand.RequestGrant recall = new QuotaCommand.RequestGrant(1, ledger, group(0), used);
         measure("the recall of a quota from every group", 100, _ -> Ledgers.grant(quota, recall));
-        report("its ledger", quota.toMessage().getSerializedSize(), MetadataGrpcLimits.REQUEST_BYTES);
+        report(
+                "its ledger",
+                DerivedCodec.encode(quota, QuotaMessages.Quota.class).getSerializedSize(),
+                MetadataGrpcLimits.REQUEST_BYTES);
     }
 
     /** Prints the time of the fastest run, and limits the processor time to that of so many encodings of the map. */
