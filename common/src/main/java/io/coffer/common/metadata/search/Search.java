@@ -1,6 +1,5 @@
 package io.coffer.common.metadata.search;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -47,14 +46,14 @@ public record Search(
             return value != null && matches(pattern, value);
         }
 
-        private ValueMessages.Attribute toMessage() {
+        ValueMessages.Attribute toMessage() {
             return ValueMessages.Attribute.newBuilder()
                     .setName(name)
                     .setValue(pattern)
                     .build();
         }
 
-        private static Condition fromMessage(ValueMessages.Attribute m) {
+        static Condition fromMessage(ValueMessages.Attribute m) {
             return new Condition(m.getName(), m.getValue());
         }
     }
@@ -63,7 +62,24 @@ public record Search(
     public enum Order {
         KEY,
         NEWEST,
-        LARGEST
+        LARGEST;
+
+        SearchMessages.SearchOrder toMessage() {
+            return switch (this) {
+                case KEY -> SearchMessages.SearchOrder.BY_KEY;
+                case NEWEST -> SearchMessages.SearchOrder.NEWEST_FIRST;
+                case LARGEST -> SearchMessages.SearchOrder.LARGEST_FIRST;
+            };
+        }
+
+        static Order fromMessage(SearchMessages.SearchOrder m) {
+            return switch (m) {
+                case BY_KEY -> KEY;
+                case NEWEST_FIRST -> NEWEST;
+                case LARGEST_FIRST -> LARGEST;
+                case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown order of a search");
+            };
+        }
     }
 
     /** The last segment of a key, without the slash that ends a folder, and in lower case. */
@@ -120,42 +136,5 @@ public record Search(
             case LARGEST -> SearchPosition.rankOf(object.size());
         };
         return new SearchPosition(rank, object.key());
-    }
-
-    SearchMessages.Search toMessage() {
-        return SearchMessages.Search.newBuilder()
-                .setPrefix(prefix)
-                .setName(name)
-                .addAllTags(Messages.map(tags, Condition::toMessage))
-                .addAllUserMetadata(Messages.map(userMetadata, Condition::toMessage))
-                .setMinSize(minSize)
-                .setMaxSize(maxSize)
-                .setMinMillis(minMillis)
-                .setMaxMillis(maxMillis)
-                .setOrder(
-                        switch (order) {
-                            case KEY -> SearchMessages.SearchOrder.BY_KEY;
-                            case NEWEST -> SearchMessages.SearchOrder.NEWEST_FIRST;
-                            case LARGEST -> SearchMessages.SearchOrder.LARGEST_FIRST;
-                        })
-                .build();
-    }
-
-    static Search fromMessage(SearchMessages.Search m) {
-        return new Search(
-                m.getPrefix(),
-                m.getName(),
-                Messages.map(m.getTagsList(), Condition::fromMessage),
-                Messages.map(m.getUserMetadataList(), Condition::fromMessage),
-                m.getMinSize(),
-                m.getMaxSize(),
-                m.getMinMillis(),
-                m.getMaxMillis(),
-                switch (m.getOrder()) {
-                    case BY_KEY -> Order.KEY;
-                    case NEWEST_FIRST -> Order.NEWEST;
-                    case LARGEST_FIRST -> Order.LARGEST;
-                    case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown order of a search");
-                });
     }
 }

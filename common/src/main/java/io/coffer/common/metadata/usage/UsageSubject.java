@@ -1,8 +1,6 @@
 package io.coffer.common.metadata.usage;
 
-import io.coffer.common.codec.DerivedCodec;
 import io.coffer.common.codec.IdCodec;
-import io.coffer.proto.metadata.UsageMessages;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -38,13 +36,5 @@ public record UsageSubject(List<UsageName> path) {
     /** Empty for a tenant and for the cluster. */
     public String accountId() {
         return depth() < ACCOUNT ? "" : IdCodec.account(at(ACCOUNT).id()).value();
-    }
-
-    public UsageMessages.UsageSubject toMessage() {
-        return DerivedCodec.encode(this, UsageMessages.UsageSubject.class);
-    }
-
-    public static UsageSubject fromMessage(UsageMessages.UsageSubject m) {
-        return DerivedCodec.decode(m, UsageSubject.class);
     }
 }

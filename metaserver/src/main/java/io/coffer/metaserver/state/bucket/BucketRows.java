@@ -35,7 +35,7 @@ public final class BucketRows {
             row -> new BucketDocumentReply(row.getRevision(), row.getContent().asReadOnlyByteBuffer()));
 
     public static final Table<StoredPurge> PURGES =
-            Table.ofMessages(Family.BUCKETS, RowMessages.PurgeRow.parser(), StoredPurge::toRow, StoredPurge::fromRow);
+            Table.ofRecords(Family.BUCKETS, StoredPurge.class, RowMessages.PurgeRow.getDefaultInstance());
 
     public static final Table<StoredPartition> PARTITIONS = Table.ofMessages(
             Family.PARTITIONS, RowMessages.PartitionRow.parser(), StoredPartition::toRow, StoredPartition::fromRow);

@@ -2,7 +2,6 @@ package io.coffer.metaserver.state.bucket;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Purge;
-import io.coffer.proto.metadata.RowMessages;
 
 /**
  * The deletion of all that is in a bucket.
@@ -15,19 +14,5 @@ import io.coffer.proto.metadata.RowMessages;
 public record StoredPurge(long begunMillis, long versions, long bytes, long kept, boolean ended) {
     public Purge of(Bucket bucket) {
         return new Purge(bucket, begunMillis, versions, bytes, kept, ended);
-    }
-
-    RowMessages.PurgeRow toRow() {
-        return RowMessages.PurgeRow.newBuilder()
-                .setBegunMillis(begunMillis)
-                .setVersions(versions)
-                .setBytes(bytes)
-                .setKept(kept)
-                .setEnded(ended)
-                .build();
-    }
-
-    static StoredPurge fromRow(RowMessages.PurgeRow row) {
-        return new StoredPurge(row.getBegunMillis(), row.getVersions(), row.getBytes(), row.getKept(), row.getEnded());
     }
 }

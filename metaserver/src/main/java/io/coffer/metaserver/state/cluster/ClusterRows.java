@@ -64,8 +64,8 @@ public final class ClusterRows {
     /** How often a slot of a volume may have lost chunks. The row is absent until the first time. */
     public static final Table<Long> SLOT_SETBACKS = new Table<>(Family.CLUSTER, ScalarRows.NUMBER);
 
-    public static final Table<DiskReport> DISK_REPORTS = Table.ofMessages(
-            Family.CLUSTER, RowMessages.DiskReportRow.parser(), DiskReport::toRow, DiskReport::fromRow);
+    public static final Table<DiskReport> DISK_REPORTS =
+            Table.ofRecords(Family.CLUSTER, DiskReport.class, RowMessages.DiskReportRow.getDefaultInstance());
     public static final Table<JoinToken> TOKENS = Table.ofMessages(
             Family.CLUSTER, ValueMessages.JoinToken.parser(), JoinToken::toMessage, JoinToken::fromMessage);
     public static final Table<DocumentReply> DOCUMENTS = Table.ofMessages(

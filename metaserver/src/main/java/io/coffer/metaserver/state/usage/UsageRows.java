@@ -24,13 +24,13 @@ final class UsageRows {
     static final char SERIES_LETTER = 'S';
 
     static final Table<Series> SERIES =
-            Table.ofMessages(Family.CLUSTER, UsageMessages.UsageSeriesRow.parser(), Series::toRow, Series::fromRow);
+            Table.ofRecords(Family.CLUSTER, Series.class, UsageMessages.UsageSeriesRow.getDefaultInstance());
     static final Table<UsageTotals> TOTALS =
             Table.ofRecords(Family.CLUSTER, UsageTotals.class, UsageMessages.UsageTotals.getDefaultInstance());
-    static final Table<RecordedSize> SIZES = Table.ofMessages(
-            Family.CLUSTER, UsageMessages.RecordedSizeRow.parser(), RecordedSize::toRow, RecordedSize::fromRow);
+    static final Table<RecordedSize> SIZES =
+            Table.ofRecords(Family.CLUSTER, RecordedSize.class, UsageMessages.RecordedSizeRow.getDefaultInstance());
     static final Table<Note> NOTES =
-            Table.ofMessages(Family.CLUSTER, UsageMessages.UsageNoteRow.parser(), Note::toRow, Note::fromRow);
+            Table.ofRecords(Family.CLUSTER, Note.class, UsageMessages.UsageNoteRow.getDefaultInstance());
 
     static final Table<UsageExpiry> EXPIRY =
             Table.ofRecords(Family.META, UsageExpiry.class, UsageMessages.UsageExpiry.getDefaultInstance());
@@ -40,57 +40,17 @@ final class UsageRows {
     static final byte[] LAST_SERIES_ROW = Keys.utf8("usage-series");
 
     /** A subject, and the number under which its totals are stored. */
-    record Series(UsageSubject subject, long number) {
-        UsageMessages.UsageSeriesRow toRow() {
-            return UsageMessages.UsageSeriesRow.newBuilder()
-                    .setSubject(subject.toMessage())
-                    .setNumber(number)
-                    .build();
-        }
-
-        static Series fromRow(UsageMessages.UsageSeriesRow row) {
-            return new Series(UsageSubject.fromMessage(row.getSubject()), row.getNumber());
-        }
-    }
+    record Series(UsageSubject subject, long number) {}
 
     /**
      * The size that a bucket contributes to the totals of a subject and its ancestors.
      *
      * @param outdated whether the bucket may have another tenant or policy now
      */
-    record RecordedSize(UsageSubject subject, String policy, Quantity size, boolean outdated) {
-        UsageMessages.RecordedSizeRow toRow() {
-            return UsageMessages.RecordedSizeRow.newBuilder()
-                    .setSubject(subject.toMessage())
-                    .setPolicy(policy)
-                    .setSize(size.toMessage())
-                    .setOutdated(outdated)
-                    .build();
-        }
-
-        static RecordedSize fromRow(UsageMessages.RecordedSizeRow row) {
-            return new RecordedSize(
-                    UsageSubject.fromMessage(row.getSubject()),
-                    row.getPolicy(),
-                    Quantity.fromMessage(row.getSize()),
-                    row.getOutdated());
-        }
-    }
+    record RecordedSize(UsageSubject subject, String policy, Quantity size, boolean outdated) {}
 
     /** A fact that late deliveries need: the last sequence number of a writer, or the subject of a deleted account. It expires with its hour. */
-    record Note(int hour, long sequence, UsageSubject account) {
-        UsageMessages.UsageNoteRow toRow() {
-            return UsageMessages.UsageNoteRow.newBuilder()
-                    .setHour(hour)
-                    .setSequence(sequence)
-                    .setAccount(account.toMessage())
-                    .build();
-        }
-
-        static Note fromRow(UsageMessages.UsageNoteRow row) {
-            return new Note(row.getHour(), row.getSequence(), UsageSubject.fromMessage(row.getAccount()));
-        }
-    }
+    record Note(int hour, long sequence, UsageSubject account) {}
 
     private UsageRows() {}
 
