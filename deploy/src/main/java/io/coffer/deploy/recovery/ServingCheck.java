@@ -58,18 +58,6 @@ public final class ServingCheck {
 
     /** Refuses a recovery by the metaservers that a host has seen last, for a host that has no seed. */
     public static void refuseIfServing(CombinedConfig config) throws IOException {
-        Optional<BackupException> refusal = refusalFor(config);
-        if (refusal.isPresent()) {
-            throw refusal.get();
-        }
-    }
-
-    /** Whether most of the metaservers that a host has seen last answer. */
-    public static boolean isServing(CombinedConfig config) throws IOException {
-        return refusalFor(config).isPresent();
-    }
-
-    private static Optional<BackupException> refusalFor(CombinedConfig config) throws IOException {
         for (Node.Role role : config.process().roles()) {
             Optional<NodeIdentity> identity =
                     NodeIdentity.load(config.node(role).keys());
@@ -78,11 +66,10 @@ public final class ServingCheck {
                 int running = ClusterRestore.answering(new ClusterTls(identity::get), known)
                         .size();
                 if (isMajority(running, known.size())) {
-                    return Optional.of(refusal(running, known.size()));
+                    throw refusal(running, known.size());
                 }
             }
         }
-        return Optional.empty();
     }
 
     private static boolean isMajority(long some, long all) {
