@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -33,6 +34,9 @@ import java.util.function.Consumer;
 public final class ClusterMigration {
     /** Within this time, a leader has heard every node that runs, and has marked the others as down. */
     private static final Duration HEARING = Duration.ofSeconds(15);
+
+    /** Processes that have just been started must replay their logs and elect leaders. */
+    private static final Duration STARTING = Duration.ofMinutes(1);
 
     private static final Duration PAUSE = Duration.ofMillis(250);
 
@@ -65,33 +69,45 @@ public final class ClusterMigration {
             throw new StartException(
                     directory + " belongs to a " + identity.role().word() + ": name the directory of a metaserver");
         }
-        List<String> metaservers = new StoredSeeds(directory)
-                .after(List.of()).stream().map(HostPort::toString).toList();
-        if (metaservers.isEmpty()) {
-            throw notRunning();
+        long since = System.nanoTime();
+        for (boolean first = true; System.nanoTime() - since < STARTING.toNanos(); first = false) {
+            // A metaserver of an older store may write this file only now.
+            List<String> metaservers = new StoredSeeds(directory)
+                    .after(List.of()).stream().map(HostPort::toString).toList();
+            if (!metaservers.isEmpty()) {
+                try (RemoteMetadataClient metadata = new RemoteMetadataClient(
+                        JoinedNode.connector(new ClusterTls(() -> identity)),
+                        metaservers,
+                        RemoteMetadataClient.Settings.DEFAULT,
+                        Ticker.SYSTEM)) {
+                    ClusterMigration migration =
+                            new ClusterMigration(new Calls(metadata, WallClock.SYSTEM, new SecureRandom()), out);
+                    Optional<MigrationPlan> plan = migration.plan();
+                    if (plan.isPresent()) {
+                        return migration.run(plan.get(), consent);
+                    }
+                }
+            }
+            if (first) {
+                out.accept("Waiting up to a minute for the metaservers, which must run this release.");
+            }
+            Thread.sleep(PAUSE);
         }
-        try (RemoteMetadataClient metadata = new RemoteMetadataClient(
-                JoinedNode.connector(new ClusterTls(() -> identity)),
-                metaservers,
-                RemoteMetadataClient.Settings.DEFAULT,
-                Ticker.SYSTEM)) {
-            return new ClusterMigration(new Calls(metadata, WallClock.SYSTEM, new SecureRandom()), out).run(consent);
-        }
-    }
-
-    private static StartException notRunning() {
-        return new StartException("too few metaservers answer, and nothing was changed:"
+        throw new StartException("too few metaservers answer, and nothing was changed:"
                 + " start all processes of the cluster with this release, and repeat this command while they wait");
     }
 
-    private <E extends Exception> boolean run(MigrationPlan.Consent<E> consent)
-            throws E, StartException, InterruptedException, MetadataUnavailableException, RefusedException {
-        MigrationPlan plan;
+    /** Empty if the system group does not answer. */
+    private Optional<MigrationPlan> plan() throws RefusedException, InterruptedException {
         try {
-            plan = new MigrationPlan(cluster().version());
+            return Optional.of(new MigrationPlan(cluster().version()));
         } catch (MetadataUnavailableException e) {
-            throw notRunning();
+            return Optional.empty();
         }
+    }
+
+    private <E extends Exception> boolean run(MigrationPlan plan, MigrationPlan.Consent<E> consent)
+            throws E, StartException, InterruptedException, MetadataUnavailableException, RefusedException {
         if (!plan.isDue()) {
             return false;
         }
