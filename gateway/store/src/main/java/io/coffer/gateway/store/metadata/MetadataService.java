@@ -306,20 +306,6 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         return version >= wanted;
     }
 
-    /**
-     * Refuses a request with {@code UpgradeUnfinished} unless the cluster has reached a version.
-     *
-     * @param features the subject of the refusal's sentence, in the plural, such as "Prices"
-     */
-    public void requireVersion(int wanted, String features) throws RequestException {
-        if (!hasReached(wanted)) {
-            throw new RequestException(
-                    RequestError.UPGRADE_UNFINISHED,
-                    features + " need version " + wanted
-                            + " of the cluster: finish the upgrade with 'coffer admin upgrade finish'.");
-        }
-    }
-
     /** The id of the cluster as text. */
     public String clusterId() throws RequestException {
         String known = clusterId;

@@ -150,15 +150,12 @@ class MetadataServiceTest {
     }
 
     @Test
-    void aFeatureIsRefusedUntilTheClusterHasItsVersion() throws Exception {
+    void aVersionIsReadUntilTheClusterHasReachedIt() throws Exception {
         int newest = KnownVersions.OWN.newest();
-        assertThatThrownBy(() -> service.requireVersion(newest, "Notices"))
-                .isInstanceOfSatisfying(
-                        RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.UPGRADE_UNFINISHED))
-                .hasMessageContainingAll("Notices need version " + newest, "coffer admin upgrade finish");
+        assertThat(service.hasReached(newest)).isFalse();
 
         client.upgraded();
-        service.requireVersion(newest, "Notices");
+        assertThat(service.hasReached(newest)).isTrue();
         client.forgetCalls();
         assertThat(service.hasReached(newest)).isTrue();
         assertThat(client.calls())
