@@ -14,16 +14,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Opens the single nodes that each release has written. An older one is refused unchanged until it is migrated. */
 @OwnStore
 @Tag(Suite.UPGRADE)
 class ArchivedStoresIT {
-    static final List<String> QUICK = List.of("0.1.0/node/killed", "0.4.0/node/killed");
+    private static final String QUICK = "0.1.0/node/killed";
 
     private static final long LONGEST_READ = 16 << 20;
 
@@ -31,14 +31,13 @@ class ArchivedStoresIT {
     private Path scratch;
 
     static Stream<String> others() throws IOException {
-        return Archives.stores(".*(node|one-disk)/.*").filter(name -> !QUICK.contains(name));
+        return Archives.stores(".*(node|one-disk)/.*").filter(name -> !name.equals(QUICK));
     }
 
     @Tag(Suite.QUICK)
-    @ParameterizedTest
-    @FieldSource("QUICK")
-    void theOldestAndTheLastToNeedAMigrationOpen(String name) throws Exception {
-        open(name);
+    @Test
+    void theOldestOpens() throws Exception {
+        open(QUICK);
     }
 
     @ParameterizedTest
