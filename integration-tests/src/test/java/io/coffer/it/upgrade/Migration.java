@@ -34,6 +34,8 @@ final class Migration {
             for (String name : store.names()) {
                 store.awaitOutput(name, NOTICE);
             }
+            // Only the metaserver names the directory, and another role of its process may be quicker.
+            store.awaitOutput(first, "coffer migrate /");
             for (String name : store.names("node", "gateway")) {
                 assertThatExceptionOfType(ConnectException.class)
                         .isThrownBy(() -> new Socket(store.address(name), 9000).close());
