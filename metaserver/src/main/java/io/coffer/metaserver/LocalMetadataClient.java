@@ -54,12 +54,10 @@ final class LocalMetadataClient implements MetadataClient {
         }
         try {
             CommandBounds.check(command);
-            // Only the leader checks. If a follower refused for its own lack of space, the caller would never find a
-            // leader that has room.
-            if (member.group().leads()) {
-                versions.requireAllowed(member.group(), command);
-                space.requireRoomFor(command, member.group()::answer);
-            }
+            // Only a leader can check. A server that is about to become one would commit the command unchecked.
+            member.group().requireLeadership();
+            versions.requireAllowed(member.group(), command);
+            space.requireRoomFor(command, member.group()::answer);
         } catch (RefusedException | MetadataUnavailableException e) {
             return CompletableFuture.failedFuture(e);
         }

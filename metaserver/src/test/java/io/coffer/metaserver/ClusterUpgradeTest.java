@@ -87,6 +87,27 @@ final class ClusterUpgradeTest {
         }
     }
 
+    /** The leader's checks must not be skipped in the moment in which a server takes over. */
+    @Test
+    void aServerThatDoesNotLeadProposesNothing() throws Exception {
+        try (MetaCluster cluster = new MetaCluster(directory, 1)) {
+            for (int i = 0; i < 3; i++) {
+                cluster.start(i);
+            }
+            cluster.awaitMembers(2, 0, 1, 2);
+            cluster.stop(1);
+            cluster.stop(2);
+            await().atMost(Servers.PATIENCE)
+                    .until(() -> cluster.server(0).status().stream().noneMatch(MetaServer.GroupStatus::leads));
+
+            var reply = cluster.server(0)
+                    .localClient()
+                    .submit(GroupId.SYSTEM, Servers.request(), new RaiseClusterVersion(NEWEST));
+
+            assertThat(reply.exceptionNow()).hasMessage("this server doesn't lead group 0");
+        }
+    }
+
     @Test
     void aServingClusterWaitsForAnAbsentMetaserverButNotForADataserver() throws Exception {
         try (MetaCluster cluster = new MetaCluster(directory, 1)) {

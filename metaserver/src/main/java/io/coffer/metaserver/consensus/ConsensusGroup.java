@@ -46,6 +46,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -115,6 +116,17 @@ public final class ConsensusGroup implements Proposer {
     /** Whether this server leads the group and has applied everything that earlier leaders committed. */
     public boolean leads() {
         return division.getInfo().isLeaderReady();
+    }
+
+    /** Fails unless this server {@link #leads}, and names the probable leader. */
+    public void requireLeadership() throws MetadataUnavailableException {
+        if (!leads()) {
+            throw alone || failure().isPresent() ? notReady() : notLeader(leader().orElse(null));
+        }
+    }
+
+    private MetadataUnavailableException notLeader(@Nullable NodeId leader) {
+        return MetadataUnavailableException.notLeader("this server doesn't lead group " + group.value(), leader);
     }
 
     /** Completes when the group first has a leader that can answer; fails if the group stops on this server before. */
@@ -268,8 +280,7 @@ public final class ConsensusGroup implements Proposer {
     private MetadataUnavailableException unavailable(String what, Throwable why) {
         return switch (why) {
             case NotLeaderException other ->
-                MetadataUnavailableException.notLeader(
-                        "this server doesn't lead group " + group.value(),
+                notLeader(
                         other.getSuggestedLeader() == null
                                 ? leader().orElse(null)
                                 : Peer.nodeOf(other.getSuggestedLeader().getId()));
