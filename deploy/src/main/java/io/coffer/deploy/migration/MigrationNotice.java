@@ -38,8 +38,13 @@ public final class MigrationNotice {
     /** The command as a shell takes it, in any working directory. */
     public static String command(List<String> directories) {
         return directories.stream()
-                .map(directory -> new File(directory).getAbsolutePath())
-                .map(path -> path.matches("[\\w/.,:@+-]+") ? path : "'" + path.replace("'", "'\\''") + "'")
+                .map(MigrationNotice::quoted)
                 .collect(Collectors.joining(" ", "coffer migrate ", ""));
+    }
+
+    /** A path as a shell takes it, in any working directory. */
+    public static String quoted(String given) {
+        String path = new File(given).getAbsolutePath();
+        return path.matches("[\\w/.,:@+-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
     }
 }

@@ -58,9 +58,10 @@ public final class ClusterMigration {
      *
      * @param directory that of a {@linkplain #isNode node}
      * @param out gets lines for the operator
+     * @param pending gets each bucket group that has not answered, and is migrated as soon as it does
      */
     public static <E extends Exception> boolean run(
-            FileSystem directory, Consumer<String> out, MigrationPlan.Consent<E> consent)
+            FileSystem directory, Consumer<String> out, Consumer<GroupId> pending, MigrationPlan.Consent<E> consent)
             throws E, StartException, IOException, InterruptedException, MetadataUnavailableException,
                     RefusedException {
         NodeIdentity identity =
@@ -84,7 +85,7 @@ public final class ClusterMigration {
                             new ClusterMigration(new Calls(metadata, WallClock.SYSTEM, new SecureRandom()), out);
                     Optional<MigrationPlan> plan = migration.plan();
                     if (plan.isPresent()) {
-                        return migration.run(plan.get(), consent);
+                        return migration.run(plan.get(), pending, consent);
                     }
                 }
             }
@@ -106,7 +107,8 @@ public final class ClusterMigration {
         }
     }
 
-    private <E extends Exception> boolean run(MigrationPlan plan, MigrationPlan.Consent<E> consent)
+    private <E extends Exception> boolean run(
+            MigrationPlan plan, Consumer<GroupId> pending, MigrationPlan.Consent<E> consent)
             throws E, StartException, InterruptedException, MetadataUnavailableException, RefusedException {
         if (!plan.isDue()) {
             return false;
@@ -120,10 +122,7 @@ public final class ClusterMigration {
         consent.require(plan);
         // A process of an older release may have started while the operator was reading.
         List<GroupId> bucketGroups = List.copyOf(awaitNodes().bucketGroups());
-        for (GroupId group : GroupMigration.run(calls, bucketGroups)) {
-            out.accept("Metadata group " + group.value()
-                    + " does not answer now, and is migrated as soon as it does. Watch 'coffer admin status'.");
-        }
+        GroupMigration.run(calls, bucketGroups).forEach(pending);
         return true;
     }
 

@@ -97,7 +97,8 @@ public final class StoreMigration {
                     .map(MetaServer.GroupStatus::group)
                     .filter(group -> !group.isSystem())
                     .toList();
-            GroupMigration.run(new Calls(meta.client(), WallClock.SYSTEM, new SecureRandom()), bucketGroups);
+            GroupMigration.runOnSingleNode(
+                    new Calls(meta.client(), WallClock.SYSTEM, new SecureRandom()), bucketGroups);
             return true;
         } catch (AlreadyLockedException e) {
             throw new StartException(e.getMessage() + ": stop the server first", e);

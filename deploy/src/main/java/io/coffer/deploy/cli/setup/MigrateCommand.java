@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.setup;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -99,7 +100,7 @@ public final class MigrateCommand implements Callable<Integer> {
         };
         Optional<FileSystem> node = node();
         boolean migrated = node.isPresent()
-                ? ClusterMigration.run(node.get(), dialogue::say, consent)
+                ? ClusterMigration.run(node.get(), dialogue::say, group -> reportPending(dialogue, group), consent)
                 : StoreMigration.run(singleNode(), olderMetadata, consent);
         if (!migrated) {
             dialogue.say("The store needs no migration.");
@@ -110,6 +111,12 @@ public final class MigrateCommand implements Callable<Integer> {
                         ? "The cluster is migrated, and its waiting processes now start by themselves."
                         : "The store is migrated: start it.");
         dialogue.say("Then run 'coffer admin harden', which offers the protections that this store lacks.");
+    }
+
+    private static void reportPending(Dialogue dialogue, GroupId group) {
+        dialogue.document().withArrayProperty("pendingGroups").add(group.value());
+        dialogue.say("Metadata group " + group.value()
+                + " does not answer now, and is migrated as soon as it does. Watch 'coffer admin status'.");
     }
 
     /** The directory of a cluster's node; empty if the arguments name a single node. */
@@ -142,13 +149,16 @@ public final class MigrateCommand implements Callable<Integer> {
     }
 
     /** The server could not open the files that root would leave in its metadata. */
-    private static void requireOwner(List<String> paths) throws SetupException, IOException {
+    private void requireOwner(List<String> paths) throws SetupException, IOException {
         for (String path : ROOT.equals(System.getProperty("user.name")) ? paths : List.<String>of()) {
             Path metadata = Path.of(path, StoreDirectory.META, MetaServerIdentity.FILE);
             String owner = Files.exists(metadata) ? Files.getOwner(metadata).getName() : ROOT;
             if (!owner.equals(ROOT)) {
+                String command = MigrationNotice.command(paths)
+                        + (file == null ? "" : " --config " + MigrationNotice.quoted(file))
+                        + (olderMetadata ? " --accept-older-metadata" : "");
                 throw new SetupException("the store belongs to the user %s, who must migrate it: runuser -u %s -- %s"
-                        .formatted(owner, owner, MigrationNotice.command(paths)));
+                        .formatted(owner, owner, command));
             }
         }
     }

@@ -69,9 +69,13 @@ final class MigrateCommandTest {
                 temp.resolve("store/meta/identity"),
                 FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
 
-        FakeHost.Run refused = host.migrate(store.getFirst(), "--yes");
+        Path file = Files.writeString(temp.resolve("server.yaml"), "directories: [elsewhere]");
 
-        assertThat(refused.err()).contains("runuser -u nobody -- coffer migrate " + store.getFirst());
+        FakeHost.Run refused = host.migrate(store.getFirst(), "--yes", "--accept-older-metadata", "--config=" + file);
+
+        assertThat(refused.err())
+                .contains("runuser -u nobody -- coffer migrate " + store.getFirst() + " --config " + file
+                        + " --accept-older-metadata");
         assertThat(isDue()).isTrue();
     }
 

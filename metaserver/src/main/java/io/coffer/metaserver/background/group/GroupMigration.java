@@ -41,6 +41,15 @@ public final class GroupMigration {
         return unavailable;
     }
 
+    /** Like {@link #run}, for a single node. It has no splits, so a group that does not answer is a failure. */
+    public static void runOnSingleNode(Calls calls, Collection<GroupId> bucketGroups)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        for (GroupId group : bucketGroups) {
+            calls.tell(group, new RaiseGroupVersion(KnownVersions.SERVED));
+        }
+        run(calls, List.of());
+    }
+
     /** Keeps a job from doing anything while the store waits for its migration. */
     public static Step after(Calls calls, Step step) {
         AtomicBoolean migrated = new AtomicBoolean();

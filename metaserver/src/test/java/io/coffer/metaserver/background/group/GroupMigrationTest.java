@@ -60,6 +60,15 @@ final class GroupMigrationTest {
     }
 
     @Test
+    void aSingleNodeIsNotMigratedWithoutOneOfItsGroups() {
+        metadata.intercept(Interceptor.unavailable().when(call -> call.group().equals(SECOND)));
+
+        assertThatThrownBy(() -> GroupMigration.runOnSingleNode(cluster.calls(), BUCKET_GROUPS))
+                .isInstanceOf(MetadataUnavailableException.class);
+        assertThat(metadata.version(GroupId.SYSTEM)).isEqualTo(KnownVersions.FIRST);
+    }
+
+    @Test
     void aSystemGroupThatDoesNotAnswerIsAFailure() {
         metadata.intercept(Interceptor.unavailable().when(call -> call.group().isSystem()));
 
