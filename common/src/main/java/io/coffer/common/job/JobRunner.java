@@ -1,5 +1,6 @@
 package io.coffer.common.job;
 
+import com.google.common.collect.Comparators;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.RefusedException;
@@ -156,7 +157,7 @@ final class JobRunner {
             return standBy(POLL);
         }
         if (owner && restEndNanos - ticker.nanos() > 0 && job.restFactor.getAsInt() > 0) {
-            return shorter(Duration.ofNanos(restEndNanos - ticker.nanos()), REST_CHECK);
+            return Comparators.min(Duration.ofNanos(restEndNanos - ticker.nanos()), REST_CHECK);
         }
         engaged = true;
         long began = ticker.nanos();
@@ -176,9 +177,11 @@ final class JobRunner {
         Duration forRate = Duration.ofSeconds(job.units.getAsLong() - unitsBefore)
                 .dividedBy(job.unitsPerSecond)
                 .minusNanos(took);
-        Duration rest = shorter(Duration.ofNanos(took).multipliedBy(job.restFactor.getAsInt()), LONGEST_REST);
+        Duration rest = Comparators.min(Duration.ofNanos(took).multipliedBy(job.restFactor.getAsInt()), LONGEST_REST);
         restEndNanos = ticker.nanos() + rest.toNanos();
-        return longer((done ? job.idleDelay : job.busyDelay).get(), longer(forRate, shorter(rest, REST_CHECK)));
+        return Comparators.max(
+                (done ? job.idleDelay : job.busyDelay).get(),
+                Comparators.max(forRate, Comparators.min(rest, REST_CHECK)));
     }
 
     private Duration standBy(Duration delay) {
@@ -256,8 +259,8 @@ final class JobRunner {
         if (current != null && current.base == null && current.amount.equals(Job.Amount.UNKNOWN)) {
             pass = null; // Its first step has failed, so no pass is under way.
         }
-        Duration first = longer(FIRST_RETRY, job.busyDelay.get());
-        return shorter(first.multipliedBy(1L << Math.min(before, 20)), job.idleDelay.get());
+        Duration first = Comparators.max(FIRST_RETRY, job.busyDelay.get());
+        return Comparators.min(first.multipliedBy(1L << Math.min(before, 20)), job.idleDelay.get());
     }
 
     private List<GroupId> ledGroups() {
@@ -333,13 +336,5 @@ final class JobRunner {
                 failure.message,
                 lateSeconds(),
                 job.stopped.get().replaceAll("\\p{Cc}", " "));
-    }
-
-    private static Duration shorter(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
-    }
-
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
     }
 }

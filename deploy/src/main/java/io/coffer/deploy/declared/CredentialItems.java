@@ -1,5 +1,7 @@
 package io.coffer.deploy.declared;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.gateway.core.json.JsonReader;
@@ -62,13 +64,13 @@ final class CredentialItems {
         String secret = secrets.read(key.secret(), key.secretVariable(), key.secretFile())
                 .orElseThrow();
         String holder = user.isEmpty() ? Items.account(account) : Items.entity("user", account, user);
-        Declaration.require(
+        checkArgument(
                 ACCESS_KEY.matcher(id).matches(),
-                "an access key of " + holder + " is not 3 to 128 letters, digits and _+.@-");
-        Declaration.require(!id.equals(user), "the access key " + id + " must differ from the name of its user");
-        Declaration.require(
-                SECRET.matcher(secret).matches(),
-                "the secret of key " + id + " is not one line of 8 to 128 characters");
+                "an access key of %s is not 3 to 128 letters, digits and _+.@-",
+                holder);
+        checkArgument(!id.equals(user), "the access key %s must differ from the name of its user", id);
+        checkArgument(
+                SECRET.matcher(secret).matches(), "the secret of key %s is not one line of 8 to 128 characters", id);
 
         Map<String, Object> fields = new HashMap<>(Map.of(
                 "targetUser",

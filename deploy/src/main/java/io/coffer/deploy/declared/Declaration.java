@@ -1,5 +1,7 @@
 package io.coffer.deploy.declared;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ValueOrList;
 import io.coffer.common.metadata.identity.OperatorRole;
@@ -45,7 +47,7 @@ record Declaration(
 
     record Setting(String key, Optional<ValueOrList> value, Optional<String> variable, Optional<String> file) {
         Setting {
-            require(
+            checkArgument(
                     Stream.of(value, variable, file).filter(Optional::isPresent).count() == 1,
                     "give exactly one of value, variable and file");
         }
@@ -59,7 +61,7 @@ record Declaration(
     record Tenant(
             String name, Optional<String> description, Optional<Limits.Quota> quota, Optional<Limits.Rates> rateLimit) {
         Tenant {
-            require(TENANT_NAME.matcher(name).matches(), "the name has 1 to 64 small letters, digits and _.-");
+            checkArgument(TENANT_NAME.matcher(name).matches(), "the name has 1 to 64 small letters, digits and _.-");
         }
     }
 
@@ -75,20 +77,20 @@ record Declaration(
             List<Key> keys,
             List<DeclaredBucket> buckets) {
         Account {
-            require(
+            checkArgument(
                     ACCOUNT_NAME.matcher(name).matches(),
                     "the name has 1 to 64 letters, digits and _.@+-, and is not 12 digits");
-            require(
+            checkArgument(
                     tenant.stream().allMatch(TENANT_NAME.asMatchPredicate()),
                     "the tenant has 1 to 64 small letters, digits and _.-");
-            require(email.stream().allMatch(EMAIL.asMatchPredicate()), "the email is not an address");
+            checkArgument(email.stream().allMatch(EMAIL.asMatchPredicate()), "the email is not an address");
         }
     }
 
     record Policy(String name, Optional<String> description, String document) {
         Policy {
             requireNames("name", List.of(name));
-            require(BuiltInPolicies.named(name).isEmpty(), "the name " + name + " belongs to a built-in policy");
+            checkArgument(BuiltInPolicies.named(name).isEmpty(), "the name %s belongs to a built-in policy", name);
             check("document", () -> EntityLimits.checkPolicy(document));
         }
     }
@@ -115,7 +117,7 @@ record Declaration(
             requireNames("name", List.of(name));
             requireNames("groups", groups);
             requireNames("policies", policies);
-            require(
+            checkArgument(
                     Stream.of(password, passwordVariable, passwordFile)
                                     .filter(Optional::isPresent)
                                     .count()
@@ -139,19 +141,19 @@ record Declaration(
             Optional<String> description,
             Optional<String> policy) {
         Key {
-            require(
+            checkArgument(
                     Stream.of(accessKey, accessKeyVariable, accessKeyFile)
                                     .filter(Optional::isPresent)
                                     .count()
                             == 1,
                     "give exactly one of access-key, access-key-variable and access-key-file");
-            require(
+            checkArgument(
                     Stream.of(secret, secretVariable, secretFile)
                                     .filter(Optional::isPresent)
                                     .count()
                             == 1,
                     "give exactly one of secret, secret-variable and secret-file");
-            require(
+            checkArgument(
                     secret.stream().noneMatch(text -> text.matches("\\$\\{\\w+}")),
                     "the secret is not expanded; name a variable with secret-variable");
             policy.ifPresent(document -> check("policy", () -> EntityLimits.checkPolicy(document)));
@@ -177,15 +179,8 @@ record Declaration(
         }
     }
 
-    static void require(boolean holds, String rule) {
-        if (!holds) {
-            throw new IllegalArgumentException(rule);
-        }
-    }
-
     private static void requireNames(String key, List<String> names) {
-        names.forEach(name -> require(
-                EntityLimits.isName(name),
-                key + ": '" + name + "' is not 1 to 128 letters, digits, spaces and _+=,.@-"));
+        names.forEach(name -> checkArgument(
+                EntityLimits.isName(name), "%s: '%s' is not 1 to 128 letters, digits, spaces and _+=,.@-", key, name));
     }
 }

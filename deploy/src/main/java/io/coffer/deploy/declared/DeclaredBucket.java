@@ -1,5 +1,7 @@
 package io.coffer.deploy.declared;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.core.header.BucketNames;
 import io.coffer.gateway.core.header.LockHeaders;
@@ -42,18 +44,17 @@ record DeclaredBucket(
             throw new IllegalArgumentException(
                     BucketNames.brokenRule(name, BucketNaming.AWS).orElseThrow());
         }
-        Declaration.require(
+        checkArgument(
                 protection.stream().noneMatch(text -> text.isEmpty() || !text.matches("[\\x21-\\x7e&&[^/]]+")),
                 "the protection is a policy's name or a scheme");
-        Declaration.require(!objectLock.orElse(false) || versioning.orElse(true), "object-lock needs versioning");
-        Declaration.require(
+        checkArgument(!objectLock.orElse(false) || versioning.orElse(true), "object-lock needs versioning");
+        checkArgument(
                 defaultRetention.isEmpty() || objectLock.orElse(false), "default-retention needs 'object-lock: true'");
-        Declaration.require(
+        checkArgument(
                 kmsKey.isEmpty() || encryption.equals(Optional.of(Encryption.SSE_KMS)),
                 "kms-key needs 'encryption: sse-kms'");
-        Declaration.require(
-                quota.flatMap(Limits.Quota::buckets).isEmpty(), "the quota of a bucket cannot limit buckets");
-        Declaration.require(
+        checkArgument(quota.flatMap(Limits.Quota::buckets).isEmpty(), "the quota of a bucket cannot limit buckets");
+        checkArgument(
                 recoveryWindow.stream().allMatch(window -> window.length().toNanosPart() == 0),
                 "the recovery-window must be whole seconds");
         policy.ifPresent(document -> Declaration.check("policy", () -> BucketPolicy.parse(bytes(document), name)));
@@ -63,7 +64,7 @@ record DeclaredBucket(
                     () -> LifecycleConfiguration.parse(bytes(lifecycleXml(lifecycle)), ThreadLocalRandom.current()));
         }
         if (!cors.isEmpty()) {
-            Declaration.require(
+            checkArgument(
                     cors.stream().map(Cors::id).distinct().count() == cors.size(), "two cors rules have the same id");
             Declaration.check("cors", () -> CorsConfiguration.parse(bytes(corsXml(cors))));
         }
@@ -96,7 +97,7 @@ record DeclaredBucket(
     record Retention(Mode mode, Optional<Integer> days, Optional<Integer> years, Optional<Hold> eventHold) {
         Retention {
             if (days.isPresent() || years.isPresent() || eventHold.isEmpty()) {
-                Declaration.require(days.isPresent() != years.isPresent(), "give either days or years");
+                checkArgument(days.isPresent() != years.isPresent(), "give either days or years");
                 Declaration.check(
                         days.isPresent() ? "days" : "years",
                         () -> ObjectLockConfiguration.parse(bytes(lockXml(xml(mode, days, years, eventHold)))));
@@ -120,7 +121,7 @@ record DeclaredBucket(
     /** The duration of an event hold. */
     record Hold(Optional<Integer> days, Optional<Integer> years) {
         Hold {
-            Declaration.require(
+            checkArgument(
                     LockHeaders.durationOf(
                                     days.map(String::valueOf).orElse(null),
                                     years.map(String::valueOf).orElse(null))
@@ -138,7 +139,7 @@ record DeclaredBucket(
             Optional<Integer> keepNoncurrent,
             Optional<Integer> abortUploadDays) {
         Rule {
-            Declaration.require(!id.isEmpty(), "the id must not be empty");
+            checkArgument(!id.isEmpty(), "the id must not be empty");
         }
 
         private String xml() {
@@ -167,7 +168,7 @@ record DeclaredBucket(
             List<String> exposeHeaders,
             Optional<Integer> maxAgeSeconds) {
         Cors {
-            Declaration.require(!id.isEmpty(), "the id must not be empty");
+            checkArgument(!id.isEmpty(), "the id must not be empty");
         }
 
         private String xml() {

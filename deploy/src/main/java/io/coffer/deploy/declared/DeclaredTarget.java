@@ -1,5 +1,7 @@
 package io.coffer.deploy.declared;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.gateway.feature.event.sender.EventTarget;
 import java.time.Duration;
 import java.util.List;
@@ -27,12 +29,11 @@ record DeclaredTarget(
         Optional<Duration> timeout,
         Optional<Boolean> setAside) {
     DeclaredTarget {
-        Declaration.require(
-                given(url, urlVariable, urlFile) == 1, "give exactly one of url, url-variable and url-file");
-        Declaration.require(
+        checkArgument(given(url, urlVariable, urlFile) == 1, "give exactly one of url, url-variable and url-file");
+        checkArgument(
                 given(password, passwordVariable, passwordFile) <= 1,
                 "give only one of password, password-variable and password-file");
-        Declaration.require(
+        checkArgument(
                 given(signingSecret, signingSecretVariable, signingSecretFile) <= 1,
                 "give only one of signing-secret, signing-secret-variable and signing-secret-file");
     }

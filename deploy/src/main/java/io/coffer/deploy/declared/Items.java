@@ -1,5 +1,7 @@
 package io.coffer.deploy.declared;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +12,7 @@ final class Items {
     private final Map<String, Item> byName = new LinkedHashMap<>();
 
     Item add(Item item) {
-        Declaration.require(byName.putIfAbsent(item.name(), item) == null, item.name() + " is declared twice");
+        checkArgument(byName.putIfAbsent(item.name(), item) == null, "%s is declared twice", item.name());
         return item;
     }
 

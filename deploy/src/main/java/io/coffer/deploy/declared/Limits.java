@@ -1,5 +1,7 @@
 package io.coffer.deploy.declared;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.unit.DataSize;
 import io.coffer.common.unit.LimitText;
 import io.coffer.common.unit.RateText;
@@ -27,10 +29,10 @@ final class Limits {
             Optional<Count> buckets,
             Optional<Percent> softPercent) {
         Quota {
-            Declaration.require(
+            checkArgument(
                     softPercent.stream().allMatch(share -> share.amount() != 0 && share.amount() <= 100),
                     "soft-percent is 1 to 100");
-            Declaration.require(
+            checkArgument(
                     bytes.isPresent() || objects.isPresent() || entries.isPresent() || buckets.isPresent(),
                     "give bytes, objects, entries or buckets");
         }
@@ -62,7 +64,7 @@ final class Limits {
             Optional<Bandwidth> bytesIn,
             Optional<Bandwidth> bytesOut) {
         Rates {
-            Declaration.require(
+            checkArgument(
                     Stream.of(reads, writes, lists, bytesIn, bytesOut).anyMatch(Optional::isPresent),
                     "give at least one limit");
         }
@@ -129,7 +131,7 @@ final class Limits {
     }
 
     private static long positive(long rate) {
-        Declaration.require(rate > 0, "a rate limit is at least 1");
+        checkArgument(rate > 0, "a rate limit is at least 1");
         return rate;
     }
 

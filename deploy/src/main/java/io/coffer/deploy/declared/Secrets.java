@@ -1,5 +1,7 @@
 package io.coffer.deploy.declared;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.io.GivenFile;
 import io.coffer.common.text.SecretText;
 import java.io.File;
@@ -25,7 +27,7 @@ record Secrets(Map<String, String> environment, File directory) {
 
     private String ofVariable(String name) {
         String value = SecretText.strip(environment.getOrDefault(name, ""));
-        Declaration.require(!value.isEmpty(), "the variable " + name + " is not set");
+        checkArgument(!value.isEmpty(), "the variable %s is not set", name);
         return value;
     }
 
@@ -34,7 +36,7 @@ record Secrets(Map<String, String> environment, File directory) {
 
         try {
             String value = GivenFile.text(file.getPath(), MAX_BYTES);
-            Declaration.require(!value.isEmpty(), "the file " + file + " is empty");
+            checkArgument(!value.isEmpty(), "the file %s is empty", file);
             return value;
         } catch (IOException e) {
             throw new IllegalArgumentException(e.getMessage(), e);

@@ -1,5 +1,7 @@
 package io.coffer.deploy.declared;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.config.ValueOrList;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.config.StorableKeys;
@@ -25,14 +27,15 @@ record SettingItems(Secrets secrets, boolean atStart) {
     void add(Items items, List<Declaration.Setting> settings) {
         Map<String, Map<String, String>> sections = new TreeMap<>();
         for (Declaration.Setting setting : settings) {
-            Declaration.require(
+            checkArgument(
                     setting.value().filter(ValueOrList::isList).isEmpty() || StorableKeys.isList(keyOf(setting.key())),
-                    "the setting " + setting.key() + " is one value; put it in quotes if it begins with '['");
+                    "the setting %s is one value; put it in quotes if it begins with '['",
+                    setting.key());
             String value = secrets.read(setting.value().map(ValueOrList::text), setting.variable(), setting.file())
                     .orElseThrow();
             String earlier = sections.computeIfAbsent(keyOf(setting.key()).section(), _ -> new TreeMap<>())
                     .put(setting.key(), value);
-            Declaration.require(earlier == null, "the setting " + setting.key() + " is declared twice");
+            checkArgument(earlier == null, "the setting %s is declared twice", setting.key());
         }
         sections.forEach((section, values) -> items.add(new Item(
                 "settings " + section,

@@ -1,5 +1,7 @@
 package io.coffer.deploy.declared;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
@@ -110,8 +112,7 @@ public final class StateFile {
                     .eventTargets()
                     .forEach(target -> items.add(new TargetItems(items, secrets, atStart).of(target)));
             new SettingItems(secrets, atStart).add(items, declaration.settings());
-            Declaration.require(
-                    items.all().size() <= MAX_ITEMS, "a file declares at most " + MAX_ITEMS + " things and settings");
+            checkArgument(items.all().size() <= MAX_ITEMS, "a file declares at most %s things and settings", MAX_ITEMS);
         } catch (IllegalArgumentException e) {
             throw new IOException(path + ": " + e.getMessage(), e);
         }

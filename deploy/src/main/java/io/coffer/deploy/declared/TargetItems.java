@@ -1,5 +1,7 @@
 package io.coffer.deploy.declared;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.unit.Durations;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.gateway.feature.event.sender.EventTarget;
@@ -26,7 +28,7 @@ record TargetItems(Items items, Secrets secrets, boolean atStart) {
         TargetDefinition definition = definition(target);
         try {
             // A secret that the store made would never be shown.
-            Declaration.require(
+            checkArgument(
                     definition.check(target.name()) != TargetKind.WEBHOOK
                             || !definition.secrets().signingSecret().isEmpty(),
                     "a webhook needs a signing-secret, which is whsec_ and 24 to 64 bytes in Base64");

@@ -1,5 +1,7 @@
 package io.coffer.deploy.share;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
@@ -28,16 +30,17 @@ public record Domain(String realm, String workgroup, String computer, String sid
     public static final int USERS_GROUP = FIRST_ID + 513;
 
     public Domain {
-        ShareConfig.require(
-                realm.matches("[A-Z0-9][A-Z0-9.-]{0,252}"),
-                "a domain has a name such as example.org, not '" + realm + "'");
-        ShareConfig.require(
+        checkArgument(
+                realm.matches("[A-Z0-9][A-Z0-9.-]{0,252}"), "a domain has a name such as example.org, not '%s'", realm);
+        checkArgument(
                 workgroup.matches("[A-Za-z0-9_.-]{1,15}"),
-                "the short name of a domain has up to 15 letters, digits and _.-, not '" + workgroup + "'");
-        ShareConfig.require(
+                "the short name of a domain has up to 15 letters, digits and _.-, not '%s'",
+                workgroup);
+        checkArgument(
                 computer.matches("[A-Z0-9][A-Z0-9-]{0,14}"),
-                "the name of a computer has up to 15 letters, digits and hyphens, not '" + computer + "'");
-        ShareConfig.require(sid.matches("S-1-5-21(-[0-9]{1,10}){3}"), "'" + sid + "' does not identify a domain");
+                "the name of a computer has up to 15 letters, digits and hyphens, not '%s'",
+                computer);
+        checkArgument(sid.matches("S-1-5-21(-[0-9]{1,10}){3}"), "'%s' does not identify a domain", sid);
     }
 
     public static Path file(Path directory) {

@@ -1,5 +1,7 @@
 package io.coffer.deploy.share;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
@@ -63,51 +65,45 @@ public record ShareConfig(
             Pattern.compile("[0.:]+(/.*)?|.*/0+|(.*[./])?0\\d+([./].*)?|.*:.*\\..*");
 
     public ShareConfig {
-        require(ENDPOINT.matcher(endpoint).matches(), "the endpoint must be https://HOST[:PORT] or http://HOST[:PORT]");
-        require(
+        checkArgument(
+                ENDPOINT.matcher(endpoint).matches(), "the endpoint must be https://HOST[:PORT] or http://HOST[:PORT]");
+        checkArgument(
                 !bucket.isEmpty() && !bucket.contains("/"),
                 "give the bucket's name without a slash, and a folder as the prefix");
-        require(
+        checkArgument(
                 !region.isBlank() && !accessKey.isBlank() && !secretKey.isBlank(),
                 "the region, the access key and the secret key must not be empty");
-        require(
+        checkArgument(
                 prefix.isEmpty() || Stream.of(prefix.split("/", -1)).noneMatch(List.of("", ".", "..")::contains),
                 "the prefix must be a path such as team/scans");
-        require(exportId >= 1 && exportId <= MAX_EXPORT_ID, "export-id must be between 1 and " + MAX_EXPORT_ID);
+        checkArgument(exportId >= 1 && exportId <= MAX_EXPORT_ID, "export-id must be between 1 and " + MAX_EXPORT_ID);
         boolean actsWithKey = !smbUsers.isEmpty() || !nfsClients.isEmpty();
-        require(
+        checkArgument(
                 actsWithKey || domain.isPresent(),
                 "a share needs at least one SMB user or NFS client, or domain users");
-        require(
+        checkArgument(
                 !actsWithKey || domain.isEmpty(),
                 "a share for domain users has no other SMB users or NFS clients: add a second share for those");
         for (String user : smbUsers) {
-            require(
-                    USER.matcher(user).matches(),
-                    "an SMB user has up to 32 letters, digits and _.-, not '" + user + "'");
+            checkArgument(
+                    USER.matcher(user).matches(), "an SMB user has up to 32 letters, digits and _.-, not '%s'", user);
         }
         for (String client : nfsClients) {
-            require(
+            checkArgument(
                     IpRange.parse(client).isPresent()
                             && !UNSAFE_CLIENT.matcher(client).matches(),
-                    "an NFS client is an address or a network such as 192.0.2.0/24, but never everybody, so not '"
-                            + client + "'");
+                    "an NFS client is an address or a network such as 192.0.2.0/24, but never everybody, so not '%s'",
+                    client);
         }
         smbUsers = List.copyOf(smbUsers);
         nfsClients = List.copyOf(nfsClients);
     }
 
-    static void require(boolean condition, String rule) {
-        if (!condition) {
-            throw new IllegalArgumentException(rule);
-        }
-    }
-
     public static Path file(Path directory, String name) {
-        require(
+        checkArgument(
                 NAME.matcher(name).matches(),
-                "the name of a share has up to 32 lower-case letters, digits, _ and -, and is not global, homes or printers, so not '"
-                        + name + "'");
+                "the name of a share has up to 32 lower-case letters, digits, _ and -, and is not global, homes or printers, so not '%s'",
+                name);
         return directory.resolve(name + SUFFIX);
     }
 
@@ -129,9 +125,10 @@ public record ShareConfig(
                                 ConfigSource.ofFile(file(directory, name).toString(), Map.of(), Set.of())));
             }
         }
-        require(
+        checkArgument(
                 shares.values().stream().map(ShareConfig::exportId).distinct().count() == shares.size(),
-                "two shares in " + directory + " have the same export-id");
+                "two shares in %s have the same export-id",
+                directory);
         return shares;
     }
 
@@ -174,7 +171,7 @@ public record ShareConfig(
         yaml += domain.map(realm -> "domain: " + JsonMapper.shared().writeValueAsString(realm) + "\n")
                 .orElse("");
         // A file that cannot be read would stop all shares.
-        require(
+        checkArgument(
                 equals(ConfigLoader.load(ShareConfig.class, new ConfigSource("the share", yaml, Map.of(), Set.of()))),
                 "a value has characters that a YAML file cannot keep");
         return yaml;

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.consensus;
 
+import com.google.common.collect.Comparators;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
@@ -48,7 +49,7 @@ public final class MetadataScrubber implements Measured {
     /** The periodic passes. Closing the job ends a pass at its next read, and does not wait for a disk that hangs. */
     public Scheduler.Running start(Scheduler scheduler, Duration period) {
         Scheduler.Running job = scheduler.start(Job.every(JobKind.METADATA_SCRUB, () -> delay, () -> pass(period))
-                .firstAfter(shorter(period, FIRST_PASS))
+                .firstAfter(Comparators.min(period, FIRST_PASS))
                 .uninterrupted()
                 .abandonedAfter(CLOSE_PATIENCE));
         return () -> {
@@ -64,8 +65,8 @@ public final class MetadataScrubber implements Measured {
         try {
             intact = scrub(this::throttle);
         } finally {
-            Duration left =
-                    (intact && !overtaken ? period : shorter(period, RETRY)).minusNanos(System.nanoTime() - began);
+            Duration left = (intact && !overtaken ? period : Comparators.min(period, RETRY))
+                    .minusNanos(System.nanoTime() - began);
             delay = left.compareTo(SHORTEST_PAUSE) < 0 ? SHORTEST_PAUSE : left;
         }
         if (!intact) {
@@ -141,9 +142,5 @@ public final class MetadataScrubber implements Measured {
             Thread.currentThread().interrupt();
         }
         throw new InterruptedIOException("the server closes");
-    }
-
-    private static Duration shorter(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
     }
 }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.core.host;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.gateway.core.switches.Switch;
 import java.util.HashSet;
 import java.util.List;
@@ -41,46 +43,41 @@ record HostTemplate(HostMatch.Kind kind, String text) {
     }
 
     private static void check(HostMatch.Kind kind, String text) {
-        require(text.indexOf(':') < 0 && text.indexOf('/') < 0, "write the host name without scheme, port and path");
+        checkArgument(
+                text.indexOf(':') < 0 && text.indexOf('/') < 0, "write the host name without scheme, port and path");
         String[] labels = text.split("\\.", -1);
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < labels.length; i++) {
             String label = labels[i];
-            require(!label.isEmpty(), "it has an empty label");
+            checkArgument(!label.isEmpty(), "it has an empty label");
             String placeholder =
                     PLACEHOLDERS.stream().filter(label::contains).findFirst().orElse("");
             int at = label.indexOf(placeholder);
             checkLetters(label.substring(0, at) + label.substring(at + placeholder.length()));
-            require(placeholder.isEmpty() || seen.add(placeholder), placeholder + " stands twice");
+            checkArgument(placeholder.isEmpty() || seen.add(placeholder), "%s stands twice", placeholder);
             boolean whole = label.equals(placeholder);
-            require(!placeholder.equals(BUCKET) || (whole && i == 0), "{bucket} must be the whole first label");
-            require(
+            checkArgument(!placeholder.equals(BUCKET) || (whole && i == 0), "{bucket} must be the whole first label");
+            checkArgument(
                     !placeholder.equals(DOMAIN) || (whole && i == labels.length - 1),
                     "{domain} must be the whole last label");
         }
         String last = labels[labels.length - 1];
-        require(last.equals(DOMAIN) || last.indexOf('{') < 0, "it must end in {domain} or in a name");
-        require(kind == HostMatch.Kind.S3 || seen.contains(BUCKET), "it must begin with {bucket}");
+        checkArgument(last.equals(DOMAIN) || last.indexOf('{') < 0, "it must end in {domain} or in a name");
+        checkArgument(kind == HostMatch.Kind.S3 || seen.contains(BUCKET), "it must begin with {bucket}");
     }
 
     private static void checkLetters(String rest) {
-        require(PLACEHOLDERS.stream().noneMatch(rest::contains), "two placeholders need a dot between them");
-        require(
+        checkArgument(PLACEHOLDERS.stream().noneMatch(rest::contains), "two placeholders need a dot between them");
+        checkArgument(
                 rest.indexOf('{') < 0 && rest.indexOf('}') < 0,
                 "the placeholders are " + String.join(", ", PLACEHOLDERS));
-        require(rest.indexOf('*') < 0, "write {bucket} in place of *");
-        require(
+        checkArgument(rest.indexOf('*') < 0, "write {bucket} in place of *");
+        checkArgument(
                 rest.chars().allMatch(HostTemplate::isOfLabel),
                 "host names have only letters of ASCII, digits, hyphens and dots");
     }
 
     static boolean isOfLabel(int c) {
         return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '_';
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
-        }
     }
 }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.acme;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.text.SecretText;
 import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.outbound.WebClient;
@@ -65,26 +67,27 @@ public record AcmeSettings(
         names = names.stream().map(AcmeSettings::name).distinct().toList();
         boolean hasNames = !names.isEmpty() || customDomains;
         if (directory.isEmpty()) {
-            require(!hasNames, "names and custom-domains need a directory");
+            checkArgument(!hasNames, "names and custom-domains need a directory");
         } else {
-            require(isHttps(directory), "directory must be a URL such as https://ca.example.org/acme/directory");
-            require(agreeToTerms, "read the authority's terms of service, and then set agree-to-terms to true");
-            require(hasNames, "give names, or set custom-domains to true");
+            checkArgument(isHttps(directory), "directory must be a URL such as https://ca.example.org/acme/directory");
+            checkArgument(agreeToTerms, "read the authority's terms of service, and then set agree-to-terms to true");
+            checkArgument(hasNames, "give names, or set custom-domains to true");
         }
-        require(names.size() <= AcmeState.MAX_CERTIFICATES, "give at most " + AcmeState.MAX_CERTIFICATES + " names");
-        require(
+        checkArgument(names.size() <= AcmeState.MAX_CERTIFICATES, "give at most %s names", AcmeState.MAX_CERTIFICATES);
+        checkArgument(
                 email.isEmpty() || email.matches("[\\w.+'=-]+@[A-Za-z0-9.-]+"),
                 "email must be one address, such as admin@example.org");
-        require(eabKeyId.isEmpty() == eabSecret.isEmpty(), "eab-key-id and eab-secret go together");
-        require(
+        checkArgument(eabKeyId.isEmpty() == eabSecret.isEmpty(), "eab-key-id and eab-secret go together");
+        checkArgument(
                 eabSecret.isEmpty() || isKey(eabSecret),
-                "eab-secret must be at least " + MIN_SECRET_BYTES + " bytes in base64url");
-        require(
+                "eab-secret must be at least %s bytes in base64url",
+                MIN_SECRET_BYTES);
+        checkArgument(
                 !dnsHook.isEmpty()
                         || (challenge == Challenge.HTTP && names.stream().noneMatch(name -> name.startsWith(WILDCARD))),
                 "wildcards and the DNS challenge need a dns-hook");
-        require(dnsHook.isEmpty() || dnsHook.startsWith("/"), "dns-hook must be the absolute path of a program");
-        require(dnsHookTimeout.isPositive(), "dns-hook-timeout must be positive");
+        checkArgument(dnsHook.isEmpty() || dnsHook.startsWith("/"), "dns-hook must be the absolute path of a program");
+        checkArgument(dnsHookTimeout.isPositive(), "dns-hook-timeout must be positive");
     }
 
     /** A typed host name or wildcard as certificates have it: in lower case and in ASCII. */
@@ -115,12 +118,6 @@ public record AcmeSettings(
             return Base64.getUrlDecoder().decode(text).length >= MIN_SECRET_BYTES;
         } catch (IllegalArgumentException e) {
             return false;
-        }
-    }
-
-    private static void require(boolean condition, String message) {
-        if (!condition) {
-            throw new IllegalArgumentException(message);
         }
     }
 

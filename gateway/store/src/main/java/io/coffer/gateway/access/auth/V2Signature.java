@@ -1,5 +1,7 @@
 package io.coffer.gateway.access.auth;
 
+import static com.google.common.base.Strings.nullToEmpty;
+
 import io.coffer.common.seal.Hmacs;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
@@ -12,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The string to sign of version 2 and its signature.
@@ -133,8 +134,8 @@ final class V2Signature {
     private static String stringToSign(Request request, String date, String path, boolean dialects) {
         StringBuilder out = new StringBuilder(256);
         out.append(request.method()).append('\n');
-        out.append(orEmpty(request.headers().first("content-md5"))).append('\n');
-        out.append(orEmpty(request.headers().first("content-type"))).append('\n');
+        out.append(nullToEmpty(request.headers().first("content-md5"))).append('\n');
+        out.append(nullToEmpty(request.headers().first("content-type"))).append('\n');
         out.append(date).append('\n');
         for (String name : amazonHeaders(request, dialects)) {
             out.append(name).append(':');
@@ -201,9 +202,5 @@ final class V2Signature {
 
     private static String sign(Secret secret, byte[] signed) {
         return Base64.getEncoder().encodeToString(Hmacs.sign(Hmacs.SHA_1, secret.bytes(), signed));
-    }
-
-    private static String orEmpty(@Nullable String value) {
-        return value == null ? "" : value;
     }
 }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.access.auth;
 
+import static com.google.common.base.Strings.nullToEmpty;
+
 import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Subresources;
@@ -62,13 +64,13 @@ final class V4Verifier {
     Authentication verifyQuery(Request request, long nowMillis) throws RequestException {
         V4Claim claim = V4Claim.ofQuery(request.query());
         requireScope(claim);
-        String sentTime = text(request.query().first("X-Amz-Date"));
+        String sentTime = nullToEmpty(request.query().first("X-Amz-Date"));
         OptionalLong time = SignatureTime.parseIsoBasic(sentTime);
         if (time.isEmpty()) {
             throw AuthErrors.malformedQuery("X-Amz-Date must be in the ISO8601 Long Format \"yyyyMMdd'T'HHmmss'Z'\"");
         }
         requireSameDay(claim, sentTime);
-        long expirySeconds = expirySeconds(text(request.query().first("X-Amz-Expires")));
+        long expirySeconds = expirySeconds(nullToEmpty(request.query().first("X-Amz-Expires")));
         long expiresMillis = time.getAsLong() + expirySeconds * 1000;
         if (time.getAsLong() - nowMillis > settings.maxSkew().toMillis()) {
             throw AuthErrors.denied("Request is not yet valid")
@@ -219,9 +221,5 @@ final class V4Verifier {
             }
         }
         return false;
-    }
-
-    private static String text(@Nullable String value) {
-        return value == null ? "" : value;
     }
 }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.access.federation;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.unboundid.ldap.sdk.DN;
 import com.unboundid.ldap.sdk.LDAPException;
 import io.coffer.gateway.core.outbound.Trust;
@@ -67,26 +69,28 @@ public record DirectorySettings(
         urls = List.copyOf(urls);
         urls.forEach(DirectorySettings::address);
         if (!urls.isEmpty()) {
-            require(!account.isEmpty(), "account must name the account that people become users of");
-            require(!userBase.isEmpty(), "user-base must name the entry below which people are");
-            require(
+            checkArgument(!account.isEmpty(), "account must name the account that people become users of");
+            checkArgument(!userBase.isEmpty(), "user-base must name the entry below which people are");
+            checkArgument(
                     Stream.of(bindPassword, bindPasswordFile)
                                     .filter(given -> !given.isEmpty())
                                     .count()
                             == (bindDn.isEmpty() ? 0 : 1),
                     "bind-dn goes together with one of bind-password and bind-password-file");
         }
-        require(DN.isValidDN(userBase), "user-base must be a DN such as ou=people,dc=example,dc=org");
-        require(DN.isValidDN(groupBase), "group-base must be a DN such as ou=groups,dc=example,dc=org");
-        require(
+        checkArgument(DN.isValidDN(userBase), "user-base must be a DN such as ou=people,dc=example,dc=org");
+        checkArgument(DN.isValidDN(groupBase), "group-base must be a DN such as ou=groups,dc=example,dc=org");
+        checkArgument(
                 userFilter.contains("%s") && !userFilter.contains("%d") && isFilter(userFilter),
-                "user-filter must be a filter with %s, such as (uid=%s)");
-        require(
+                "user-filter must be a filter with %s",
+                "%s, such as (uid=%s)");
+        checkArgument(
                 groupFilter.isEmpty()
                         || (groupFilter.contains("%s") || groupFilter.contains("%d")) && isFilter(groupFilter),
-                "group-filter must be a filter with %d or %s, such as (member=%d)");
-        require(!nameAttribute.isBlank(), "name-attribute must name an attribute, such as uid");
-        require(timeout.toMillis() > 0 && look.toMillis() > 0, "timeout and look must be positive");
+                "group-filter must be a filter with %s",
+                "%d or %s, such as (member=%d)");
+        checkArgument(!nameAttribute.isBlank(), "name-attribute must name an attribute, such as uid");
+        checkArgument(timeout.toMillis() > 0 && look.toMillis() > 0, "timeout and look must be positive");
     }
 
     List<URI> addresses() {
@@ -95,9 +99,9 @@ public record DirectorySettings(
 
     private static URI address(String url) {
         String expected = "urls are addresses such as ldaps://directory.example.org, not " + url;
-        require(url.matches("ldaps?://[^/?#@ ]+/?"), expected);
+        checkArgument(url.matches("ldaps?://[^/?#@ ]+/?"), expected);
         URI address = URI.create(url);
-        require(address.getHost() != null && address.getPort() != 0 && address.getPort() < 1 << 16, expected);
+        checkArgument(address.getHost() != null && address.getPort() != 0 && address.getPort() < 1 << 16, expected);
         return address;
     }
 
@@ -108,12 +112,6 @@ public record DirectorySettings(
             return true;
         } catch (LDAPException e) {
             return false;
-        }
-    }
-
-    private static void require(boolean condition, String otherwise) {
-        if (!condition) {
-            throw new IllegalArgumentException(otherwise);
         }
     }
 

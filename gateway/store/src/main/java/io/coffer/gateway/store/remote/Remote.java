@@ -1,5 +1,7 @@
 package io.coffer.gateway.store.remote;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.id.AccountId;
 import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.outbound.WebClient;
@@ -69,20 +71,20 @@ public record Remote(
 
     /** @throws IllegalArgumentException with the cause */
     public void check() {
-        require(
+        checkArgument(
                 NAME.matcher(name).matches(),
                 "the name must have 1 to 63 letters, digits and _.-, and begin with a letter or digit");
-        require(
+        checkArgument(
                 region.matches("[A-Za-z0-9_-]{1,64}"),
                 "the region must have 1 to 64 letters, digits, hyphens and underscores");
-        require(
+        checkArgument(
                 accessKey.matches("[!-~&&[^/,]]{1,128}"),
                 "the access key must have 1 to 128 visible ASCII characters, without / and ,");
         URI uri = uri();
-        require(
+        checkArgument(
                 uri.getRawPath().isEmpty() && uri.getRawQuery() == null && uri.getRawFragment() == null,
                 "the endpoint must not have a path; the bucket is named where the remote is used");
-        require(
+        checkArgument(
                 ca.isEmpty() || uri.getScheme().equals("https"),
                 "certificates are given, but the endpoint does not begin with https://");
         trust();
@@ -92,7 +94,7 @@ public record Remote(
         String form = "the endpoint must be http://HOST[:PORT] or https://HOST[:PORT], without keys";
         try {
             URI uri = new URI(endpoint);
-            require(WebClient.canAsk(uri) && endpoint.startsWith("http"), form);
+            checkArgument(WebClient.canAsk(uri) && endpoint.startsWith("http"), form);
             return uri;
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException(form);
@@ -101,11 +103,5 @@ public record Remote(
 
     Trust trust() {
         return Trust.ofGiven(ca);
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
-        }
     }
 }

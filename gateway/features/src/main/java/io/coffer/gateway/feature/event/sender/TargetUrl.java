@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.event.sender;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.coffer.common.text.SecretText;
 import io.coffer.gateway.core.outbound.WebClient;
 import java.net.URI;
@@ -33,15 +35,16 @@ record TargetUrl(
 
     /** @throws IllegalArgumentException with the cause, and without the URL, which may hold a secret */
     static TargetUrl parse(String text) {
-        require(text.length() <= MAX_CHARS, "the URL has more than " + MAX_CHARS + " characters");
+        checkArgument(text.length() <= MAX_CHARS, "the URL has more than %s characters", MAX_CHARS);
         Matcher parts = PARTS.matcher(SecretText.strip(text));
-        require(parts.matches(), SCHEMES);
+        checkArgument(parts.matches(), SCHEMES);
         String authority = parts.group("servers");
-        require(
+        checkArgument(
                 !authority.contains("@"),
                 "the user and the password have their own fields, and do not belong in the URL");
         List<String> servers = List.of(authority.split(",", -1));
-        require(servers.stream().allMatch(TargetUrl::isServer), "the URL must name each server as HOST or HOST:PORT");
+        checkArgument(
+                servers.stream().allMatch(TargetUrl::isServer), "the URL must name each server as HOST or HOST:PORT");
         URI uri;
         try {
             uri = new URI(parts.group("scheme") + servers.getFirst() + parts.group("rest"));
@@ -54,7 +57,7 @@ record TargetUrl(
                 .filter(one -> scheme.equals(one.scheme) || scheme.equals(one.scheme + "s"))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(SCHEMES));
-        require(uri.getRawFragment() == null, "the URL must not have a #");
+        checkArgument(uri.getRawFragment() == null, "the URL must not have a #");
         String path = Objects.requireNonNullElse(uri.getPath(), "").replaceFirst("^/", "");
         TargetUrl url = new TargetUrl(
                 uri,
@@ -72,9 +75,11 @@ record TargetUrl(
         for (String pair :
                 uri.getRawQuery() == null ? new String[0] : uri.getRawQuery().split("&")) {
             String[] parts = pair.split("=", 2);
-            require(
+            checkArgument(
                     parts.length == 2 && kind.options.contains(parts[0]),
-                    "the URL has the unknown parameter '" + parts[0] + "'; it may have " + new TreeSet<>(kind.options));
+                    "the URL has the unknown parameter '%s'; it may have %s",
+                    parts[0],
+                    new TreeSet<>(kind.options));
             options.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
         }
         return Map.copyOf(options);
@@ -82,24 +87,24 @@ record TargetUrl(
 
     private void check() {
         switch (kind) {
-            case WEBHOOK -> require(servers.size() == 1, "the URL of a webhook must name one host");
+            case WEBHOOK -> checkArgument(servers.size() == 1, "the URL of a webhook must name one host");
             case KAFKA -> {
-                require(
+                checkArgument(
                         path.matches("[A-Za-z0-9._-]{1,249}"),
                         "the URL must end with a topic of letters, digits and ._-");
-                require(
+                checkArgument(
                         option("sasl", "PLAIN").matches("PLAIN|SCRAM-SHA-(256|512)"),
                         "sasl must be PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512");
             }
             case AMQP ->
-                require(
+                checkArgument(
                         !options.isEmpty(),
                         "the URL needs ?exchange=NAME, or ?routing-key=QUEUE for the default exchange");
             case NATS -> {
-                require(path.matches("[^\\s*>]+"), "the URL must end with a subject without wildcards");
-                require(option("jetstream", "true").matches("true|false"), "jetstream must be true or false");
+                checkArgument(path.matches("[^\\s*>]+"), "the URL must end with a subject without wildcards");
+                checkArgument(option("jetstream", "true").matches("true|false"), "jetstream must be true or false");
             }
-            case MQTT -> require(path.matches("[^+#]+"), "the URL must end with a topic without wildcards");
+            case MQTT -> checkArgument(path.matches("[^+#]+"), "the URL must end with a topic without wildcards");
         }
     }
 
@@ -113,12 +118,6 @@ record TargetUrl(
 
     private static URI server(String server) {
         return URI.create("http://" + server);
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
-        }
     }
 
     String option(String name, String otherwise) {
