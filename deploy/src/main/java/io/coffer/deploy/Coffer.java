@@ -63,7 +63,6 @@ public final class Coffer implements Callable<Integer> {
             CompletionCommand.class);
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
 
     private Coffer() {}

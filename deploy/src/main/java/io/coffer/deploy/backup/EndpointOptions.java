@@ -31,7 +31,6 @@ public class EndpointOptions {
     private static final Pattern ADDRESS = Pattern.compile("(?i)s3:.*|[a-z][a-z0-9+.-]*://.*");
 
     @Spec(Spec.Target.MIXEE)
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     CommandSpec command;
 
     @Option(

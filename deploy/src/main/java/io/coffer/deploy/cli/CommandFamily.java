@@ -8,7 +8,6 @@ import picocli.CommandLine.Spec;
 /** A command that only has subcommands, and asks for one of them if it is called alone. */
 public abstract class CommandFamily implements Callable<Integer> {
     @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     protected CommandSpec spec;
 
     @Override

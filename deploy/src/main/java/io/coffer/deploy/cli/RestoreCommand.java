@@ -39,7 +39,6 @@ import tools.jackson.databind.json.JsonMapper;
                 "Restore lost metadata from a backup and the surviving disks, whereas 'recover' does so on hosts from 'setup'.")
 public final class RestoreCommand implements Callable<Integer> {
     @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
 
     @Mixin

@@ -37,7 +37,6 @@ public final class BenchCommand implements Callable<Integer> {
     private static final long MAX_FILE_BYTES = 64L << 30;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
 
     @Parameters(

@@ -8,7 +8,6 @@ import picocli.CommandLine.Spec;
 /** The options of every command that shows a plan and then changes this host. */
 final class DialogueOptions {
     @Spec(Spec.Target.MIXEE)
-    @SuppressWarnings("NullAway.Init") // set by picocli before the command runs
     private CommandSpec spec;
 
     @Option(names = "--yes", description = "Ask nothing, and carry out the plan.")

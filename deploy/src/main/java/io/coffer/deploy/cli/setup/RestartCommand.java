@@ -42,7 +42,6 @@ public final class RestartCommand implements Callable<Integer> {
     private final Machine machine;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
 
     @Option(

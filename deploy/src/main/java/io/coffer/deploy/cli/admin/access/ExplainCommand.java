@@ -16,7 +16,6 @@ import picocli.CommandLine.ParentCommand;
 @Command(name = "explain", description = "Show whether a request would be allowed, and the deciding policy.")
 public final class ExplainCommand implements Callable<Integer> {
     @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private Invocation admin;
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "An action, such as s3:GetObject.")

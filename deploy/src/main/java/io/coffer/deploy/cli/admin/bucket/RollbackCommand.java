@@ -22,7 +22,6 @@ import picocli.CommandLine.ParentCommand;
                 "Roll a bucket, even a deleted one, back to a moment of its recovery window. It shows the plan and asks first. The exit code is 1 if keys were left.")
 final class RollbackCommand implements Callable<Integer> {
     @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private Noun buckets;
 
     @Parameters(paramLabel = "BUCKET")

@@ -26,7 +26,6 @@ import tools.jackson.databind.node.ObjectNode;
                 "Show the writes and losses of a bucket with a recovery window, and the moment before the losses of each step.")
 final class TimelineCommand implements Callable<Integer> {
     @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private Noun buckets;
 
     @Parameters(paramLabel = "BUCKET")

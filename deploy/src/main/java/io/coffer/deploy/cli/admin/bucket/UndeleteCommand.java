@@ -20,7 +20,6 @@ import picocli.CommandLine.ParentCommand;
                 "Bring a deleted bucket back with its settings, and with the objects that it had just before the deletion. It shows the plan first. The exit code is 1 if keys were left.")
 final class UndeleteCommand implements Callable<Integer> {
     @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private Noun buckets;
 
     @Parameters(paramLabel = "BUCKET")

@@ -19,7 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(name = "view", description = "Read-only buckets that show a moment of a recovery window.")
 final class ViewCommand {
     @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private Noun buckets;
 
     @Command(name = "create", description = "Make a view. The present permissions of its bucket apply to it.")

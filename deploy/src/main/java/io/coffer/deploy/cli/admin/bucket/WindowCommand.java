@@ -31,7 +31,6 @@ import tools.jackson.databind.node.ObjectNode;
                 "Show, set or purge the recovery window, which keeps all that is deleted or overwritten in a bucket.")
 final class WindowCommand implements Callable<Integer> {
     @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private Noun buckets;
 
     @Parameters(index = "0", paramLabel = "BUCKET")

@@ -29,7 +29,6 @@ public final class Connection {
     private final File configuration;
 
     @Spec(Spec.Target.MIXEE)
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private CommandSpec spec;
 
     @Option(

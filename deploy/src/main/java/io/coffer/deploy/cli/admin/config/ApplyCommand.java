@@ -24,7 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
                 "Create and update the tenants, accounts, buckets, users, keys, policies and limits that a file declares. Shows the difference first, and deletes nothing.")
 public final class ApplyCommand implements Callable<Integer> {
     @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private Invocation admin;
 
     @Parameters(paramLabel = "FILE", description = "The declared state, in YAML.")

@@ -43,11 +43,9 @@ public final class ScrapeConfigCommand implements Callable<Integer> {
             Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
     @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private Invocation admin;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private CommandSpec spec;
 
     @Option(

@@ -27,11 +27,9 @@ public final class TraceCommand implements Callable<Integer> {
     private static final Duration POLL = Duration.ofMillis(500);
 
     @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private Invocation admin;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private CommandSpec spec;
 
     @Option(names = "--bucket", paramLabel = "NAME", description = "Only the requests for this bucket.")

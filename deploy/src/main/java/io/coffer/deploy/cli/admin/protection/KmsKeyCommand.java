@@ -18,7 +18,6 @@ import picocli.CommandLine.ParentCommand;
         synopsisSubcommandLabel = "COMMAND")
 final class KmsKeyCommand extends CommandFamily {
     @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private KmsCommand kms;
 
     @Command(name = "create", description = "Create a key.")

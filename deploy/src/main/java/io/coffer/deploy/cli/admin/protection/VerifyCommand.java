@@ -44,11 +44,9 @@ public final class VerifyCommand implements Callable<Integer> {
     private static final Set<String> PASSING = Set.of("", "ServiceUnavailable", "SlowDown");
 
     @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private Invocation admin;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private CommandSpec spec;
 
     @Parameters(

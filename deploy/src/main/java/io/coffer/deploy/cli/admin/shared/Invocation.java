@@ -23,7 +23,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** One run of {@code coffer admin} as its commands see it: the store that they call, the terminal at which they ask, and their output. */
 public abstract class Invocation {
     @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     protected CommandSpec spec;
 
     @Mixin

@@ -26,11 +26,9 @@ import tools.jackson.databind.node.NullNode;
 @Command(addMethodSubcommands = false)
 public abstract class Noun implements Callable<Integer> {
     @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     public Invocation admin;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private CommandSpec spec;
 
     @Override
