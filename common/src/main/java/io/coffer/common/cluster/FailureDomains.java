@@ -1,5 +1,7 @@
 package io.coffer.common.cluster;
 
+import static io.coffer.common.text.Plural.count;
+
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import java.util.ArrayList;
@@ -286,10 +288,6 @@ public final class FailureDomains {
             needs += " with %d disks in all, counting at most %d in each".formatted(width, spread.maxPerDomain());
         }
         return Optional.of(needs + "; " + are(present) + (present < needed ? "" : ", with " + room + " such disks"));
-    }
-
-    private static String count(int count, FailureDomain level) {
-        return count + " " + level + (count == 1 ? "" : "s");
     }
 
     private static String are(int count) {

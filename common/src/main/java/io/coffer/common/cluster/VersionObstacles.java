@@ -4,7 +4,6 @@ import io.coffer.common.id.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -49,7 +48,7 @@ public final class VersionObstacles {
                         !(mayBeAway.test(node) && node.state() != Node.State.UP && !known.containsKey(node.id())))
                 .sorted(Comparator.comparing(Node::role).thenComparing(Node::label))
                 .forEach(node -> {
-                    String name = node.role().name().toLowerCase(Locale.ROOT) + " " + node.label();
+                    String name = node.role().word() + " " + node.label();
                     KnownVersions versions = known.get(node.id());
                     if (node.state() != Node.State.UP) {
                         obstacles.add(name + " is away");

@@ -8,7 +8,6 @@ import io.coffer.common.config.ConfigSchema;
 import io.coffer.common.config.ConfigSource;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -46,7 +45,7 @@ public record CombinedConfig(
 
     /** The settings in which a role differs from the shared ones, as variables. */
     private static Map<String, String> overrides(RolesConfig process, Node.Role role, String name, String directory) {
-        String suffix = role.name().toLowerCase(Locale.ROOT);
+        String suffix = role.word();
         Map<String, String> variables = new HashMap<>();
         variables.put(
                 "COFFER_NODE_NAME",

@@ -16,7 +16,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -183,7 +182,7 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
     }
 
     private static String name(Node.Role role) {
-        return role.name().toLowerCase(Locale.ROOT);
+        return role.word();
     }
 
     private boolean endIfAllRemoved() {

@@ -41,7 +41,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -132,7 +131,7 @@ public final class JoinedNode implements AutoCloseable {
                                             + ": put the clock right, or give the process another token with")
                             .orElse("this process is in no cluster yet: give it a token with")
                     + " node.token or node.token-file ('coffer admin token create --role "
-                    + applicant.role().name().toLowerCase(Locale.ROOT) + "' makes one)"
+                    + applicant.role().word() + "' makes one)"
                     + (former.isEmpty() && applicant.role() == Node.Role.METASERVER
                             ? ", or set 'initialize: true' if it is the first metaserver of a new cluster"
                             : ""));

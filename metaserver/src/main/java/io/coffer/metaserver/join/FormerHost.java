@@ -11,7 +11,6 @@ import io.coffer.common.rpc.Invitation;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -61,7 +60,7 @@ record FormerHost(String name, String location, List<Node> nodes, Optional<NodeI
     }
 
     static boolean isOf(Node node, String host) {
-        return node.name().equals(host + "-" + node.role().name().toLowerCase(Locale.ROOT));
+        return node.name().equals(host + "-" + node.role().word());
     }
 
     /** The nodes that need a successor. */

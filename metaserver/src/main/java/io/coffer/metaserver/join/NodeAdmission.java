@@ -29,7 +29,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -130,13 +129,13 @@ public final class NodeAdmission implements Admissions {
         }
         return metadata.query(GroupId.SYSTEM, new ListTokens()).thenApply(reply -> {
             JoinToken token = require(reply.tokens(), applicant.tokenId(), applicant.secretHash(), clock.millis());
-            String role = applicant.role().name().toLowerCase(Locale.ROOT);
+            String role = applicant.role().word();
             String problem;
             if (token.forHosts()) {
                 problem = "the token belongs to a line for 'coffer join'";
             } else if (token.role() != applicant.role()) {
                 problem = "the token is for a %s, but this node joins as a %s"
-                        .formatted(token.role().name().toLowerCase(Locale.ROOT), role);
+                        .formatted(token.role().word(), role);
             } else {
                 problem = "the token is used or has just expired";
             }

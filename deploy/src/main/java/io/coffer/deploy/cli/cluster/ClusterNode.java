@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.coffer.common.cluster.Node;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -63,7 +62,7 @@ record ClusterNode(
     }
 
     static String command(Node.Role role) {
-        return role.name().toLowerCase(Locale.ROOT);
+        return role.word();
     }
 
     String adminUrl() {

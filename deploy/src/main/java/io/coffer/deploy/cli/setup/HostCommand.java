@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ExitCode;
@@ -183,8 +182,7 @@ abstract class HostCommand implements Callable<Integer> {
     }
 
     private static void showRoles(List<Node.Role> roles, Dialogue dialogue) {
-        List<String> names =
-                roles.stream().map(role -> role.name().toLowerCase(Locale.ROOT)).toList();
+        List<String> names = roles.stream().map(Node.Role::word).toList();
         dialogue.fact("roles", "Roles", String.join(", ", names));
         names.forEach(dialogue.document().putArray("roles")::add);
     }

@@ -26,7 +26,6 @@ import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -70,7 +69,7 @@ final class HostFiles {
     }
 
     private Path directory(Node.Role role) {
-        return state.resolve(role.name().toLowerCase(Locale.ROOT));
+        return state.resolve(role.word());
     }
 
     private Path keys(Node.Role role) {

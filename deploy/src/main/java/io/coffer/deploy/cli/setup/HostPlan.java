@@ -6,7 +6,6 @@ import io.coffer.deploy.role.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The decisions about one host.
@@ -50,7 +49,7 @@ record HostPlan(
     }
 
     List<String> roleNames() {
-        return roles.stream().map(role -> role.name().toLowerCase(Locale.ROOT)).toList();
+        return roles.stream().map(Node.Role::word).toList();
     }
 
     List<Path> directories() {

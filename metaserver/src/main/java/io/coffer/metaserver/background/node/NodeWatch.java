@@ -17,7 +17,6 @@ import io.coffer.metaserver.background.step.Calls;
 import io.coffer.metaserver.background.step.Groups;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -123,7 +122,7 @@ public final class NodeWatch implements Step {
 
     private void report(Node node, Node.State state)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        String what = node.role().name().toLowerCase(Locale.ROOT);
+        String what = node.role().word();
         if (state == Node.State.UP) {
             LOG.info("{} {} is back", what, node.label());
         } else {

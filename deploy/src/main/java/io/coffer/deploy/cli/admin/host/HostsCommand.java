@@ -1,5 +1,7 @@
 package io.coffer.deploy.cli.admin.host;
 
+import static io.coffer.common.text.Plural.count;
+
 import io.coffer.common.time.Ticker;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.cli.admin.client.AdminClient;
@@ -301,10 +303,6 @@ public final class HostsCommand extends Noun {
         String obstacle = text(host, "obstacle");
         return (left.isEmpty() ? "Nothing is left on it." : "Left: " + String.join(" and ", left) + ".")
                 + (obstacle.isEmpty() ? "" : " It is blocked, because " + obstacle + ".");
-    }
-
-    private static String count(int number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     private static String text(JsonNode document, String member) {

@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin.protection;
 
+import io.coffer.common.text.Plural;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -88,8 +89,8 @@ final class VerifySummary {
         StringJoiner lines = new StringJoiner("\n");
         lines.add("Checked %s and %s of open uploads, %s: %d whole, %d degraded, %d inconsistent, %d lost."
                 .formatted(
-                        VerifyText.count(count("versions"), "version"),
-                        VerifyText.count(count("parts"), "part"),
+                        Plural.count(count("versions"), "version"),
+                        Plural.count(count("parts"), "part"),
                         VerifyText.size(count("objectBytes")),
                         count("whole"),
                         count("degraded"),
@@ -101,14 +102,14 @@ final class VerifySummary {
                         : "Read " + VerifyText.size(count("readBytes")) + " from the disks.");
         lines.add(
                 everything
-                        ? "Compared " + VerifyText.count(count("listedChunks"), "chunk")
+                        ? "Compared " + Plural.count(count("listedChunks"), "chunk")
                                 + " on the disks with the metadata."
                         : "Chunks that nothing names belong to no bucket: verify everything to search the disks for them.");
         if (count("vanished") > 0) {
             lines.add("Deleted or replaced while being checked: " + count("vanished") + ".");
         }
         if (count("remoteObjects") > 0) {
-            String objects = VerifyText.count(count("remoteObjects"), "object") + " in remote tiers";
+            String objects = Plural.count(count("remoteObjects"), "object") + " in remote tiers";
             lines.add(
                     readTiers
                             ? "Read " + objects + " in full."
@@ -116,7 +117,7 @@ final class VerifySummary {
                                     + ", or the length in a remote archive: --read-tiers finds damage in the rest.");
         }
         if (count("tiered") > 0) {
-            lines.add("Not checked: " + VerifyText.count(count("tiered"), "version")
+            lines.add("Not checked: " + Plural.count(count("tiered"), "version")
                     + " in remote tiers that could not be read. The gateway's log has the cause"
                     + (readTiers ? ", unless they are in a remote archive." : "."));
         }

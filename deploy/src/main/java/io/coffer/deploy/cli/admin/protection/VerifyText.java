@@ -1,5 +1,7 @@
 package io.coffer.deploy.cli.admin.protection;
 
+import static io.coffer.common.text.Plural.count;
+
 import io.coffer.common.unit.DataSize;
 import java.util.Locale;
 import java.util.StringJoiner;
@@ -78,10 +80,6 @@ final class VerifyText {
 
     private static String words(JsonNode constant) {
         return constant.asString("").toLowerCase(Locale.ROOT).replace('_', ' ');
-    }
-
-    static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     static String size(long bytes) {

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.durability;
 
+import static io.coffer.common.text.Plural.count;
+
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomain;
@@ -137,9 +139,5 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
         }
         notes.add(Durability.ASSUMPTIONS);
         return notes;
-    }
-
-    static String count(int count, String thing) {
-        return count + " " + thing + (count == 1 ? "" : "s");
     }
 }

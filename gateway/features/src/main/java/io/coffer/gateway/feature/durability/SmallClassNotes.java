@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.durability;
 
+import static io.coffer.common.text.Plural.count;
+
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.ProtectionPolicy;
@@ -36,7 +38,7 @@ public final class SmallClassNotes {
                         small.parts().stream()
                                 .map(part -> ProtectionPlan.rule(layout.domains(), part))
                                 .collect(Collectors.joining("; ")),
-                        ProtectionPlan.count((int) rebuild.toMinutes() + 1, "minute")));
+                        count((int) rebuild.toMinutes() + 1, "minute")));
         notes.addAll(warnings(layout, policy));
         return List.copyOf(notes);
     }
@@ -63,7 +65,7 @@ public final class SmallClassNotes {
                         "In class %1$s, small objects tolerate the loss of %2$s, and in class %3$s of %4$d. Put disks of class %1$s into more %5$ss."
                                 .formatted(
                                         small.diskClass(),
-                                        ProtectionPlan.count(layout.tolerated(small, level), level.toString()),
+                                        count(layout.tolerated(small, level), level.toString()),
                                         lasting.diskClass(),
                                         layout.tolerated(lasting, level),
                                         level)));

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.health;
 
+import static io.coffer.common.text.Plural.count;
+
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomains;
@@ -460,7 +462,7 @@ final class Folding {
         } else if (fault.kind == AlarmKind.NO_OPEN_VOLUME && !hardware.isSingleNode()) {
             lack(healed).ifPresent(lack -> {
                 fault.problem = "The cluster has too little hardware to store data, with %s so far: %s."
-                        .formatted(Wording.count(hardware.hosts.size(), "host"), lack);
+                        .formatted(count(hardware.hosts.size(), "host"), lack);
                 fault.remedy =
                         "Join another host with the line that 'coffer admin token create --role host --bare' prints,"
                                 + " or add a disk with 'coffer disk add --format SERIAL'.";
@@ -490,9 +492,7 @@ final class Folding {
         rebuilding.problem = "The store has been rebuilding or moving data since %s%s."
                 .formatted(
                         Wording.time(since.applyAsLong(rebuilding.id)),
-                        seconds > 0
-                                ? ", and needs about " + Wording.count(Math.ceilDiv(seconds, 60), "more minute")
-                                : "");
+                        seconds > 0 ? ", and needs about " + count(Math.ceilDiv(seconds, 60), "more minute") : "");
         rebuilding.remedy = "Stop no host until it ends. 'coffer admin repair status' shows the progress.";
         return rebuilding;
     }

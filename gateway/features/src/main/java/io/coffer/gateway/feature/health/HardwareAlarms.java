@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,7 @@ final class HardwareAlarms {
         if (node.state() == Node.State.UP || node.isInMaintenance()) {
             return;
         }
-        String role = node.role().name().toLowerCase(Locale.ROOT);
+        String role = node.role().word();
         boolean lost = node.state() == Node.State.LOST;
         String problem = "The " + role + (lost ? " does not respond and counts as lost." : " does not respond.");
         String otherwise = node.role() == Node.Role.DATASERVER && !lost

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.health;
 
+import static io.coffer.common.text.Plural.count;
+
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
@@ -83,8 +85,7 @@ final class RedundancyAlarms {
 
     private void volumes(AlarmKind kind, int affected, String problem, String remedy) {
         if (affected > 0) {
-            alarms.add(kind.of(
-                    affected + " of " + Wording.count(found.map().volumes().size(), "volume"), problem, remedy));
+            alarms.add(kind.of(affected + " of " + count(found.map().volumes().size(), "volume"), problem, remedy));
         }
     }
 
@@ -93,13 +94,13 @@ final class RedundancyAlarms {
         repair.obstacles().forEach(obstacle -> alarms.add(blocked(obstacle)));
         if (repair.waitingChunks() > 0) {
             alarms.add(AlarmKind.CHUNKS_AWAIT_REPAIR.of(
-                    Wording.count(repair.waitingChunks(), "chunk"),
+                    count(repair.waitingChunks(), "chunk"),
                     "Damaged or missing chunks await repair.",
                     "Wait for the repair. If this recurs, look for a failing disk."));
         }
         if (repair.standIns().waiting() > 0) {
             alarms.add(AlarmKind.CHUNKS_AWAIT_REPAIR.of(
-                    Wording.count(repair.standIns().waiting(), "extent"),
+                    count(repair.standIns().waiting(), "extent"),
                     "Data are replicated temporarily, and await erasure coding or their copies in another site.",
                     "Bring back any disks that are down, and let the job erasure-coding run."));
         }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.health;
 
+import static io.coffer.common.text.Plural.count;
+
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.feature.health.fitness.TargetFault;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
@@ -39,7 +41,7 @@ final class TargetAlarms {
         }
         if (unfit.size() > MAX_NAMED) {
             alarms.add(AlarmKind.BACKUP_TARGET_UNFIT.of(
-                    Wording.count(unfit.size() - MAX_NAMED, "more bucket"),
+                    count(unfit.size() - MAX_NAMED, "more bucket"),
                     "Too many buckets have this alarm to name them all.",
                     "See them with 'coffer admin harden --check'."));
         }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.health;
 
+import static io.coffer.common.text.Plural.count;
+
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
@@ -84,8 +86,7 @@ final class UpkeepAlarms {
                         "storage class " + locks.storageClass(),
                         "The tier holds the bytes of %s without locking them, such as %s."
                                 .formatted(
-                                        Wording.count(locks.versions(), "locked version"),
-                                        String.join(", ", locks.examples())),
+                                        count(locks.versions(), "locked version"), String.join(", ", locks.examples())),
                         "Recall the class, or give its bucket Object Lock, name it in the setting locks.tiers and take the tier over. A recovery window counts as a lock."));
     }
 
@@ -122,9 +123,7 @@ final class UpkeepAlarms {
                     AlarmKind.LOCKED_VERSIONS_EXPOSED.of(
                             "new locks",
                             "The bytes of newly locked versions may lie unprotected in a tier. The oldest of these locks, on %s, has waited for %s."
-                                    .formatted(
-                                            lock.name(),
-                                            Wording.count(lock.waited().toMinutes(), "minute")),
+                                    .formatted(lock.name(), count(lock.waited().toMinutes(), "minute")),
                             "Check the last error of the job tier-locks, the remotes of the tiers, and the free space of the cluster. A remote archive needs hours to give bytes back. A new recovery window counts as a lock."));
         }
     }
@@ -144,7 +143,7 @@ final class UpkeepAlarms {
             alarms.add(
                     AlarmKind.EVENTS_SET_ASIDE.of(
                             "event targets",
-                            "Targets have always refused " + Wording.count(found.eventsSetAside(), "event")
+                            "Targets have always refused " + count(found.eventsSetAside(), "event")
                                     + ", which the store has set aside.",
                             "Find the targets with 'coffer admin event backlog', correct their consumers, and resend or discard the events."));
         }
@@ -238,7 +237,7 @@ final class UpkeepAlarms {
                 alarms.add(AlarmKind.JOB_LATE
                         .of(
                                 job.kind().label() + " on " + Wording.of(node),
-                                "Its oldest work is overdue by " + Wording.count(lateHours, "hour") + ".",
+                                "Its oldest work is overdue by " + count(lateHours, "hour") + ".",
                                 job.state() == JobStatus.State.PAUSED
                                         ? "Resume the job."
                                         : "Check the job's progress and last error, and look for slow disks and overloaded nodes.")

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.health;
 
+import static io.coffer.common.text.Plural.count;
+
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.SiteOutage;
@@ -61,7 +63,7 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
         List<Cause> causes = all.stream().filter(cause -> !cause.isNotice()).toList();
         if (causes.size() > 1) {
             return headline(causes.getFirst()) + " There " + (causes.size() == 2 ? "is " : "are ")
-                    + Wording.count(causes.size() - 1, "other alarm") + ".";
+                    + count(causes.size() - 1, "other alarm") + ".";
         }
         return Stream.concat(causes.stream(), all.stream().filter(cause -> cause.sinceMillis() != 0))
                 .findFirst()

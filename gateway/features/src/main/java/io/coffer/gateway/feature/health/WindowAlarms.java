@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.health;
 
+import static io.coffer.common.text.Plural.count;
+
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.recovery.Rollback;
 import io.coffer.common.unit.Durations;
@@ -36,7 +38,7 @@ final class WindowAlarms {
                         one -> one.losses() == null ? AlarmKind.WINDOW_SHORTENING : AlarmKind.UNUSUAL_LOSSES,
                         Collectors.counting()))
                 .forEach((kind, count) -> alarms.add(kind.of(
-                        Wording.count(count, "more bucket"),
+                        count(count, "more bucket"),
                         "Too many buckets have this alarm to name them all.",
                         "Deal with the named buckets and acknowledge their alarms, so that the next ones appear.")));
         return alarms;
@@ -69,7 +71,7 @@ final class WindowAlarms {
                 subject(bucket, losses),
                 "The bucket has lost %s with %s%s through %s.%s The moment before it began is %s.%s %s%s"
                         .formatted(
-                                Wording.count(losses.objects(), "object"),
+                                count(losses.objects(), "object"),
                                 Wording.size(losses.bytes()),
                                 losses.vitalKey() == null ? ", far more than usual," : "",
                                 Wording.list(losses.actors().stream()),

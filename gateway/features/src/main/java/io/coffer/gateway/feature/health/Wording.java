@@ -40,10 +40,6 @@ public final class Wording {
         return host.isEmpty() || host.equals(node.name()) ? node.name() : node.name() + " (host " + host + ")";
     }
 
-    static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
     static String size(long bytes) {
         return DataSize.ofBytes(bytes).rounded();
     }
