@@ -110,77 +110,38 @@ public record AccessKey(
     }
 
     public AccessKey withDescription(String now) {
-        return new AccessKey(
-                accessKey,
-                account,
-                sealedSecret,
-                now,
-                enabled,
-                createdMillis,
-                user,
-                name,
-                policy,
-                expiresMillis,
-                rotation);
+        return with(now, enabled, name, policy, expiresMillis);
     }
 
     public AccessKey withEnabled(boolean now) {
-        return new AccessKey(
-                accessKey,
-                account,
-                sealedSecret,
-                description,
-                now,
-                createdMillis,
-                user,
-                name,
-                policy,
-                expiresMillis,
-                rotation);
+        return with(description, now, name, policy, expiresMillis);
     }
 
     public AccessKey withName(String now) {
-        return new AccessKey(
-                accessKey,
-                account,
-                sealedSecret,
-                description,
-                enabled,
-                createdMillis,
-                user,
-                now,
-                policy,
-                expiresMillis,
-                rotation);
+        return with(description, enabled, now, policy, expiresMillis);
     }
 
     public AccessKey withPolicy(String now) {
-        return new AccessKey(
-                accessKey,
-                account,
-                sealedSecret,
-                description,
-                enabled,
-                createdMillis,
-                user,
-                name,
-                now,
-                expiresMillis,
-                rotation);
+        return with(description, enabled, name, now, expiresMillis);
     }
 
     public AccessKey withExpiresMillis(long now) {
+        return with(description, enabled, name, policy, now);
+    }
+
+    private AccessKey with(
+            String newDescription, boolean newEnabled, String newName, String newPolicy, long newExpiry) {
         return new AccessKey(
                 accessKey,
                 account,
                 sealedSecret,
-                description,
-                enabled,
+                newDescription,
+                newEnabled,
                 createdMillis,
                 user,
-                name,
-                policy,
-                now,
+                newName,
+                newPolicy,
+                newExpiry,
                 rotation);
     }
 

@@ -167,15 +167,7 @@ public record BucketSettings(
     }
 
     private BucketSettings withPartition(PartitionSettings next) {
-        return new BucketSettings(
-                next,
-                ownership,
-                publicAccessBlock,
-                accelerationSuspended,
-                encryption,
-                documents,
-                next.revision(),
-                applied);
+        return revised(next, next.revision(), applied);
     }
 
     /** @param present whether there is such a document from now on */
@@ -207,26 +199,22 @@ public record BucketSettings(
     }
 
     public BucketSettings inNextRevision() {
-        return new BucketSettings(
-                partition,
-                ownership,
-                publicAccessBlock,
-                accelerationSuspended,
-                encryption,
-                documents,
-                revision + 1,
-                applied);
+        return revised(partition, revision + 1, applied);
     }
 
     public BucketSettings withApplied(long newApplied) {
+        return revised(partition, revision, newApplied);
+    }
+
+    private BucketSettings revised(PartitionSettings next, long newRevision, long newApplied) {
         return new BucketSettings(
-                partition,
+                next,
                 ownership,
                 publicAccessBlock,
                 accelerationSuspended,
                 encryption,
                 documents,
-                revision,
+                newRevision,
                 newApplied);
     }
 

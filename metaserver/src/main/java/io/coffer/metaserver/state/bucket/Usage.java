@@ -61,65 +61,31 @@ public record Usage(
 
     /** A version more or less: {@code count} is 1 or -1. */
     public Usage plusVersion(boolean deleteMarker, long size, int count) {
-        return deleteMarker
-                ? new Usage(
-                        objects,
-                        versions,
-                        deleteMarkers + count,
-                        uploads,
-                        versionBytes,
-                        uploadBytes,
-                        surplusParts,
-                        keptVersions,
-                        keptBytes)
-                : new Usage(
-                        objects,
-                        versions + count,
-                        deleteMarkers,
-                        uploads,
-                        versionBytes + count * size,
-                        uploadBytes,
-                        surplusParts,
-                        keptVersions,
-                        keptBytes);
+        return deleteMarker ? plusLive(0, 0, count, 0) : plusLive(0, count, 0, count * size);
     }
 
     /** A current object and its version, more or less at once: {@code count} is 1 or -1. */
     public Usage plusObject(long size, int count) {
-        return new Usage(
-                objects + count,
-                versions + count,
-                deleteMarkers,
-                uploads,
-                versionBytes + count * size,
-                uploadBytes,
-                surplusParts,
-                keptVersions,
-                keptBytes);
+        return plusLive(count, count, 0, count * size);
     }
 
     /** Bytes of a live version begin or cease to count for it. */
     public Usage plusBytes(long bytes) {
-        return new Usage(
-                objects,
-                versions,
-                deleteMarkers,
-                uploads,
-                versionBytes + bytes,
-                uploadBytes,
-                surplusParts,
-                keptVersions,
-                keptBytes);
+        return plusLive(0, 0, 0, bytes);
     }
 
     /** A version became current, or ceased to be. */
     public Usage plusCurrent(int count) {
+        return plusLive(count, 0, 0, 0);
+    }
+
+    private Usage plusLive(int moreObjects, int moreVersions, int moreMarkers, long moreBytes) {
         return new Usage(
-                objects + count,
-                versions,
-                deleteMarkers,
+                objects + moreObjects,
+                versions + moreVersions,
+                deleteMarkers + moreMarkers,
                 uploads,
-                versionBytes,
+                versionBytes + moreBytes,
                 uploadBytes,
                 surplusParts,
                 keptVersions,

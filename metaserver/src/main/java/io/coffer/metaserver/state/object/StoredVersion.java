@@ -109,19 +109,7 @@ public record StoredVersion(
     }
 
     public StoredVersion withProvenance(Provenance now) {
-        return new StoredVersion(
-                sequence,
-                nullVersion,
-                deleteMarker,
-                owner,
-                etag,
-                size,
-                parts,
-                checksum,
-                attributes,
-                content,
-                now,
-                mark);
+        return with(attributes, content, now, mark);
     }
 
     /** The content, for another version that is to share it. SOURCE_CHANGED while its bytes are in an adopted store. */
@@ -138,38 +126,19 @@ public record StoredVersion(
     }
 
     public StoredVersion withAttributes(ObjectAttributes now) {
-        return new StoredVersion(
-                sequence,
-                nullVersion,
-                deleteMarker,
-                owner,
-                etag,
-                size,
-                parts,
-                checksum,
-                now,
-                content,
-                provenance,
-                mark);
+        return with(now, content, provenance, mark);
     }
 
     public StoredVersion withContent(Content now) {
-        return new StoredVersion(
-                sequence,
-                nullVersion,
-                deleteMarker,
-                owner,
-                etag,
-                size,
-                parts,
-                checksum,
-                attributes,
-                now,
-                provenance,
-                mark);
+        return with(attributes, now, provenance, mark);
     }
 
     StoredVersion withMark(HistoryMark now) {
+        return with(attributes, content, provenance, now);
+    }
+
+    private StoredVersion with(
+            ObjectAttributes newAttributes, Content newContent, Provenance newProvenance, HistoryMark newMark) {
         return new StoredVersion(
                 sequence,
                 nullVersion,
@@ -179,10 +148,10 @@ public record StoredVersion(
                 size,
                 parts,
                 checksum,
-                attributes,
-                content,
-                provenance,
-                now);
+                newAttributes,
+                newContent,
+                newProvenance,
+                newMark);
     }
 
     StoredVersion withId(long newSequence, boolean isNull) {
