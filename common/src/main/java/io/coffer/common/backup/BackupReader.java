@@ -1,5 +1,6 @@
 package io.coffer.common.backup;
 
+import io.coffer.common.checksum.Digests;
 import io.coffer.common.io.StorageFile;
 import io.coffer.proto.backup.BackupMessages;
 import java.io.FileNotFoundException;
@@ -84,7 +85,7 @@ public final class BackupReader {
         Set<String> damagedPieces = new TreeSet<>();
         long read = 0;
         for (BackupMessages.StoredFile file : files.values()) {
-            MessageDigest digest = PieceStore.newSha256();
+            MessageDigest digest = Digests.SHA_256.create();
             boolean whole = true;
             for (String piece : PieceNames.unpack(file.getPieces())) {
                 try {

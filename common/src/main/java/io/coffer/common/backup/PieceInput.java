@@ -1,5 +1,6 @@
 package io.coffer.common.backup;
 
+import io.coffer.common.checksum.Digests;
 import io.coffer.proto.backup.BackupMessages;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,7 @@ final class PieceInput extends InputStream {
     private final SealedTarget target;
     private final BackupMessages.StoredFile file;
     private final Iterator<String> pieces;
-    private final MessageDigest digest = PieceStore.newSha256();
+    private final MessageDigest digest = Digests.SHA_256.create();
     private byte[] piece = new byte[0];
     private int at;
     private long read;

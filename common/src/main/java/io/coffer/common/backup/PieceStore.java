@@ -1,12 +1,12 @@
 package io.coffer.common.backup;
 
 import com.google.protobuf.ByteString;
+import io.coffer.common.checksum.Digests;
 import io.coffer.proto.backup.BackupMessages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -50,7 +50,7 @@ final class PieceStore {
 
     /** @param length the exact length of {@code bytes} */
     BackupMessages.StoredFile store(String path, long length, InputStream bytes) throws IOException {
-        MessageDigest digest = newSha256();
+        MessageDigest digest = Digests.SHA_256.create();
         List<String> pieces = new ArrayList<>();
         long left = length;
         byte[] buffer = new byte[(int) Math.min(length, pieceBytes)];
@@ -127,13 +127,5 @@ final class PieceStore {
 
     long newBytes() {
         return newBytes.get();
-    }
-
-    static MessageDigest newSha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

@@ -77,9 +77,9 @@ public enum ChecksumAlgorithm {
             case CRC32 -> new JdkCrc(new CRC32());
             case CRC32C -> new JdkCrc(new CRC32C());
             case CRC64NVME -> new Crc64Nvme();
-            case SHA1 -> JdkDigest.of("SHA-1");
-            case SHA256 -> JdkDigest.of("SHA-256");
-            case SHA512 -> JdkDigest.of("SHA-512");
+            case SHA1 -> new JdkDigest(Digests.SHA_1);
+            case SHA256 -> new JdkDigest(Digests.SHA_256);
+            case SHA512 -> new JdkDigest(Digests.SHA_512);
             case MD5 -> Md5.newChecksummer();
             case XXHASH64 -> XxHash.xxh64();
             case XXHASH3 -> XxHash.xxh3();

@@ -12,7 +12,7 @@ public final class Md5 {
 
     /** For what is short, or alone. */
     public static Checksummer newChecksummer() {
-        return JdkDigest.of("MD5");
+        return new JdkDigest(Digests.MD5);
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.coffer.common.checksum;
 
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -244,16 +243,12 @@ final class Md5Lanes {
     }
 
     private static long probePlain() {
-        try {
-            MessageDigest md5 = MessageDigest.getInstance("MD5");
-            long sum = 0;
-            for (byte[] lane : probeData()) {
-                sum = 31 * sum + Arrays.hashCode(md5.digest(lane));
-            }
-            return sum;
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
+        MessageDigest md5 = Digests.MD5.create();
+        long sum = 0;
+        for (byte[] lane : probeData()) {
+            sum = 31 * sum + Arrays.hashCode(md5.digest(lane));
         }
+        return sum;
     }
 
     /** The same by the kernel, made when first run: where there is no vector module, that must be the probe's failure. */

@@ -1,12 +1,12 @@
 package io.coffer.deploy.cli.bench;
 
+import io.coffer.common.checksum.Digests;
 import io.coffer.gateway.core.header.UriEncoding;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -27,8 +27,8 @@ final class S3Client implements Closeable {
     private final InstantSource clock;
     private final BodyPattern.Verifier verifier = new BodyPattern.Verifier();
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(BodyPattern.BLOCK_BYTES * 16);
-    private final MessageDigest md5;
-    private final MessageDigest sha256;
+    private final MessageDigest md5 = Digests.MD5.create();
+    private final MessageDigest sha256 = Digests.SHA_256.create();
     private byte[] text = new byte[64 * 1024];
     private int textSize;
 
@@ -38,12 +38,6 @@ final class S3Client implements Closeable {
         this.connection = new S3Connection(settings.endpoint(), settings.insecure(), settings.keepAlive());
         this.signer = new RequestSigner(
                 settings.credentials(), settings.region(), settings.endpoint().authority());
-        try {
-            this.md5 = MessageDigest.getInstance("MD5");
-            this.sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK lacks a digest", e);
-        }
     }
 
     /** Makes the bucket unless it is there. */

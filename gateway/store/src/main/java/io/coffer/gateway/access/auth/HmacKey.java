@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.auth;
 
+import io.coffer.common.checksum.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -15,7 +16,8 @@ final class HmacKey {
     private final MessageDigest outer;
 
     HmacKey(byte[] key) {
-        byte[] block = Arrays.copyOf(key.length > BLOCK_BYTES ? Sha256.digest().digest(key) : key, BLOCK_BYTES);
+        byte[] block = Arrays.copyOf(
+                key.length > BLOCK_BYTES ? Digests.SHA_256.create().digest(key) : key, BLOCK_BYTES);
         this.inner = primed(block, (byte) 0x36);
         this.outer = primed(block, (byte) 0x5c);
     }
@@ -25,14 +27,14 @@ final class HmacKey {
         for (int i = 0; i < BLOCK_BYTES; i++) {
             padded[i] = (byte) (block[i] ^ pad);
         }
-        MessageDigest digest = Sha256.digest();
+        MessageDigest digest = Digests.SHA_256.create();
         digest.update(padded);
         return digest;
     }
 
     byte[] sign(byte[] message) {
-        byte[] hash = Sha256.copy(inner).digest(message);
-        return Sha256.copy(outer).digest(hash);
+        byte[] hash = Digests.copy(inner).digest(message);
+        return Digests.copy(outer).digest(hash);
     }
 
     /** @param message whose characters are bytes, as on the wire */

@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.s3.operation.object;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ClientToken;
@@ -124,8 +123,6 @@ public final class RenameObject implements Operation {
     }
 
     private static byte[] sha256(String text) {
-        Checksummer checksummer = ChecksumAlgorithm.SHA256.newChecksummer();
-        checksummer.update(StandardCharsets.UTF_8.encode(text));
-        return checksummer.digest();
+        return ChecksumAlgorithm.SHA256.digest(text.getBytes(StandardCharsets.UTF_8));
     }
 }
