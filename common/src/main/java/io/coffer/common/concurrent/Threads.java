@@ -19,21 +19,6 @@ public interface Threads {
     /** A thread that isn't started yet. */
     Thread unstarted(String name, Runnable task);
 
-    /** Waits for the end of a thread. An interrupt does not end the wait, but is kept for the caller. */
-    static void joinUninterruptibly(Thread thread) {
-        boolean interrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     private static void logDeath(Thread thread, Throwable failure) {
         Logger log = LoggerFactory.getLogger(Threads.class);
         log.error("thread {} ended with an exception", thread.getName(), failure);

@@ -1,5 +1,6 @@
 package io.coffer.dataserver.chunk;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.concurrent.Threads;
@@ -304,7 +305,7 @@ final class IndexWriter implements AutoCloseable {
             lock.unlock();
         }
         ending.countDown();
-        Threads.joinUninterruptibly(thread);
+        Uninterruptibles.joinUninterruptibly(thread);
     }
 
     /** After {@link #close}: makes the index durable, with the mark that nothing lies behind it. */

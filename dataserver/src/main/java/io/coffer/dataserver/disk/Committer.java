@@ -1,5 +1,6 @@
 package io.coffer.dataserver.disk;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.concurrent.Threads;
@@ -282,6 +283,6 @@ final class Committer implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        Threads.joinUninterruptibly(thread);
+        Uninterruptibles.joinUninterruptibly(thread);
     }
 }

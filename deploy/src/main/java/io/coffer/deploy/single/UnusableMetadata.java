@@ -1,5 +1,6 @@
 package io.coffer.deploy.single;
 
+import com.google.common.base.Throwables;
 import io.coffer.common.io.DamagedFileException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,10 +21,7 @@ final class UnusableMetadata {
         LOG.debug("the metadata in {} could not be opened", directory, failure);
         Optional<DamagedFileException> damage = DamagedFileException.behind(failure);
         damaged |= damage.isPresent();
-        Throwable cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Throwables.getRootCause(failure);
         String reason = "the metadata in " + directory + " can't be used: "
                 + (damage.isPresent() ? damage.get() : cause).getMessage();
         reasons.add(reason);

@@ -1,6 +1,6 @@
 package io.coffer.metaserver.store;
 
-import io.coffer.common.concurrent.Threads;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -181,7 +181,7 @@ final class WriteBuffers implements AutoCloseable {
     @Override
     public void close() {
         thread.interrupt();
-        Threads.joinUninterruptibly(thread);
+        Uninterruptibles.joinUninterruptibly(thread);
         manager.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.federation;
 
+import com.google.common.base.Throwables;
 import com.unboundid.ldap.sdk.BindResult;
 import com.unboundid.ldap.sdk.ExtendedResult;
 import com.unboundid.ldap.sdk.LDAPConnection;
@@ -166,10 +167,7 @@ final class DirectoryServers {
 
     /** The library's own messages repeat the whole chain of causes; the innermost one says what an operator needs. */
     static IOException failure(LDAPException e) {
-        Throwable cause = e;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Throwables.getRootCause(e);
         return new IOException(e.getResultCode().getName() + " (" + cause.getMessage() + ")", e);
     }
 
