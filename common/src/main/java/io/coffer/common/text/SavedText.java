@@ -1,5 +1,6 @@
 package io.coffer.common.text;
 
+import io.coffer.common.io.Buffers;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -34,8 +35,7 @@ public final class SavedText {
 
     /** Refuses invalid bytes. */
     public static String decode(ByteBuffer buffer) throws IOException {
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.duplicate().get(bytes);
+        byte[] bytes = Buffers.bytes(buffer);
         try {
             return reader(new ByteArrayInputStream(bytes), CodingErrorAction.REPORT)
                     .readAllAsString();

@@ -1,5 +1,6 @@
 package io.coffer.deploy.single;
 
+import io.coffer.common.io.Buffers;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.seal.ClusterKey;
@@ -163,17 +164,11 @@ final class StoreKeys {
                 .toList();
         return found.stream()
                 .distinct()
-                .map(StoreKeys::bytes)
+                .map(Buffers::bytes)
                 .filter(isValid)
                 .min(Comparator.comparingLong(score)
                         .thenComparingInt(content -> Collections.frequency(found, ByteBuffer.wrap(content)))
                         .reversed());
-    }
-
-    private static byte[] bytes(ByteBuffer buffer) {
-        byte[] content = new byte[buffer.remaining()];
-        buffer.duplicate().get(content);
-        return content;
     }
 
     /** The cluster's key is written last, so that an interrupted start does this again. */

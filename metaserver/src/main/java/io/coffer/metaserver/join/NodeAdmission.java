@@ -6,6 +6,7 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
+import io.coffer.common.io.Buffers;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -97,7 +98,7 @@ public final class NodeAdmission implements Admissions {
     public CompletableFuture<Admitted> join(Applicant applicant) {
         PublicKey key;
         try {
-            key = CertificateRequest.publicKey(bytes(applicant.request()));
+            key = CertificateRequest.publicKey(Buffers.bytes(applicant.request()));
         } catch (CertificateException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -196,7 +197,7 @@ public final class NodeAdmission implements Admissions {
     public CompletableFuture<Issued> renew(PeerIdentity caller, List<String> hosts, ByteBuffer request) {
         PublicKey key;
         try {
-            key = CertificateRequest.publicKey(bytes(request));
+            key = CertificateRequest.publicKey(Buffers.bytes(request));
         } catch (CertificateException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -224,11 +225,5 @@ public final class NodeAdmission implements Admissions {
 
     static CompletionException refused(Refusal refusal, String detail) {
         return new CompletionException(new RefusedException(refusal, detail));
-    }
-
-    static byte[] bytes(ByteBuffer buffer) {
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.duplicate().get(bytes);
-        return bytes;
     }
 }

@@ -6,6 +6,7 @@ import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.Buffers;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRequest;
@@ -87,7 +88,7 @@ public final class RecoveryAdmission implements Admissions {
     private void requireToken(String id, ByteBuffer secretHash) {
         if (!id.equals(line.token().id())
                 || !MessageDigest.isEqual(
-                        NodeAdmission.bytes(secretHash), line.token().secretHash())) {
+                        Buffers.bytes(secretHash), line.token().secretHash())) {
             throw NodeAdmission.refused(
                     Refusal.INVALID_TOKEN,
                     "the cluster is being recovered: use the line that 'coffer recover' has printed last");
@@ -100,7 +101,7 @@ public final class RecoveryAdmission implements Admissions {
             requireToken(applicant.tokenId(), applicant.secretHash());
             requireOpen(applicant.role() == Node.Role.DATASERVER);
             X509Certificate certificate = authority.issue(
-                    CertificateRequest.publicKey(NodeAdmission.bytes(applicant.request())),
+                    CertificateRequest.publicKey(Buffers.bytes(applicant.request())),
                     new PeerIdentity(authority.cluster(), applicant.role(), applicant.node()),
                     applicant.hosts(),
                     clock.now(),

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.store;
 
+import io.coffer.common.io.Buffers;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.metaserver.command.Outcome;
@@ -36,9 +37,7 @@ public final class ScalarRows {
     public static final Table.Codec<ByteBuffer> BYTES = new Table.Codec<>() {
         @Override
         public byte[] encode(ByteBuffer value) {
-            byte[] bytes = new byte[value.remaining()];
-            value.get(value.position(), bytes);
-            return bytes;
+            return Buffers.bytes(value);
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.codec.DerivedCodec;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.Buffers;
 import io.coffer.proto.metadata.ValueMessages;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -38,13 +39,7 @@ public record JoinToken(
 
     /** Compares in constant time. */
     public boolean hasSecret(ByteBuffer hash) {
-        return MessageDigest.isEqual(bytes(secretHash), bytes(hash));
-    }
-
-    private static byte[] bytes(ByteBuffer buffer) {
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.get(buffer.position(), bytes);
-        return bytes;
+        return MessageDigest.isEqual(Buffers.bytes(secretHash), Buffers.bytes(hash));
     }
 
     /**

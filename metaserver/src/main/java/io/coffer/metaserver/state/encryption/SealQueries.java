@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.encryption;
 
+import io.coffer.common.io.Buffers;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -89,8 +90,8 @@ public final class SealQueries {
     }
 
     private <V> void scan(Reader reader, View<V> view, Each<V> each) {
-        byte[] prefix = bytes(query.prefix());
-        byte[] from = query.after().hasRemaining() ? Keys.after(bytes(query.after())) : prefix;
+        byte[] prefix = Buffers.bytes(query.prefix());
+        byte[] from = query.after().hasRemaining() ? Keys.after(Buffers.bytes(query.after())) : prefix;
         try (Rows<V> found = reader.scan(view, from, Keys.successor(prefix))) {
             for (; found.valid(); found.next()) {
                 if (scanned == query.limit() || seals >= RenewSeals.MAX_RENEWALS) {
@@ -103,12 +104,6 @@ public final class SealQueries {
             }
             last = ByteBuffer.allocate(0);
         }
-    }
-
-    private static byte[] bytes(ByteBuffer buffer) {
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.duplicate().get(bytes);
-        return bytes;
     }
 
     private void add(byte[] row, Content content, @Nullable Encryption encryption) {

@@ -1,6 +1,7 @@
 package io.coffer.metaserver.state.listing;
 
 import io.coffer.common.id.VersionId;
+import io.coffer.common.io.Buffers;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -175,9 +176,7 @@ public final class Listings {
         if (resume == null || !resume.hasRemaining()) {
             return null;
         }
-        byte[] stop = new byte[resume.remaining()];
-        resume.duplicate().get(stop);
-        return stop;
+        return Buffers.bytes(resume);
     }
 
     /** Whether the page can continue inside a key: it is in the range and not rolled up. */

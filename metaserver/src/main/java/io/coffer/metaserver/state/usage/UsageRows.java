@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.usage;
 
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.io.Buffers;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.usage.UsageExpiry;
 import io.coffer.common.metadata.usage.UsageName;
@@ -113,8 +114,7 @@ final class UsageRows {
 
     /** The key at which a scan continues, which is never before the first key of its range. */
     static byte[] resume(ByteBuffer cursor, byte[] first) {
-        byte[] key = new byte[cursor.remaining()];
-        cursor.duplicate().get(key);
+        byte[] key = Buffers.bytes(cursor);
         return Arrays.compareUnsigned(key, first) > 0 ? key : first;
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.acme;
 
+import io.coffer.common.io.Buffers;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
@@ -28,8 +29,7 @@ public final class AcmeLedger {
     }
 
     private static AcmeState decode(ByteBuffer stored) {
-        byte[] json = new byte[stored.remaining()];
-        stored.get(json);
+        byte[] json = Buffers.bytes(stored);
         try {
             return Objects.requireNonNull(JsonReader.value(json, AcmeState.class));
         } catch (JsonException e) {

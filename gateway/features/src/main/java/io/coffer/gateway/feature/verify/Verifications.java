@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.verify;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.io.Buffers;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
@@ -173,8 +174,7 @@ public final class Verifications {
     }
 
     private static <T> Optional<T> decode(String name, ByteBuffer stored, Class<T> type) {
-        byte[] json = new byte[stored.remaining()];
-        stored.get(json);
+        byte[] json = Buffers.bytes(stored);
         try {
             return Optional.ofNullable(JsonReader.value(json, type));
         } catch (JsonException e) {

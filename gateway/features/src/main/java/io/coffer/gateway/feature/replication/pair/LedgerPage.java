@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.replication.pair;
 
+import io.coffer.common.io.Buffers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -86,8 +87,7 @@ record LedgerPage(String pairing, Map<String, Map<String, Stamp>> items) {
     }
 
     static LedgerPage decode(ByteBuffer stored) {
-        byte[] bytes = new byte[stored.remaining()];
-        stored.get(bytes);
+        byte[] bytes = Buffers.bytes(stored);
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             if (in.readByte() != FORMAT) {
                 throw new IOException("a page of the pair's ledger has an unknown format");

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.replication.pair;
 
+import io.coffer.common.io.Buffers;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.core.error.RequestException;
@@ -158,9 +159,7 @@ final class PairCalls {
 
     static byte[] seal(Sealer cipher, String label, Object message) {
         ByteBuffer sealed = cipher.seal(label, JsonMapper.shared().writeValueAsBytes(message));
-        byte[] bytes = new byte[sealed.remaining()];
-        sealed.get(bytes);
-        return bytes;
+        return Buffers.bytes(sealed);
     }
 
     static <T> T open(Sealer cipher, String label, byte[] sealed, Class<T> type) throws PairException {
