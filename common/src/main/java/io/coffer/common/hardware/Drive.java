@@ -1,5 +1,6 @@
 package io.coffer.common.hardware;
 
+import io.coffer.common.codec.DerivedCodec;
 import io.coffer.proto.rpc.HardwareMessages;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,15 +51,10 @@ public record Drive(String device, String model, String serial, String slot) {
     }
 
     HardwareMessages.Drive toMessage() {
-        return HardwareMessages.Drive.newBuilder()
-                .setDevice(device)
-                .setModel(model)
-                .setSerial(serial)
-                .setSlot(slot)
-                .build();
+        return DerivedCodec.encode(this, HardwareMessages.Drive.class);
     }
 
     static Drive fromMessage(HardwareMessages.Drive m) {
-        return new Drive(m.getDevice(), m.getModel(), m.getSerial(), m.getSlot());
+        return DerivedCodec.decode(m, Drive.class);
     }
 }

@@ -1,7 +1,5 @@
 package io.coffer.common.metadata.change;
 
-import io.coffer.common.codec.Messages;
-import io.coffer.proto.metadata.ChangeMessages;
 import java.nio.ByteBuffer;
 
 /**
@@ -13,17 +11,5 @@ import java.nio.ByteBuffer;
 public record RefusedChange(long number, String key, ByteBuffer content) {
     public RefusedChange {
         content = content.asReadOnlyBuffer();
-    }
-
-    public ChangeMessages.RefusedChange toMessage() {
-        return ChangeMessages.RefusedChange.newBuilder()
-                .setNumber(number)
-                .setKey(key)
-                .setContent(Messages.wrap(content))
-                .build();
-    }
-
-    public static RefusedChange fromMessage(ChangeMessages.RefusedChange m) {
-        return new RefusedChange(m.getNumber(), m.getKey(), m.getContent().asReadOnlyByteBuffer());
     }
 }

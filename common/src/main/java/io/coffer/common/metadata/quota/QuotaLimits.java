@@ -99,21 +99,4 @@ public record QuotaLimits(Quantity stored, long buckets, int softPercent, Author
         long entries = stored.bytes() == UNLIMITED ? UNLIMITED : BASE_ENTRIES + stored.bytes() / BYTES_PER_ENTRY;
         return stored.entries() == AUTOMATIC_WITH_FLOOR ? Math.max(FLOOR_ENTRIES, entries) : entries;
     }
-
-    public QuotaMessages.QuotaLimits toMessage() {
-        return QuotaMessages.QuotaLimits.newBuilder()
-                .setStored(stored.toMessage())
-                .setBuckets(buckets)
-                .setSoftPercent(softPercent)
-                .setSetBy(setBy.toMessage())
-                .build();
-    }
-
-    public static QuotaLimits fromMessage(QuotaMessages.QuotaLimits m) {
-        return new QuotaLimits(
-                Quantity.fromMessage(m.getStored()),
-                m.getBuckets(),
-                m.getSoftPercent(),
-                Authority.fromMessage(m.getSetBy()));
-    }
 }

@@ -1,6 +1,5 @@
 package io.coffer.common.metadata.rewrite;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.proto.metadata.RewriteMessages;
 import java.nio.ByteBuffer;
 
@@ -28,7 +27,15 @@ public record ConversionProgress(
         WALKING,
         /** Only the keys that are queued as a {@link Revisit} remain. */
         REVISITING,
-        CONVERTED
+        CONVERTED;
+
+        RewriteMessages.ConversionStage toMessage() {
+            return RewriteMessages.ConversionStage.valueOf(name());
+        }
+
+        static Stage fromMessage(RewriteMessages.ConversionStage m) {
+            return valueOf(m.name());
+        }
     }
 
     public ConversionProgress {
@@ -43,28 +50,5 @@ public record ConversionProgress(
     public ConversionProgress plusLocked(long bytes) {
         return new ConversionProgress(
                 stage, partition, position, scannedBytes, rewrittenBytes, problem, lockedBytes + bytes);
-    }
-
-    public RewriteMessages.ConversionProgress toMessage() {
-        return RewriteMessages.ConversionProgress.newBuilder()
-                .setStage(RewriteMessages.ConversionStage.valueOf(stage.name()))
-                .setPartition(partition)
-                .setPosition(Messages.wrap(position))
-                .setScannedBytes(scannedBytes)
-                .setRewrittenBytes(rewrittenBytes)
-                .setProblem(problem)
-                .setLockedBytes(lockedBytes)
-                .build();
-    }
-
-    public static ConversionProgress fromMessage(RewriteMessages.ConversionProgress m) {
-        return new ConversionProgress(
-                Stage.valueOf(m.getStage().name()),
-                m.getPartition(),
-                m.getPosition().asReadOnlyByteBuffer(),
-                m.getScannedBytes(),
-                m.getRewrittenBytes(),
-                m.getProblem(),
-                m.getLockedBytes());
     }
 }

@@ -44,8 +44,11 @@ class LockedRunsFormatTest {
             String golden = "0802" + "1001" + "1a01aa" + "2005" + "2804" + "320170" + (locked == 0 ? "" : "38ac02");
             ConversionProgress progress =
                     new ConversionProgress(ConversionProgress.Stage.CONVERTED, 1, bytes("aa"), 5, 4, "p", locked);
-            assertThat(HEX.formatHex(progress.toMessage().toByteArray())).isEqualTo(golden);
-            assertThat(ConversionProgress.fromMessage(RewriteMessages.ConversionProgress.parseFrom(bytes(golden))))
+            assertThat(HEX.formatHex(DerivedCodec.encode(progress, RewriteMessages.ConversionProgress.class)
+                            .toByteArray()))
+                    .isEqualTo(golden);
+            assertThat(DerivedCodec.decode(
+                            RewriteMessages.ConversionProgress.parseFrom(bytes(golden)), ConversionProgress.class))
                     .isEqualTo(progress);
         }
     }

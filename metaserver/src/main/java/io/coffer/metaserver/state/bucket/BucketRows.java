@@ -43,11 +43,8 @@ public final class BucketRows {
             Table.ofMessages(Family.COUNTERS, RowMessages.CountersRow.parser(), Usage::toRow, Usage::fromRow);
 
     /** By bucket: the progress of its last conversion. */
-    public static final Table<ConversionProgress> CONVERSIONS = Table.ofMessages(
-            Family.BUCKETS,
-            RewriteMessages.ConversionProgress.parser(),
-            ConversionProgress::toMessage,
-            ConversionProgress::fromMessage);
+    public static final Table<ConversionProgress> CONVERSIONS = Table.ofRecords(
+            Family.BUCKETS, ConversionProgress.class, RewriteMessages.ConversionProgress.getDefaultInstance());
 
     /** By {@link #window}. */
     public static final Table<WindowState> WINDOWS = Table.ofMessages(

@@ -19,11 +19,8 @@ final class ChangeRows {
     static final Table<ChangeMessages.ChangeRow> ENTRIES =
             Table.ofMessages(Family.RECLAIM, ChangeMessages.ChangeRow.parser(), row -> row, row -> row);
     static final Table<ByteBuffer> DEFINITIONS = new Table<>(Family.RECLAIM, ScalarRows.BYTES);
-    static final Table<RefusedChange> SET_ASIDE = Table.ofMessages(
-            Family.RECLAIM,
-            ChangeMessages.RefusedChange.parser(),
-            RefusedChange::toMessage,
-            RefusedChange::fromMessage);
+    static final Table<RefusedChange> SET_ASIDE =
+            Table.ofRecords(Family.RECLAIM, RefusedChange.class, ChangeMessages.RefusedChange.getDefaultInstance());
     static final Table<Long> SET_ASIDE_COUNTS = new Table<>(Family.RECLAIM, ScalarRows.NUMBER);
     static final Table<Boolean> DUE = new Table<>(Family.RECLAIM, ScalarRows.PRESENT);
 

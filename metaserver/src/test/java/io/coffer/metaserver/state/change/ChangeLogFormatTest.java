@@ -127,7 +127,7 @@ class ChangeLogFormatTest {
         assertThat(HEX.formatHex(ChangeRows.setAside(BUCKET, "c", 3)))
                 .isEqualTo("10000000000000000763000000000000000003");
         assertThat(HEX.formatHex(ChangeRows.setAsideCount(BUCKET, "c"))).isEqualTo("11000000000000000763");
-        assertThat(HEX.formatHex(change.toMessage().toByteArray())).isEqualTo("080312016b1a016d");
+        assertThat(HEX.formatHex(ChangeRows.SET_ASIDE.codec().encode(change))).isEqualTo("080312016b1a016d");
     }
 
     @Test
