@@ -157,7 +157,7 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
                     NodeIdentity.load(config.node(role).keys());
             if (identity.isPresent() && identity.get().role() != role) {
                 throw new StartException(
-                        config.node(role).directory() + " belongs to " + identity.get() + ", not to a " + name(role));
+                        config.node(role).directory() + " belongs to " + identity.get() + ", not to a " + role.word());
             }
             identity.ifPresent(found -> joined.put(role, found));
         }
@@ -179,10 +179,6 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
                 config.node(first), joined.values().iterator().next())) {
             throw new StartException("the join token is of another cluster than the roles that have joined");
         }
-    }
-
-    private static String name(Node.Role role) {
-        return role.word();
     }
 
     private boolean endIfAllRemoved() {
@@ -246,8 +242,8 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
 
         Part(Node.Role role) {
             this.role = role;
-            this.removal = new RemovedNodeExit("the " + name(role) + " of this process", this::removed);
-            this.starter = Thread.ofPlatform().name("start-" + name(role)).unstarted(this::start);
+            this.removal = new RemovedNodeExit("the " + role.word() + " of this process", this::removed);
+            this.starter = Thread.ofPlatform().name("start-" + role.word()).unstarted(this::start);
         }
 
         private void start() {
@@ -260,10 +256,10 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
                     case GATEWAY -> GatewayProcess.start(config.gateway(), own);
                 };
                 process = started;
-                onStarted.accept(name(role), started);
+                onStarted.accept(role.word(), started);
                 outcomes.add(Optional.empty());
             } catch (StartException | IOException | InterruptedException | RuntimeException | Error e) {
-                String reason = name(role) + ": " + Objects.requireNonNullElse(e.getMessage(), e.toString());
+                String reason = role.word() + ": " + Objects.requireNonNullElse(e.getMessage(), e.toString());
                 outcomes.add(removal.tellIfCauseOf(e) ? Optional.empty() : Optional.of(new StartException(reason, e)));
             }
         }

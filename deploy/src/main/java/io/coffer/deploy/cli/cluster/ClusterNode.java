@@ -58,11 +58,7 @@ record ClusterNode(
 
     /** The command that runs it, which is also what its role is called. */
     String command() {
-        return isCombined() ? "node" : command(role);
-    }
-
-    static String command(Node.Role role) {
-        return role.word();
+        return isCombined() ? "node" : role.word();
     }
 
     String adminUrl() {

@@ -384,7 +384,7 @@ final class LocalCluster implements AutoCloseable {
     private String freeName(ClusterLayout layout, Node.Role role) throws IOException {
         List<String> taken = layout.nodes().stream().map(ClusterNode::name).toList();
         for (int number = 1; ; number++) {
-            String name = ClusterNode.command(role) + "-" + number;
+            String name = role.word() + "-" + number;
             if (!taken.contains(name)
                     && !directory.exists(name + "/" + NodeFiles.CONFIG)
                     && !directory.exists(name + "/data")) {

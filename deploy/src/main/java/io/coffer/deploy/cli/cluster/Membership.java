@@ -37,9 +37,7 @@ final class Membership implements AutoCloseable {
 
     /** A token with which a node joins. */
     String invite(Node.Role role) throws AdminFailure {
-        return client.post(Map.of("role", ClusterNode.command(role)), "tokens")
-                .path("token")
-                .asString();
+        return client.post(Map.of("role", role.word()), "tokens").path("token").asString();
     }
 
     /** Gives a metaserver its share of the metadata groups. */

@@ -169,13 +169,13 @@ final class NodeFiles {
         }
         if (node.isCombined()) {
             text.append(node.parts().stream()
-                    .map(part -> ClusterNode.command(part.role()))
+                    .map(part -> part.role().word())
                     .collect(Collectors.joining(", ", "roles: [", "]\n")));
         }
         for (ClusterNode part : node.parts()) {
             text.append(
                     node.isCombined() && part.role() != Node.Role.GATEWAY
-                            ? ClusterNode.command(part.role()) + ":\n  admin: "
+                            ? part.role().word() + ":\n  admin: "
                             : "admin:\n  address: ");
             text.append(part.adminAddress()).append('\n').append(roleText(part, own, founds, protection));
         }
