@@ -10,6 +10,7 @@ import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.auth.SignedLinks;
 import io.coffer.gateway.access.auth.V2Signing;
 import io.coffer.gateway.access.form.FormText;
 import io.coffer.gateway.access.identity.AccessKeys;
@@ -209,7 +210,9 @@ final class SignatureMatrixTest {
                 body = "0;chunk-signature=" + last + "\r\n\r\n";
             }
             case LINK, HASHED_LINK ->
-                target = request.rawPath() + '?' + RequestSigner.encode(signer.presign(request, 60, store.now()));
+                target = request.rawPath()
+                        + '?'
+                        + RequestSigner.encode(SignedLinks.presign(signer, request, 60, store.now()));
             case V2_HEADER ->
                 headers = given.add("Authorization", V2Signing.authorization(request))
                         .build();

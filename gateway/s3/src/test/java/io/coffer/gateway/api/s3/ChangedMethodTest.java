@@ -5,6 +5,7 @@ import static io.coffer.gateway.api.s3.PipelineFixture.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.gateway.access.auth.RequestSigner;
+import io.coffer.gateway.access.auth.SignedLinks;
 import io.coffer.gateway.access.auth.V2Signing;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.http.FakeExchange;
@@ -31,7 +32,7 @@ final class ChangedMethodTest {
     @Test
     void theRefusalNamesTheCauseInEveryFormOfSignature() {
         Request head = PipelineFixture.toSign("HEAD", "/mine/k", HOST);
-        String v4 = RequestSigner.encode(mine().presign(head, 60, PipelineFixture.NOW));
+        String v4 = RequestSigner.encode(SignedLinks.presign(mine(), head, 60, PipelineFixture.NOW));
         String v2 = RequestSigner.encode(V2Signing.link(head, PipelineFixture.NOW / 1000 + 60));
         assertThat(refusalOfGet(
                         "/mine/k", signed(mine(), "HEAD", "/mine/k").head().headers()))

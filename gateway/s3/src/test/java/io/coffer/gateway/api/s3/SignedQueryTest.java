@@ -3,6 +3,7 @@ package io.coffer.gateway.api.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.gateway.access.auth.RequestSigner;
+import io.coffer.gateway.access.auth.SignedLinks;
 import io.coffer.gateway.access.auth.V2Signing;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.api.s3.PipelineFixture.Spy;
@@ -37,8 +38,8 @@ final class SignedQueryTest {
 
     /** @param parameters as the link's signer wrote them, percent-encoded */
     private static String link(RequestSigner signer, String path, String parameters) {
-        QueryParameters query =
-                signer.presign(PipelineFixture.toSign("PUT", path + '?' + parameters, HOST), 60, PipelineFixture.NOW);
+        QueryParameters query = SignedLinks.presign(
+                signer, PipelineFixture.toSign("PUT", path + '?' + parameters, HOST), 60, PipelineFixture.NOW);
         return path + '?' + RequestSigner.encode(query);
     }
 

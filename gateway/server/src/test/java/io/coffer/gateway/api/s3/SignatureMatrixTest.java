@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.gateway.CatalogFixture;
 import io.coffer.gateway.access.auth.AuthFixture;
 import io.coffer.gateway.access.auth.RequestSigner;
+import io.coffer.gateway.access.auth.SignedLinks;
 import io.coffer.gateway.access.auth.V2Signing;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.api.s3.operation.Operation;
@@ -115,7 +116,7 @@ final class SignatureMatrixTest {
             return switch (this) {
                 case V4_LINK ->
                     new Signed(way.method(), way.target, headers)
-                            .withQuery(PipelineFixture.mine().presign(request, 60, PipelineFixture.NOW));
+                            .withQuery(SignedLinks.presign(PipelineFixture.mine(), request, 60, PipelineFixture.NOW));
                 case V2_HEADER ->
                     new Signed(
                             way.method(),

@@ -8,7 +8,6 @@ import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
 import java.net.URI;
 import java.net.http.HttpRequest;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -64,12 +63,12 @@ public final class RequestSigner {
         List<String> signed = List.copyOf(names);
         Request complete = request.withHeaders(headers);
         DayKey day = dayKey(time);
-        String signature = signature(day, complete, signed, payload, time);
+        String signature = signature(complete, signed, payload, time);
         Headers all = new Headers.Builder()
                 .addAll(headers)
                 .add(
                         "Authorization",
-                        V4Claim.ALGORITHM + " Credential=" + accessKey + '/' + day.scope.text() + ",SignedHeaders="
+                        V4Claim.ALGORITHM + " Credential=" + credential(time) + ",SignedHeaders="
                                 + String.join(";", signed) + ",Signature=" + signature)
                 .build();
         return new Signed(all, new V4ChunkSigner(day.key, time, day.scope, signature));
@@ -108,29 +107,13 @@ public final class RequestSigner {
         return port < 0 || port == implied ? server.getHost() : server.getHost() + ':' + port;
     }
 
-    /** The query of a link that carries its signature; every header given must be sent with it. */
-    public QueryParameters presign(Request request, long expirySeconds, long nowMillis) {
-        String time = SignatureTime.isoBasic(nowMillis);
-        DayKey day = dayKey(time);
-        TreeSet<String> names = new TreeSet<>();
-        request.headers().forEach(line -> names.add(line.name().toLowerCase(Locale.ROOT)));
-        List<String> signed = List.copyOf(names);
-        List<QueryParameters.Parameter> parameters =
-                new ArrayList<>(request.query().list());
-        parameters.add(new QueryParameters.Parameter("X-Amz-Algorithm", V4Claim.ALGORITHM));
-        parameters.add(new QueryParameters.Parameter("X-Amz-Credential", accessKey + '/' + day.scope.text()));
-        parameters.add(new QueryParameters.Parameter("X-Amz-Date", time));
-        parameters.add(new QueryParameters.Parameter("X-Amz-Expires", Long.toString(expirySeconds)));
-        parameters.add(new QueryParameters.Parameter("X-Amz-SignedHeaders", String.join(";", signed)));
-        Request complete = request.withQuery(new QueryParameters(parameters));
-        String sha256 = request.headers().first(PayloadDeclaration.HEADER);
-        String signature =
-                signature(day, complete, signed, sha256 == null ? PayloadDeclaration.UNSIGNED : sha256, time);
-        parameters.add(new QueryParameters.Parameter(CanonicalRequest.SIGNATURE_PARAMETER, signature));
-        return new QueryParameters(parameters);
+    /** The credential that a request of this time names. */
+    String credential(String time) {
+        return accessKey + '/' + dayKey(time).scope.text();
     }
 
-    private static String signature(DayKey day, Request request, List<String> signed, String payload, String time) {
+    String signature(Request request, List<String> signed, String payload, String time) {
+        DayKey day = dayKey(time);
         return HEX.formatHex(day.key.sign(V4Claim.ALGORITHM
                 + '\n'
                 + time

@@ -318,7 +318,7 @@ final class AmazonExamplesTest {
         assertThat(signer.sign(request, NOTHING, NOW).headers().first("Authorization"))
                 .endsWith("Signature=34b48302e7b5fa45bde8084f4b7868a86f0a534bc59db6670ed5711ef69dc6f7");
         Request link = request("GET", "/test.txt", Headers.of("Host", HOST));
-        assertThat(signer.presign(link, 86400, NOW).first("X-Amz-Signature"))
+        assertThat(SignedLinks.presign(signer, link, 86400, NOW).first("X-Amz-Signature"))
                 .isEqualTo("aeeed9bbccd4d02ee5c0109b86d86835f995330da4c265957d157751f604d404");
     }
 

@@ -64,7 +64,8 @@ public class AuthenticatorBench {
                 "GET",
                 plainGet.path(),
                 plainGet.rawPath(),
-                signer.presign(
+                SignedLinks.presign(
+                        signer,
                         AuthFixture.request("GET", plainGet.path(), Headers.of("Host", "localhost:9000")),
                         3600,
                         AuthFixture.NOW),

@@ -61,7 +61,7 @@ final class AuthenticatorSeededTest {
                         plain.method(),
                         plain.path(),
                         plain.rawPath(),
-                        signer.presign(plain, 3600, NOW),
+                        SignedLinks.presign(signer, plain, 3600, NOW),
                         plain.headers(),
                         null);
             default -> {

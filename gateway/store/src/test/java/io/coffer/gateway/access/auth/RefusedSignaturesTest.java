@@ -56,7 +56,7 @@ final class RefusedSignaturesTest {
 
     private Request link(String method, long expirySeconds) {
         Request request = request(method, "/bucket/key", Headers.of("Host", "localhost:9000"));
-        return withQuery(request, signer.presign(request, expirySeconds, NOW));
+        return withQuery(request, SignedLinks.presign(signer, request, expirySeconds, NOW));
     }
 
     private static Request replaceHeader(Request request, String name, UnaryOperator<String> change) {
@@ -312,7 +312,7 @@ final class RefusedSignaturesTest {
         assertThat(refusal(authenticator, request, NOW).error()).isEqualTo(RequestError.INVALID_TOKEN);
 
         Request plain = request("GET", "/", Headers.of("Host", "h"), "X-Amz-Security-Token", "abc");
-        Request link = withQuery(plain, signer.presign(plain, 60, NOW));
+        Request link = withQuery(plain, SignedLinks.presign(signer, plain, 60, NOW));
         assertThat(refusal(authenticator, link, NOW).error()).isEqualTo(RequestError.INVALID_TOKEN);
     }
 

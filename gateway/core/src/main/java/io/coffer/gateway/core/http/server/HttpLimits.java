@@ -68,20 +68,4 @@ public record HttpLimits(int maxConnections, Duration idle, Head head, Body body
     public HttpLimits withMaxConnections(int connections) {
         return new HttpLimits(connections, idle, head, body, response);
     }
-
-    public HttpLimits withIdle(Duration duration) {
-        return new HttpLimits(maxConnections, duration, head, body, response);
-    }
-
-    public HttpLimits withHead(Head limits) {
-        return new HttpLimits(maxConnections, idle, limits, body, response);
-    }
-
-    public HttpLimits withBody(Body limits) {
-        return new HttpLimits(maxConnections, idle, head, limits, response);
-    }
-
-    public HttpLimits withResponse(Response limits) {
-        return new HttpLimits(maxConnections, idle, head, body, limits);
-    }
 }

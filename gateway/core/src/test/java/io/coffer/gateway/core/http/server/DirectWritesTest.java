@@ -57,8 +57,7 @@ class DirectWritesTest {
     }
 
     private void serve(ExchangeHandler download) throws IOException {
-        HttpLimits limits =
-                HttpLimits.DEFAULT.withResponse(new HttpLimits.Response(512 * 1024, Duration.ofMillis(200), 1000));
+        HttpLimits limits = TestLimits.withResponse(new HttpLimits.Response(512 * 1024, Duration.ofMillis(200), 1000));
         ExchangeHandler handler = exchange -> {
             if (exchange.head().path().equals("/other")) {
                 over.join();

@@ -28,7 +28,7 @@ class HttpBodyTest {
             new HttpLimits.Leftover(10_000, Duration.ofMillis(500), Duration.ofSeconds(5));
 
     private static HttpLimits limits(HttpLimits.Leftover leftover) {
-        return HttpLimits.DEFAULT.withBody(new HttpLimits.Body(
+        return TestLimits.withBody(new HttpLimits.Body(
                 256 * 1024, 64L << 20, Duration.ofSeconds(10), 0, Duration.ofSeconds(10), leftover));
     }
 
@@ -298,7 +298,7 @@ class HttpBodyTest {
 
     @Test
     void aClientThatStopsSendingTimesOut() throws Exception {
-        HttpLimits limits = HttpLimits.DEFAULT.withBody(new HttpLimits.Body(
+        HttpLimits limits = TestLimits.withBody(new HttpLimits.Body(
                 256 * 1024, 64L << 20, Duration.ofMillis(100), 0, Duration.ofSeconds(10), LEFTOVER));
         try (RunningServer server = RunningServer.of(limits, Handlers.ECHO);
                 RawClient client = server.connect()) {
@@ -314,7 +314,7 @@ class HttpBodyTest {
     void aClientThatTricklesTimesOutWhenMemoryIsShort() throws Exception {
         // A rate that nobody reaches who sends one byte after the other, though none keeps the handler waiting for
         // long.
-        HttpLimits limits = HttpLimits.DEFAULT.withBody(new HttpLimits.Body(
+        HttpLimits limits = TestLimits.withBody(new HttpLimits.Body(
                 256 * 1024, 64L << 20, Duration.ofSeconds(10), 1L << 30, Duration.ofMillis(200), LEFTOVER));
         Semaphore read = new Semaphore(0);
         ExchangeHandler handler = Handlers.of(exchange -> {
@@ -390,7 +390,7 @@ class HttpBodyTest {
             }
             Handlers.respond(exchange, 200, Integer.toString(Handlers.readAll(exchange.body()).length));
         });
-        HttpLimits limits = HttpLimits.DEFAULT.withBody(
+        HttpLimits limits = TestLimits.withBody(
                 new HttpLimits.Body(256 * 1024, 4 << 20, Duration.ofSeconds(10), 0, Duration.ofSeconds(10), LEFTOVER));
         int total = 4 << 20;
         List<RawClient> clients = new ArrayList<>();

@@ -26,7 +26,7 @@ class HttpCloseTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
 
     private static HttpLimits limits() {
-        return HttpLimits.DEFAULT.withBody(new HttpLimits.Body(
+        return TestLimits.withBody(new HttpLimits.Body(
                 256 * 1024, 64L << 20, Duration.ofSeconds(10), 0, Duration.ofSeconds(10), LEFTOVER));
     }
 
@@ -106,7 +106,7 @@ class HttpCloseTest {
 
     @Test
     void anEmptyLineBehindABodyIsNoRequest() throws Exception {
-        HttpLimits limits = HttpLimits.DEFAULT.withHead(new HttpLimits.Head(1000, 2000, 10, Duration.ofMillis(100)));
+        HttpLimits limits = TestLimits.withHead(new HttpLimits.Head(1000, 2000, 10, Duration.ofMillis(100)));
         try (RunningServer server = RunningServer.of(limits, Handlers.ECHO);
                 RawClient client = server.connect()) {
             client.send("PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\nhello\r\n");

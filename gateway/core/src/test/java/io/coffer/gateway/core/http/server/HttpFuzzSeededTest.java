@@ -74,15 +74,18 @@ class HttpFuzzSeededTest {
     @Test
     void damagedRequestsAreRefusedOrServed() throws Exception {
         SplittableRandom random = new SplittableRandom(seed);
-        HttpLimits limits = HttpLimits.DEFAULT
-                .withHead(new HttpLimits.Head(400, 800, 20, Duration.ofSeconds(2)))
-                .withBody(new HttpLimits.Body(
+        HttpLimits limits = new HttpLimits(
+                HttpLimits.DEFAULT.maxConnections(),
+                HttpLimits.DEFAULT.idle(),
+                new HttpLimits.Head(400, 800, 20, Duration.ofSeconds(2)),
+                new HttpLimits.Body(
                         64 * 1024,
                         1 << 20,
                         Duration.ofSeconds(2),
                         0,
                         Duration.ofSeconds(2),
-                        new HttpLimits.Leftover(1000, Duration.ofSeconds(2), Duration.ofSeconds(2))));
+                        new HttpLimits.Leftover(1000, Duration.ofSeconds(2), Duration.ofSeconds(2))),
+                HttpLimits.DEFAULT.response());
         ExchangeHandler handler = exchange ->
                 (exchange.head().headers().size() % 2 == 0 ? Handlers.ECHO : Handlers.DEAF).handle(exchange);
         try (RunningServer server = RunningServer.of(limits, handler)) {

@@ -196,7 +196,7 @@ class HttpRefusalTest {
 
     @Test
     void aSlowHeadIsEnded() throws Exception {
-        HttpLimits limits = HttpLimits.DEFAULT.withHead(new HttpLimits.Head(1000, 2000, 10, Duration.ofMillis(100)));
+        HttpLimits limits = TestLimits.withHead(new HttpLimits.Head(1000, 2000, 10, Duration.ofMillis(100)));
         try (RunningServer server = RunningServer.of(limits, Handlers.ECHO);
                 RawClient client = server.connect()) {
             client.send("GET / HTTP/1.1\r\nHost: ");
@@ -210,7 +210,7 @@ class HttpRefusalTest {
 
     @Test
     void aSilentConnectionIsClosed() throws Exception {
-        HttpLimits limits = HttpLimits.DEFAULT.withHead(new HttpLimits.Head(1000, 2000, 10, Duration.ofMillis(100)));
+        HttpLimits limits = TestLimits.withHead(new HttpLimits.Head(1000, 2000, 10, Duration.ofMillis(100)));
         try (RunningServer server = RunningServer.of(limits, Handlers.ECHO);
                 RawClient client = server.connect()) {
             assertThat(client.atEnd()).isTrue();
@@ -219,8 +219,7 @@ class HttpRefusalTest {
 
     @Test
     void anIdleConnectionIsClosed() throws Exception {
-        try (RunningServer server =
-                        RunningServer.of(HttpLimits.DEFAULT.withIdle(Duration.ofMillis(100)), Handlers.ECHO);
+        try (RunningServer server = RunningServer.of(TestLimits.withIdle(Duration.ofMillis(100)), Handlers.ECHO);
                 RawClient client = server.connect()) {
             assertThat(client.get("/").status()).isEqualTo(200);
             assertThat(client.atEnd()).isTrue();
@@ -250,9 +249,8 @@ class HttpRefusalTest {
     @Test
     void aConnectionIsNotIdleWhileItsAnswerIsBeingSent() throws Exception {
         String text = "x".repeat(16 << 20);
-        HttpLimits limits = HttpLimits.DEFAULT
-                .withMaxConnections(3)
-                .withHead(new HttpLimits.Head(1000, 2000, 10, Duration.ofSeconds(1)));
+        HttpLimits limits = TestLimits.withHead(new HttpLimits.Head(1000, 2000, 10, Duration.ofSeconds(1)))
+                .withMaxConnections(3);
         try (RunningServer server = RunningServer.of(
                         limits,
                         exchange ->

@@ -319,8 +319,7 @@ class HttpResponseTest {
     @Test
     void aClientThatStopsTakingIsCutWhenMemoryIsShortAndNotBefore() throws Exception {
         AtomicBoolean isShort = new AtomicBoolean();
-        HttpLimits limits =
-                HttpLimits.DEFAULT.withResponse(new HttpLimits.Response(512 * 1024, Duration.ofMillis(200), 1000));
+        HttpLimits limits = TestLimits.withResponse(new HttpLimits.Response(512 * 1024, Duration.ofMillis(200), 1000));
         CompletableFuture<Throwable> failure = new CompletableFuture<>();
         ExchangeHandler handler = exchange -> {
             try (ResponseSink sink = exchange.begin(OK, -1)) {
