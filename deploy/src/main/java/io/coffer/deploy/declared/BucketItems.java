@@ -1,11 +1,12 @@
 package io.coffer.deploy.declared;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.coffer.common.unit.Durations;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.client.XmlDocuments;
 import io.coffer.gateway.core.json.JsonReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -129,7 +130,10 @@ final class BucketItems {
                     : Finding.set(
                             present,
                             enabled ? "Enabled" : "Suspended",
-                            () -> put(store, "versioning", utf8(DeclaredBucket.versioningXml(enabled))));
+                            () -> put(
+                                    store,
+                                    "versioning",
+                                    DeclaredBucket.versioningXml(enabled).getBytes(UTF_8)));
         }));
     }
 
@@ -148,7 +152,7 @@ final class BucketItems {
                     : Finding.set(
                             String.join(", ", present),
                             String.join(", ", wanted),
-                            () -> put(store, subresource, utf8(xml)));
+                            () -> put(store, subresource, xml.getBytes(UTF_8)));
         }));
     }
 
@@ -189,13 +193,13 @@ final class BucketItems {
     private void addPolicy(JsonNode policy) {
         items.add(bucket.part("policy", policy.toString(), store -> {
             Optional<JsonNode> present = (store.exists(bucket) ? read(store, "policy") : Optional.<byte[]>empty())
-                    .map(bytes -> JsonReader.checkedTree(new String(bytes, StandardCharsets.UTF_8)));
+                    .map(bytes -> JsonReader.checkedTree(new String(bytes, UTF_8)));
             return present.equals(Optional.of(policy))
                     ? Finding.SAME
                     : Finding.set(
                             present.map(JsonNode::toString).orElse(""),
                             policy.toString(),
-                            () -> put(store, "policy", utf8(policy.toString())));
+                            () -> put(store, "policy", policy.toString().getBytes(UTF_8)));
         }));
     }
 
@@ -241,11 +245,7 @@ final class BucketItems {
     }
 
     private static Element parse(String xml) {
-        return XmlDocuments.parse(utf8(xml))
+        return XmlDocuments.parse(xml.getBytes(UTF_8))
                 .orElseThrow(() -> new IllegalArgumentException("a setting of a bucket has a control character"));
-    }
-
-    private static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.core.header;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Header;
@@ -41,7 +43,7 @@ public final class UserMetadata {
     public static void checkSize(Map<String, String> metadata) throws RequestException {
         int size = 0;
         for (Map.Entry<String, String> entry : metadata.entrySet()) {
-            size += utf8(entry.getKey()).length + utf8(entry.getValue()).length;
+            size += entry.getKey().getBytes(UTF_8).length + entry.getValue().getBytes(UTF_8).length;
         }
         if (size > MAX_BYTES) {
             throw new RequestException(RequestError.METADATA_TOO_LARGE)
@@ -77,9 +79,5 @@ public final class UserMetadata {
             }
         }
         return true;
-    }
-
-    private static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

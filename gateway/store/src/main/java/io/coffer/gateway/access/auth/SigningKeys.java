@@ -1,5 +1,7 @@
 package io.coffer.gateway.access.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.coffer.gateway.core.cache.Caches;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -56,13 +58,9 @@ final class SigningKeys {
         byte[] bytes = secret.bytes();
         byte[] start = Arrays.copyOf(PREFIX, PREFIX.length + bytes.length);
         System.arraycopy(bytes, 0, start, PREFIX.length, bytes.length);
-        HmacKey date = new HmacKey(new HmacKey(start).sign(utf8(scope.date())));
-        HmacKey region = new HmacKey(date.sign(utf8(scope.region())));
-        HmacKey service = new HmacKey(region.sign(utf8(scope.service())));
-        return new HmacKey(service.sign(utf8(CredentialScope.TERMINATOR)));
-    }
-
-    private static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+        HmacKey date = new HmacKey(new HmacKey(start).sign(scope.date().getBytes(UTF_8)));
+        HmacKey region = new HmacKey(date.sign(scope.region().getBytes(UTF_8)));
+        HmacKey service = new HmacKey(region.sign(scope.service().getBytes(UTF_8)));
+        return new HmacKey(service.sign(CredentialScope.TERMINATOR.getBytes(UTF_8)));
     }
 }

@@ -1,10 +1,11 @@
 package io.coffer.gateway.store.kms;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.coffer.gateway.store.kms.VaultClient.Answer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -58,18 +59,19 @@ public final class VaultRootKey implements RootKey {
 
     @Override
     public ByteBuffer wrap(String of, byte[] key) throws IOException {
-        Answer answer = call("encrypt", Map.of("plaintext", base64(key), "associated_data", base64(bytes(of))));
+        Answer answer =
+                call("encrypt", Map.of("plaintext", base64(key), "associated_data", base64(of.getBytes(UTF_8))));
         String wrapped = answer.text("ciphertext");
         if (!answer.isGood() || !wrapped.startsWith("vault:")) {
             throw new IOException("Vault doesn't wrap a key: " + answer.reason());
         }
-        return ByteBuffer.wrap(bytes(wrapped));
+        return ByteBuffer.wrap(wrapped.getBytes(UTF_8));
     }
 
     @Override
     public byte[] unwrap(String of, ByteBuffer wrapped) throws IOException, GeneralSecurityException {
-        String text = StandardCharsets.UTF_8.decode(wrapped.duplicate()).toString();
-        Answer answer = call("decrypt", Map.of("ciphertext", text, "associated_data", base64(bytes(of))));
+        String text = UTF_8.decode(wrapped.duplicate()).toString();
+        Answer answer = call("decrypt", Map.of("ciphertext", text, "associated_data", base64(of.getBytes(UTF_8))));
         if (answer.status() == 400) {
             throw new GeneralSecurityException("Vault doesn't unwrap a key: " + answer.reason());
         }
@@ -98,10 +100,6 @@ public final class VaultRootKey implements RootKey {
             return new RootKeyOutlook(false, String.valueOf(e.getMessage()), life.left());
         }
         return new RootKeyOutlook(true, life.complaint(), life.left());
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     private static String base64(byte[] bytes) {
