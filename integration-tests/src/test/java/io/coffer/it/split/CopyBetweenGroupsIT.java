@@ -359,7 +359,13 @@ class CopyBetweenGroupsIT {
     @Test
     void aLongCopyKeepsTheConnectionAliveWithWhiteSpace() throws Exception {
         byte[] bytes = put("source", LARGE);
-        Store impatient = split.serve(S3Settings.DEFAULT.withSlowInterval(Duration.ofMillis(10)));
+        S3Settings usual = S3Settings.DEFAULT;
+        Store impatient = split.serve(new S3Settings(
+                usual.baseDomains(),
+                usual.maxInFlight(),
+                usual.maxConnections(),
+                Duration.ofMillis(10),
+                usual.corsOrigins()));
         CountDownLatch spaceSeen = new CountDownLatch(1);
         split.chunks().beforeRead(chunk -> await(spaceSeen));
         String answer = copy(impatient, "source", "copy").send(in -> {

@@ -41,10 +41,6 @@ public record S3Settings(
         return new S3Settings(baseDomains, maxInFlight, connections, slowInterval, corsOrigins);
     }
 
-    public S3Settings withSlowInterval(Duration interval) {
-        return new S3Settings(baseDomains, maxInFlight, maxConnections, interval, corsOrigins);
-    }
-
     public S3Settings withCorsOrigins(List<String> origins) {
         return new S3Settings(baseDomains, maxInFlight, maxConnections, slowInterval, origins);
     }

@@ -521,7 +521,13 @@ final class S3ServiceTest {
 
     @Test
     void anAnswerThatTakesLongIsKeptAliveWithWhiteSpace() {
-        fixture.settings = fixture.settings.withSlowInterval(Duration.ofMillis(5));
+        S3Settings usual = fixture.settings;
+        fixture.settings = new S3Settings(
+                usual.baseDomains(),
+                usual.maxInFlight(),
+                usual.maxConnections(),
+                Duration.ofMillis(5),
+                usual.corsOrigins());
         FakeExchange exchange = signed(mine(), "PUT", "/mine/k");
         put.script = request -> slow(() -> {
             Awaitility.await().until(() -> exchange.flushes() > 3);
