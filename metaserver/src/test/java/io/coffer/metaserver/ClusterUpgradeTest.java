@@ -99,12 +99,15 @@ final class ClusterUpgradeTest {
             cluster.stop(2);
             await().atMost(Servers.PATIENCE)
                     .until(() -> cluster.server(0).status().stream().noneMatch(MetaServer.GroupStatus::leads));
+            long accepted = cluster.server(0).metrics().value("coffer.metadata.commands", "group", "0");
 
             var reply = cluster.server(0)
                     .localClient()
                     .submit(GroupId.SYSTEM, Servers.request(), new RaiseClusterVersion(NEWEST));
 
             assertThat(reply.exceptionNow()).hasMessage("this server doesn't lead group 0");
+            assertThat(cluster.server(0).metrics().value("coffer.metadata.commands", "group", "0"))
+                    .isEqualTo(accepted);
         }
     }
 
