@@ -23,11 +23,13 @@ public record KnownVersions(int oldest, int newest) {
 
     public static final int RELEASE_0_5 = 8;
 
+    public static final int RELEASE_0_6 = 9;
+
     /** The oldest version at which a store serves: that of the previous release. An older store waits for {@code coffer migrate}. */
     public static final int SERVED = RELEASE_0_5;
 
     /** The versions that this program supports. */
-    public static final KnownVersions OWN = new KnownVersions(FIRST, RELEASE_0_5);
+    public static final KnownVersions OWN = new KnownVersions(FIRST, RELEASE_0_6);
 
     public KnownVersions {
         if (oldest < FIRST || newest < oldest) {
