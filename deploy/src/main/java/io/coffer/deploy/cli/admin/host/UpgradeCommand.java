@@ -36,24 +36,26 @@ public final class UpgradeCommand extends Noun {
 
     @Command(
             name = "check",
-            description = "List the obstacles to an upgrade to this release. The exit code is 1 if there is one.")
+            description =
+                    "List the obstacles to an upgrade to this release, and the changes that affect the store. The exit code is 1 if there is an obstacle.")
     int check() throws AdminFailure {
         ObjectNode check;
         try (AdminClient client = admin.client()) {
-            requireServedVersion(client);
+            int version = requireServedVersion(client);
             check = (ObjectNode) client.get("upgrade", "check");
+            ChangedBehaviour.affecting(client, version).forEach(check.putArray("changes")::add);
         }
         boolean ready = check.path("ready").asBoolean();
         if (admin.printsJson()) {
-            // Scripts read this list of changed behaviour. No change of this release depends on the state of a store.
-            check.putArray("changes");
             admin.print(check);
         } else {
             check.path("obstacles").forEach(obstacle -> admin.print(obstacle.asString("")));
             check.path("warnings").forEach(warning -> admin.print("warning: " + warning.asString("")));
+            check.path("changes").forEach(change -> admin.print(change.asString("")));
             if (ready) {
                 admin.print(
                         check.path("warnings").isEmpty()
+                                        && check.path("changes").isEmpty()
                                 ? "nothing stands in the way of an upgrade"
                                 : "the upgrade is possible, but act on the notes above first");
             }
@@ -61,8 +63,8 @@ public final class UpgradeCommand extends Noun {
         return ready ? 0 : 1;
     }
 
-    /** A host of an older store would not serve again after a restart with this release. */
-    private static void requireServedVersion(AdminClient client) throws AdminFailure {
+    /** Returns the cluster version. A host of an older store would not serve again after a restart with this release. */
+    private static int requireServedVersion(AdminClient client) throws AdminFailure {
         int version = client.get("upgrade").path("version").asInt();
         if (version < KnownVersions.SERVED) {
             throw new AdminFailure(
@@ -72,6 +74,7 @@ public final class UpgradeCommand extends Noun {
                             + " or stop the store and migrate it as in docs/operate/older-store.md",
                     OLDER_STORE);
         }
+        return version;
     }
 
     @Command(

@@ -6,7 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.deploy.cli.admin.AdminCommandFixture;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +19,8 @@ final class UpgradeCommandTest extends AdminCommandFixture {
     @BeforeEach
     void haveTheServedVersion() {
         answers.put("GET /v1/upgrade", "{\"version\":" + KnownVersions.SERVED + "}");
+        answers.put("GET /v1/buckets?limit=1000", items());
+        answers.put("GET /v1/views", items());
     }
 
     @ParameterizedTest
@@ -32,6 +37,46 @@ final class UpgradeCommandTest extends AdminCommandFixture {
                         "'coffer admin upgrade finish'",
                         "docs/operate/older-store.md");
         assertThat(requests).containsExactly("GET /v1/upgrade");
+    }
+
+    @Test
+    void theCheckNamesLinksAndViewsUntilTheUpgradeIsFinished() {
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true}");
+        answers.put("GET /v1/buckets?limit=1000", items("closed", "linked", "signing", "open", "broken", "gone"));
+        Map.of("closed", "off", "linked", "signed", "signing", "signed", "open", "public")
+                .forEach((bucket, policy) -> {
+                    String route = "GET /v1/buckets/" + bucket + "/delivery";
+                    answers.put(route, "{\"effectivePolicy\":\"" + policy + "\"}");
+                    answers.put(route + "/links", items());
+                    answers.put(route + "/keys", items());
+                });
+        answers.put("GET /v1/buckets/closed/delivery/links", items("a"));
+        answers.put("GET /v1/buckets/linked/delivery/links", items("a"));
+        answers.put("GET /v1/buckets/signing/delivery/keys", items("a"));
+        answers.put("GET /v1/buckets/broken/delivery", "!{\"error\":{\"code\":\"InternalError\",\"message\":\"m\"}}");
+        answers.put("GET /v1/buckets/gone/delivery", "!{\"error\":{\"code\":\"NoSuchBucket\",\"message\":\"m\"}}");
+        answers.put("GET /v1/views", items("yesterday"));
+
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString())
+                .contains(
+                        "changed in 0.6.0: links",
+                        "The buckets linked, signing have some",
+                        "policies of the buckets open\n",
+                        "not checked for links: broken\n",
+                        "the views yesterday are")
+                .endsWith("act on the notes above first\n");
+
+        answers.put("GET /v1/upgrade", "{\"version\":" + KnownVersions.RELEASE_0_6 + "}");
+        out.getBuffer().setLength(0);
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString()).isEqualTo("nothing stands in the way of an upgrade\n");
+    }
+
+    private static String items(String... names) {
+        return Stream.of(names)
+                .map(name -> "{\"name\":\"" + name + "\"}")
+                .collect(Collectors.joining(",", "{\"items\":[", "]}"));
     }
 
     @Test

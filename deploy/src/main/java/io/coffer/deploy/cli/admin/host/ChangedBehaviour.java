@@ -1,0 +1,108 @@
+package io.coffer.deploy.cli.admin.host;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.deploy.cli.admin.client.AdminClient;
+import io.coffer.deploy.cli.admin.client.AdminFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Finds the parts of a store that this release's changes of behaviour affect. It runs in the command and asks only routes that the previous
+ * release has, because a server of that release cannot know of later changes.
+ */
+final class ChangedBehaviour {
+    private static final String RELEASE = "0.6.0";
+    private static final int MAX_NAMES = 10;
+
+    /** Each bucket takes requests of its own. */
+    private static final int MAX_BUCKETS = 1000;
+
+    private final AdminClient client;
+    private final List<String> notes = new ArrayList<>();
+
+    private ChangedBehaviour(AdminClient client) {
+        this.client = client;
+    }
+
+    /** Returns one note for each change that affects the store, with the action to take. A finished upgrade has none. */
+    static List<String> affecting(AdminClient client, int clusterVersion) throws AdminFailure {
+        if (clusterVersion >= KnownVersions.RELEASE_0_6) {
+            return List.of();
+        }
+        ChangedBehaviour changes = new ChangedBehaviour(client);
+        changes.ofDelivery();
+        changes.ofViews();
+        return changes.notes;
+    }
+
+    private void ofDelivery() throws AdminFailure {
+        JsonNode page = client.getWith(Map.of("limit", MAX_BUCKETS), "buckets");
+        List<String> linked = new ArrayList<>();
+        List<String> published = new ArrayList<>();
+        List<String> unread = new ArrayList<>();
+        for (JsonNode bucket : page.path("items")) {
+            String name = bucket.path("name").asString("");
+            try {
+                String policy = client.get("buckets", name, "delivery")
+                        .path("effectivePolicy")
+                        .asString("");
+                if (policy.equals("public")) {
+                    published.add(name);
+                }
+                if (!policy.equals("off") && (hasDelivery(name, "links") || hasDelivery(name, "keys"))) {
+                    linked.add(name);
+                }
+            } catch (AdminFailure e) {
+                if (!e.code().equals("NoSuchBucket")) {
+                    unread.add(name);
+                }
+            }
+        }
+        if (!page.path("next").asString("").isEmpty()) {
+            unread.addFirst("those after the first " + MAX_BUCKETS);
+        }
+        addNamed(
+                linked,
+                "links and signing keys work only while their creator exists, is enabled and may read the object. The buckets %s have some."
+                        + " 'coffer admin delivery links BUCKET' and 'delivery keys BUCKET' name the creators. Replace those of people who have left");
+        addNamed(
+                published,
+                "a denial in a bucket's policy also binds the visitors of its public delivery host. Check the policies of the buckets %s");
+        addNamed(
+                unread,
+                "links need the present rights of their creators, and these buckets were not checked for links: %s");
+    }
+
+    private boolean hasDelivery(String bucket, String list) throws AdminFailure {
+        return !client.get("buckets", bucket, "delivery", list).path("items").isEmpty();
+    }
+
+    private void ofViews() throws AdminFailure {
+        addNamed(
+                names("name", _ -> true, "views"),
+                "the views %s are no longer public, and need the permissions for former versions."
+                        + " Give other readers a key from 'coffer admin key create --own --purpose read --bucket VIEW'");
+    }
+
+    /** Returns one member of each affected item of a list route. */
+    private List<String> names(String member, Predicate<JsonNode> affected, String... list) throws AdminFailure {
+        return client.list(Map.of(), list)
+                .valueStream()
+                .filter(affected)
+                .map(item -> item.path(member).asString(""))
+                .toList();
+    }
+
+    /** Adds a note with the names in place of its {@code %s}, unless there are none. */
+    private void addNamed(List<String> names, String format) {
+        if (!names.isEmpty()) {
+            int shown = Math.min(names.size(), MAX_NAMES);
+            String more = shown == names.size() ? "" : " and " + (names.size() - shown) + " more";
+            notes.add("changed in " + RELEASE + ": "
+                    + format.formatted(String.join(", ", names.subList(0, shown)) + more));
+        }
+    }
+}
