@@ -54,6 +54,11 @@ final class RecoveryKeyConsoleIT {
                 String second = show(console, "Replace the recovery key");
                 assertThat(second).isNotEqualTo(first);
                 assertThat(section).containsText("A new key waits");
+                confirm(console, first);
+                assertThat(console.find(AriaRole.DIALOG, "Confirm the recovery key"))
+                        .containsText("is the earlier recovery key");
+                console.button("Cancel").click();
+                assertThat(section).containsText("A new key waits");
                 confirm(console, second);
                 assertThat(section).containsText("Confirmed as stored elsewhere");
             }

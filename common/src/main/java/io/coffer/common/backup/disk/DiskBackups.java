@@ -75,13 +75,13 @@ public final class DiskBackups {
                 .newest();
     }
 
-    /** Notes that an operator has stored a key, which makes a replacement take effect. Returns false if it is not this cluster's. */
+    /** Notes that an operator has stored a key, which makes a replacement take effect. Returns false, and changes nothing, unless it is the newest key. */
     public boolean confirmKey(RecoveryKey stored) throws BackupException {
         return update(
                         keys,
                         before -> before.map(
                                 old -> old.confirming(stored, clock.millis()).orElse(old)))
-                .filter(after -> after.key().equals(stored))
+                .filter(after -> after.key().equals(stored) && after.next().isEmpty())
                 .isPresent();
     }
 

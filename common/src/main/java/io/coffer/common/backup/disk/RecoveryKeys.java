@@ -52,9 +52,9 @@ public record RecoveryKeys(
         return next.orElse(key);
     }
 
-    /** Empty if the cluster does not know that key. Confirming the present key withdraws a replacement. */
+    /** Empty unless it is the newest key. A replacement is never withdrawn, because the operator may have kept only that one. */
     Optional<RecoveryKeys> confirming(RecoveryKey stored, long nowMillis) {
-        if (stored.equals(key)) {
+        if (next.isEmpty() && stored.equals(key)) {
             return Optional.of(new RecoveryKeys(generation, key, true, true, Optional.empty(), keepEarlierUntilMillis));
         }
         return next.filter(stored::equals)

@@ -93,7 +93,8 @@ final class DiskBackupFormatTest {
         assertThat(pending.newest()).isEqualTo(key(2));
         assertThat(pending.key()).isEqualTo(KEY);
         assertThat(pending.confirming(key(1), 50)).isEmpty();
-        assertThat(pending.confirming(KEY, 50)).contains(new RecoveryKeys(100, KEY, true, true, Optional.empty(), 0));
+        assertThat(pending.confirming(KEY, 50)).isEmpty();
+        assertThat(shown.confirming(KEY, 50)).contains(new RecoveryKeys(100, KEY, true, true, Optional.empty(), 0));
         assertThat(pending.confirming(key(2), 50))
                 .contains(new RecoveryKeys(101, key(2), true, true, Optional.empty(), 0));
     }

@@ -68,7 +68,7 @@ public final class DiskBackupAlarms {
                 notice(
                         fault,
                         "A new recovery key waits to be confirmed. Until then, only the earlier one opens the backup.",
-                        "Confirm it with " + CONFIRM + ". Confirming the earlier key withdraws it.");
+                        "Confirm it with " + CONFIRM + ". If it is lost, create another one.");
         };
     }
 

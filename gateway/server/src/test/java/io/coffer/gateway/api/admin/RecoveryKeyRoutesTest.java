@@ -56,11 +56,13 @@ final class RecoveryKeyRoutesTest extends ActsFixture {
                 .isFalse();
         assertThat(stored().confirmed()).isTrue();
 
-        String withdrawn = create();
-        call(confirming(first));
-        refused(send(confirming(withdrawn)), 400, "InvalidArgument");
-
+        String lost = create();
         String second = create();
+        refused(send(confirming(lost)), 400, "InvalidArgument");
+
+        RecoveryKeys waiting = stored();
+        refused(send(confirming(first)), 409, "EarlierKey");
+        assertThat(stored()).isEqualTo(waiting);
         assertThat(stored().key().text()).isEqualTo(first);
         assertThat(call(confirming(second)).path("replaced").asBoolean()).isTrue();
         assertThat(stored().key().text()).isEqualTo(second);

@@ -48,7 +48,7 @@ public record RecoveryKeyRoutes(AdminParts parts, DiskBackups backups, BooleanSu
                                 "ConfirmRecoveryKey",
                                 "POST recovery-key/confirm",
                                 FULL,
-                                "Notes that a recovery key is stored elsewhere. A replacement then takes effect, and confirming the present key withdraws it.")
+                                "Notes that a recovery key is stored elsewhere. A replacement then takes effect. While one waits, the earlier key gets 409 EarlierKey.")
                         .body(Field.text("key", "The key, as it was stored.").needed())
                         .answers(ConfirmedRecoveryKey.class, this::confirm));
     }
@@ -74,6 +74,12 @@ public record RecoveryKeyRoutes(AdminParts parts, DiskBackups backups, BooleanSu
         requireSupport();
         Optional<RecoveryKeys> before = backups.keys();
         if (before.isEmpty() || !backups.confirmKey(stored)) {
+            if (before.filter(known -> known.key().equals(stored)).isPresent()) {
+                throw new AdminException(
+                        409,
+                        "EarlierKey",
+                        "this is the earlier recovery key, and nothing has changed: confirm its replacement, or make another one if that is lost");
+            }
             throw AdminException.invalid(
                     "this is neither the cluster's recovery key nor its newest replacement: 'coffer admin recovery-key create' makes a new one");
         }
