@@ -18,11 +18,11 @@ public record ForwardedConfig(List<String> from, ForwardedHeader header) {
 
     public ForwardedConfig {
         from = List.copyOf(from);
-        ProxyRanges.of(from);
+        TrustedRanges.of("from", from);
     }
 
     /** Has the handler see the visitors. */
     public ExchangeHandler before(ExchangeHandler handler) {
-        return from.isEmpty() ? handler : new ForwardingProxies(ProxyRanges.of(from), header).before(handler);
+        return from.isEmpty() ? handler : new ForwardingProxies(TrustedRanges.of("from", from), header).before(handler);
     }
 }

@@ -5,7 +5,6 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.gateway.core.policy.IpRange;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
@@ -41,7 +40,7 @@ public record NodeConfig(
     public NodeConfig {
         metaservers = List.copyOf(metaservers);
         trustedNetworks = List.copyOf(trustedNetworks);
-        OutboundConfig.ranges("trusted-networks", trustedNetworks);
+        TrustedRanges.of("trusted-networks", trustedNetworks);
         checkName("name", name);
         if (!LOCATION.matcher(location).matches()) {
             throw new IllegalArgumentException("location must be site/rack/host: '" + location + "'");
@@ -63,8 +62,7 @@ public record NodeConfig(
 
     /** Tells whether an address is in one of the trusted networks. */
     public Predicate<InetAddress> trusted() {
-        List<IpRange> ranges = OutboundConfig.ranges("trusted-networks", trustedNetworks);
-        return address -> ranges.stream().anyMatch(range -> range.contains(address));
+        return TrustedRanges.of("trusted-networks", trustedNetworks);
     }
 
     /** The process' directory, whether it exists or not. */

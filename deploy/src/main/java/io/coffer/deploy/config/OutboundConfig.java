@@ -22,22 +22,19 @@ public record OutboundConfig(List<String> forbidden, List<String> allowedForTena
     public OutboundConfig {
         forbidden = List.copyOf(forbidden);
         allowedForTenants = List.copyOf(allowedForTenants);
-        ranges("forbidden", forbidden);
-        ranges("allowed-for-tenants", allowedForTenants);
+        forbiddenRanges(forbidden);
+        TrustedRanges.of("allowed-for-tenants", allowedForTenants);
     }
 
     public Outbound guards() {
         return Outbound.of(
-                ranges("forbidden", forbidden), ranges("allowed-for-tenants", allowedForTenants), proxy.open());
+                forbiddenRanges(forbidden),
+                TrustedRanges.of("allowed-for-tenants", allowedForTenants).ranges(),
+                proxy.open());
     }
 
-    static List<IpRange> ranges(String key, List<String> texts) {
-        return texts.stream()
-                .map(text -> IpRange.parse(text.strip())
-                        .orElseThrow(() -> new IllegalArgumentException(
-                                key + " takes addresses such as 10.0.0.5 and ranges such as 10.1.0.0/16, not '" + text
-                                        + "'")))
-                .toList();
+    private static List<IpRange> forbiddenRanges(List<String> texts) {
+        return texts.stream().map(text -> IpRange.ofSetting("forbidden", text)).toList();
     }
 
     /**

@@ -48,7 +48,7 @@ public record S3Config(
         domains = List.copyOf(domains);
 
         proxies = List.copyOf(proxies);
-        ProxyRanges.of(proxies);
+        TrustedRanges.of("proxies", proxies);
         corsOrigins = List.copyOf(corsOrigins);
         for (String origin : corsOrigins) {
             if (!isOrigin(origin)) {

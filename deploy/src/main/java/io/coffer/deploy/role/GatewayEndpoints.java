@@ -4,10 +4,10 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.net.EventLoops;
 import io.coffer.deploy.config.AdminConfig;
-import io.coffer.deploy.config.ProxyRanges;
 import io.coffer.deploy.config.S3Config;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.config.TlsConfig;
+import io.coffer.deploy.config.TrustedRanges;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.api.swift.SwiftSettings;
 import io.coffer.gateway.core.http.ExchangeHandler;
@@ -198,7 +198,7 @@ public final class GatewayEndpoints {
                                 .toList(),
                         listeners.stream().anyMatch(Listener::secure) ? Optional.of(certificates) : Optional.empty(),
                         HttpLimits.DEFAULT.withMaxConnections(config.maxConnections()),
-                        ProxyRanges.of(config.proxies()),
+                        TrustedRanges.of("proxies", config.proxies()),
                         parts.gateway()::isShortForDownloads),
                 config.forwarded().before(handler),
                 parts.gateway().protocolErrors(),

@@ -90,7 +90,7 @@ public record ShareConfig(
         }
         for (String client : nfsClients) {
             checkArgument(
-                    IpRange.parse(client).isPresent()
+                    IpRange.parse(client).filter(IpRange::isNarrow).isPresent()
                             && !UNSAFE_CLIENT.matcher(client).matches(),
                     "an NFS client is an address or a network such as 192.0.2.0/24, but never everybody, so not '%s'",
                     client);

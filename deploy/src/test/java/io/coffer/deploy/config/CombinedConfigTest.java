@@ -74,6 +74,27 @@ final class CombinedConfigTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "node.trusted-networks",
+        "s3.proxies",
+        "s3.forwarded.from",
+        "outbound.allowed-for-tenants",
+        "admin.console.metrics-from"
+    })
+    void noSettingTrustsMuchOfTheInternet(String key) throws Exception {
+        load(key + ": [10.0.0.0/8, 'fc00::/7', '2001:db8::/32']");
+        for (String range : List.of("10.1.0.0/2", "10.1.0.0/0", "2001:db8::/6", "0.0.0.0/0", "::/0")) {
+            if (key.endsWith("metrics-from") && range.matches("[0.:]+/0")) {
+                load(key + ": ['" + range + "']");
+            } else {
+                assertThatThrownBy(() -> load(key + ": ['" + range + "']"))
+                        .isInstanceOf(ConfigException.class)
+                        .hasMessageContaining("would trust much of the internet with '" + range + "'");
+            }
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"host-1", "10.1.0/24", "10.1.0.0/33", "''"})
     void aTrustedNetworkThatIsNoAddressIsQuotedInTheRefusal(String network) {
         assertThatThrownBy(() -> load("node.trusted-networks: ['" + network + "']"))

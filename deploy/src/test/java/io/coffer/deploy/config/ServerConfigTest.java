@@ -83,7 +83,7 @@ final class ServerConfigTest {
                 "region-policies: [eu] | regions: [] | write REGION:POLICY",
                 "region-policies: ['eu:replica-2'] | regions: [us] | s3.regions does not have eu",
                 "region-policies: ['eu:replica-2', 'eu:replica-3'] | regions: [] | eu has a policy already",
-                "forwarded: {from: [proxy.example.com]} | regions: [] | proxies are addresses",
+                "forwarded: {from: [proxy.example.com]} | regions: [] | from takes addresses",
             })
     void whatIsWrongAboutHostsAndRegionsIsSaidAtTheStart(String first, String second, String cause) {
         assertThatThrownBy(() -> s3(first, second))

@@ -162,6 +162,7 @@ final class ShareCommandTest {
                 "scans|--nfs-client=0.0.0.0",
                 "scans|--nfs-client=10.0.0.0/0",
                 "scans|--nfs-client=::/0",
+                "scans|--nfs-client=192.0.2.0/2",
                 "scans|--nfs-client=010.0.0.1",
                 "scans|--nfs-client=192.0.2.1; }",
                 "scans|--smb-user=alice|--prefix=a/../b"

@@ -55,6 +55,28 @@ public final class IpRange {
         return Optional.of(new IpRange(address, bits));
     }
 
+    /**
+     * Parses the value of a setting.
+     *
+     * @throws IllegalArgumentException if it is neither an address nor a range
+     */
+    public static IpRange ofSetting(String key, String text) {
+        return parse(text.strip())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        key + " takes addresses such as 10.0.0.5 and ranges such as 10.1.0.0/16, not '" + text + "'"));
+    }
+
+    /** The same for a setting that trusts the addresses. It also refuses a range that is wider than any one network, such as a mistyped {@code /2}. */
+    public static IpRange trusted(String key, String text) {
+        IpRange range = ofSetting(key, text);
+        if (!range.isNarrow()) {
+            throw new IllegalArgumentException(
+                    "%s would trust much of the internet with '%s': name your own networks, with a prefix of at least /%d, or /%d for IPv6"
+                            .formatted(key, text, NARROW_IPV4_BITS, NARROW_IPV6_BITS));
+        }
+        return range;
+    }
+
     /** Never looks a name up. */
     private static byte @Nullable [] address(String text) {
         boolean possible = FORM.matcher(text).matches()
@@ -130,7 +152,7 @@ public final class IpRange {
     }
 
     /** Whether who may come from anywhere in it is still a limited circle. */
-    boolean isNarrow() {
+    public boolean isNarrow() {
         return bits >= (prefix.length == IPV4_BYTES ? NARROW_IPV4_BITS : NARROW_IPV6_BITS)
                 || (bits >= PRIVATE_IPV6.bits && PRIVATE_IPV6.contains(prefix));
     }

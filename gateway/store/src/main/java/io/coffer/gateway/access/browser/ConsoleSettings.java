@@ -16,6 +16,9 @@ import java.util.List;
  *     docs/reference/metrics.md
  */
 public record ConsoleSettings(String s3Url, Duration sessionLife, Duration sessionLimit, List<String> metricsFrom) {
+    /** These publish the metrics on purpose. Any other range of such a width is a mistake. */
+    private static final List<String> EVERYBODY = List.of("0.0.0.0/0", "::/0");
+
     public ConsoleSettings() {
         this("", Duration.ofMinutes(30), Duration.ofHours(12), List.of());
     }
@@ -30,9 +33,8 @@ public record ConsoleSettings(String s3Url, Duration sessionLife, Duration sessi
         }
         metricsFrom = List.copyOf(metricsFrom);
         for (String range : metricsFrom) {
-            if (IpRange.parse(range).isEmpty()) {
-                throw new IllegalArgumentException(
-                        "metrics-from takes addresses such as 10.0.0.5 and ranges such as 10.1.0.0/16, not " + range);
+            if (!EVERYBODY.contains(range)) {
+                IpRange.trusted("metrics-from", range);
             }
         }
     }
@@ -40,7 +42,7 @@ public record ConsoleSettings(String s3Url, Duration sessionLife, Duration sessi
     public boolean showsMetricsTo(InetAddress client) {
         return metricsFrom.isEmpty()
                 || metricsFrom.stream()
-                        .flatMap(range -> IpRange.parse(range).stream())
+                        .flatMap(range -> IpRange.parse(range.strip()).stream())
                         .anyMatch(range -> range.contains(client));
     }
 }
