@@ -14,6 +14,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.time.Ticker;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.metaserver.consensus.GroupImages;
 import io.coffer.metaserver.consensus.ReplicatedState;
 import io.coffer.metaserver.consensus.StoppedMember;
@@ -38,7 +39,7 @@ public final class SurvivingGroups implements Closeable {
     /** A metaserver deletes this directory at its start. */
     private static final String DIRECTORY = "images";
 
-    private static final long CACHE_BYTES = 128 << 20;
+    private static final long CACHE_BYTES = MemoryBudget.PROCESS.atMost(128 << 20);
 
     private final FileSystem metadata;
     private final FileSystem images;

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.rpc;
 
+import io.coffer.common.unit.MemoryBudget;
 import java.time.Duration;
 
 /** The limits of the metaserver's network services. */
@@ -26,7 +27,7 @@ final class RpcLimits {
     static final int KEPT_CHANGES = 4096;
 
     /** The most bytes of those changes. */
-    static final long KEPT_CHANGE_BYTES = 16L << 20;
+    static final long KEPT_CHANGE_BYTES = MemoryBudget.PROCESS.atMost(16L << 20);
 
     /** How often a watcher hears that nothing has changed. */
     static final Duration STILL_THERE = Duration.ofSeconds(1);

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.inspect;
 
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -63,9 +64,9 @@ final class SupportBundle {
     private static final Duration DEADLINE = Duration.ofSeconds(40);
 
     /** The reports of so many nodes are in memory at once. */
-    private static final int NODES_AT_ONCE = 16;
+    private static final int NODES_AT_ONCE = (int) MemoryBudget.PROCESS.atMost(16);
 
-    private static final int MAX_BYTES = 32 << 20;
+    private static final int MAX_BYTES = (int) MemoryBudget.PROCESS.atMost(32 << 20);
     private static final int MAX_REASON = 300;
 
     private final AdminParts parts;
