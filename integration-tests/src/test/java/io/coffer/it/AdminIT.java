@@ -15,7 +15,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +65,36 @@ final class AdminIT {
         try (HttpClient client = HttpClient.newHttpClient()) {
             return client.send(http.build(), HttpResponse.BodyHandlers.discarding())
                     .statusCode();
+        }
+    }
+
+    @Test
+    void onlyAFileThatReceivesASecretBecomesPrivate(@TempDir Path directory) throws Exception {
+        Map<String, String> modes = Map.of(
+                "backup-target office --for restic", "rw-------",
+                "key create --account root --json", "rw-------",
+                "scrape-config", "rw-------",
+                "key list --account root", "rw-r--r--");
+        try (StoreProcess store = StoreProcess.start(List.of(directory.resolve("store")), Map.of())) {
+            for (Map.Entry<String, String> mode : modes.entrySet()) {
+                Path file = Files.createTempFile(directory, "output", "");
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+                List<String> command = new ArrayList<>(List.of(
+                        CofferCommand.program().toString(),
+                        "admin",
+                        "--admin",
+                        store.admin().toString()));
+                command.addAll(List.of(mode.getKey().split(" ")));
+                Process process = CofferCommand.process(command)
+                        .redirectOutput(file.toFile())
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start();
+
+                assertThat(process.waitFor()).as(mode.getKey()).isZero();
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                        .as(mode.getKey())
+                        .isEqualTo(mode.getValue());
+            }
         }
     }
 

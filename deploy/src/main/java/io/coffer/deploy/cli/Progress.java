@@ -1,7 +1,6 @@
 package io.coffer.deploy.cli;
 
-import java.io.File;
-import java.io.IOException;
+import io.coffer.deploy.observe.StandardStreams;
 import java.io.PrintWriter;
 
 /** One line on standard error that shows how far long work is. It appears only on a terminal, so logs and pipes stay clean. Thread-safe. */
@@ -25,20 +24,9 @@ public final class Progress implements AutoCloseable {
         this.watched = watched;
     }
 
-    /** Whether standard error is a terminal. Java's console tells only about the other two streams, so it is the fallback outside Linux. */
-    @SuppressWarnings("SystemConsoleNull") // since JDK 25 it is null again without a terminal
+    /** Whether standard error is a terminal that can erase a line. */
     public static boolean isWatched() {
-        if ("dumb".equals(System.getenv("TERM"))) {
-            return false;
-        }
-        File stream = new File("/proc/self/fd/2");
-        try {
-            return stream.exists()
-                    ? stream.getCanonicalPath().matches("/dev/(pts/|tty|console).*")
-                    : System.console() != null;
-        } catch (IOException e) {
-            return false;
-        }
+        return !"dumb".equals(System.getenv("TERM")) && StandardStreams.isTerminal(StandardStreams.ERROR);
     }
 
     /** Replaces the line. The empty text erases it, which must precede any other output. */

@@ -6,8 +6,10 @@ import io.coffer.common.config.ConfigSource;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.DataserverConfig;
+import io.coffer.deploy.config.EncryptionConfig;
 import io.coffer.deploy.config.GatewayConfig;
 import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.MinioConventions;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.node.CombinedProcess;
 import io.coffer.deploy.node.DataserverProcess;
@@ -19,9 +21,11 @@ import io.coffer.deploy.node.RoleProcess;
 import io.coffer.deploy.observe.Journal;
 import io.coffer.deploy.observe.ProcessLog;
 import io.coffer.deploy.observe.ServiceStatus;
+import io.coffer.deploy.observe.StandardStreams;
 import java.io.File;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -60,6 +64,11 @@ public final class RoleCommands {
             return ConfigLoader.load(type, source);
         }
 
+        /** Empty if the process cannot have a gateway. */
+        Optional<EncryptionConfig> encryption(C config) {
+            return Optional.empty();
+        }
+
         final C load() throws ConfigException {
             return load(ServerCommand.source(file, System.getenv()));
         }
@@ -72,6 +81,7 @@ public final class RoleCommands {
             try {
                 ServerCommand.warnIfEmpty(file);
                 config = load();
+                encryption(config).ifPresent(own -> MinioConventions.requireEncryption(environment, own));
             } catch (ConfigException | IllegalArgumentException e) {
                 Journal.printError(e.getMessage());
                 return WRONG_USAGE;
@@ -106,7 +116,8 @@ public final class RoleCommands {
         process.madeCredentials()
                 .ifPresent(root -> root.introduction(
                                 new File(config.node().directory(), "keys/root"),
-                                "'coffer admin token create', with which other nodes join")
+                                "'coffer admin token create', with which other nodes join",
+                                StandardStreams.isTerminal(StandardStreams.OUTPUT))
                         .forEach(System.out::println));
     }
 
@@ -123,6 +134,11 @@ public final class RoleCommands {
         @Override
         CombinedConfig load(ConfigSource source) throws ConfigException {
             return CombinedConfig.load(source);
+        }
+
+        @Override
+        Optional<EncryptionConfig> encryption(CombinedConfig config) {
+            return Optional.of(config.gateway().encryption());
         }
 
         @Override
@@ -192,6 +208,11 @@ public final class RoleCommands {
     public static final class Gateway extends Role<GatewayConfig, GatewayProcess> {
         public Gateway() {
             super(GatewayConfig.class);
+        }
+
+        @Override
+        Optional<EncryptionConfig> encryption(GatewayConfig config) {
+            return Optional.of(config.encryption());
         }
 
         @Override

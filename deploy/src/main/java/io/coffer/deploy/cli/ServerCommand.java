@@ -12,6 +12,7 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.Journal;
 import io.coffer.deploy.observe.ProcessLog;
 import io.coffer.deploy.observe.ServiceStatus;
+import io.coffer.deploy.observe.StandardStreams;
 import io.coffer.deploy.observe.StatusFile;
 import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
@@ -106,6 +107,7 @@ public final class ServerCommand implements Callable<Integer> {
         try {
             warnIfEmpty(file);
             config = config(environment);
+            MinioConventions.requireEncryption(environment, config.encryption());
         } catch (ConfigException | IllegalArgumentException e) {
             Journal.printError(e.getMessage());
             return WRONG_USAGE;
@@ -131,8 +133,9 @@ public final class ServerCommand implements Callable<Integer> {
                 ? RootCredentials.firstCommand(address, new File(keys, "certificate.pem"))
                 : RootCredentials.firstCommand(address);
         server.madeCredentials()
-                .ifPresent(
-                        root -> root.introduction(new File(keys, "root"), next).forEach(System.out::println));
+                .ifPresent(root -> root.introduction(
+                                new File(keys, "root"), next, StandardStreams.isTerminal(StandardStreams.OUTPUT))
+                        .forEach(System.out::println));
         server.awaitFirstComparison(FIRST_COMPARISON);
         LOG.info("console: {}/", server.admin());
         System.out.println("ready: " + server.describeEndpoints());

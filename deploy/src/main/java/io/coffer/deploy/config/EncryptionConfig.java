@@ -35,6 +35,10 @@ public record EncryptionConfig(
         }
     }
 
+    boolean hasKey() {
+        return !rootKey.isEmpty() || !rootKeyFile.isEmpty() || !vault.address().isEmpty();
+    }
+
     /** It could be the encryption key. */
     @Override
     public String toString() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,6 +15,21 @@ import org.slf4j.LoggerFactory;
 public final class MinioConventions {
     private static final Logger LOG = LoggerFactory.getLogger(MinioConventions.class);
     private static final String ORIGINS = "MINIO_API_CORS_ALLOW_ORIGIN";
+
+    /** Each of these gives MinIO a key, or a service with keys. */
+    private static final List<String> KEY_VARIABLES = List.of(
+            "MINIO_KMS_SECRET_KEY",
+            "MINIO_KMS_MASTER_KEY",
+            "MINIO_SSE_MASTER_KEY",
+            "MINIO_KMS_KES_ENDPOINT",
+            "MINIO_KMS_SERVER",
+            "MINIO_KMS_VAULT_ENDPOINT",
+            "MINIO_SSE_VAULT_ENDPOINT");
+
+    private static final List<String> ENCRYPTION_SWITCHES =
+            List.of("MINIO_KMS_AUTO_ENCRYPTION", "MINIO_SSE_AUTO_ENCRYPTION");
+    private static final Pattern OFF = Pattern.compile("|off|false|0|no", Pattern.CASE_INSENSITIVE);
+
     private static final String ALL_INTERFACES = "0.0.0.0";
     private static final String OWN_ADDRESS = "COFFER_S3_ADDRESS";
 
@@ -50,6 +66,23 @@ public final class MinioConventions {
             all.putIfAbsent("COFFER_S3_CORS_ORIGINS", String.join(",", origins));
         }
         return all;
+    }
+
+    /** Refuses an environment that asks for MinIO's encryption, unless Coffer has an encryption key and so encrypts everything. */
+    public static void requireEncryption(Map<String, String> environment, EncryptionConfig encryption) {
+        List<String> asking = Stream.concat(
+                        KEY_VARIABLES.stream().filter(name -> SecretVariable.isIn(environment, name)),
+                        ENCRYPTION_SWITCHES.stream()
+                                .filter(name -> !OFF.matcher(environment
+                                                .getOrDefault(name, "")
+                                                .strip())
+                                        .matches()))
+                .toList();
+        if (!asking.isEmpty() && !encryption.hasKey()) {
+            throw new IllegalArgumentException(
+                    "the environment asks for MinIO's encryption (%s), but Coffer does not use MinIO's keys and would store objects unencrypted: set COFFER_ENCRYPTION_ROOT_KEY_FILE to a file made with 'openssl rand -base64 32', or remove MinIO's variables"
+                            .formatted(String.join(", ", asking)));
+        }
     }
 
     /** The same port on all interfaces, where MinIO listens. */

@@ -241,17 +241,17 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     }
 
     /**
-     * The three lines that somebody sees first who starts Coffer for the first time. Scripts read the keys out of them.
+     * The three lines that somebody sees first who starts Coffer for the first time. Only a terminal gets the secret, because other output ends in logs.
      *
      * @param kept the file that has the pair
      * @param next a command to try next
      */
-    public List<String> introduction(File kept, String next) {
+    public List<String> introduction(File kept, String next, boolean isTerminal) {
         return List.of(
                 "root access key: " + accessKey,
-                "root secret key: " + secretKey,
-                "(shown once; kept in " + kept.getAbsolutePath() + ") try next, with the two in AWS_ACCESS_KEY_ID and"
-                        + " AWS_SECRET_ACCESS_KEY: " + next);
+                isTerminal ? "root secret key: " + secretKey : "the root secret key is shown only at a terminal",
+                (isTerminal ? "(shown once; kept in " : "(both are kept in ") + kept.getAbsolutePath()
+                        + ") try next, with the two in AWS_ACCESS_KEY_ID and" + " AWS_SECRET_ACCESS_KEY: " + next);
     }
 
     /** A command that stores something at an S3 endpoint, for who has just made one. */

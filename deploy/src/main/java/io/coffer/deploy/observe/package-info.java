@@ -1,5 +1,5 @@
 /**
- * The metrics registry, logs and traces of a process, and its reports to systemd.
+ * The metrics registry, logs, traces and standard streams of a process, and its reports to systemd.
  *
  * <p>May use: java.nio.file.
  */

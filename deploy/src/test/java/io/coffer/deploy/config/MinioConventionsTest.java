@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 final class MinioConventionsTest {
@@ -21,6 +23,27 @@ final class MinioConventionsTest {
     void aPortAloneIsOnAllInterfaces() {
         assertThat(MinioConventions.address(":9001")).isEqualTo(new HostPort("0.0.0.0", 9001));
         assertThat(MinioConventions.address("[::1]:9001")).isEqualTo(new HostPort("::1", 9001));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MINIO_KMS_SECRET_KEY, name:c2VjcmV0",
+        "MINIO_KMS_SECRET_KEY_FILE, /run/secrets/kms",
+        "MINIO_KMS_KES_ENDPOINT, https://kes.example",
+        "MINIO_KMS_AUTO_ENCRYPTION, on"
+    })
+    void encryptionThatWouldNotTakePlaceIsRefused(String variable, String value) {
+        EncryptionConfig none = new EncryptionConfig();
+        assertThatThrownBy(() -> MinioConventions.requireEncryption(Map.of(variable, value), none))
+                .hasMessageContainingAll(variable.replace("_FILE", ""), "COFFER_ENCRYPTION_ROOT_KEY_FILE")
+                .hasMessageNotContaining("c2VjcmV0");
+
+        MinioConventions.requireEncryption(
+                Map.of(variable, value),
+                new EncryptionConfig("", "/key", List.of(), none.customerKeys(), 1, none.vault()));
+        // MinIO's image sets the first variable, for a file that need not exist.
+        MinioConventions.requireEncryption(
+                Map.of("MINIO_KMS_SECRET_KEY_FILE", "kms_master_key", "MINIO_KMS_AUTO_ENCRYPTION", "off"), none);
     }
 
     @Test

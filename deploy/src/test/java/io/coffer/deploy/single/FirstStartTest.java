@@ -95,12 +95,24 @@ final class FirstStartTest {
     void theKeysAreIntroducedInThreeLines() {
         assertThat(new RootCredentials("AKIA", "secret", true)
                         .introduction(
-                                new File("/data/keys/root"), RootCredentials.firstCommand("http://127.0.0.1:9000")))
+                                new File("/data/keys/root"),
+                                RootCredentials.firstCommand("http://127.0.0.1:9000"),
+                                true))
                 .containsExactly(
                         "root access key: AKIA",
                         "root secret key: secret",
                         "(shown once; kept in /data/keys/root) try next, with the two in AWS_ACCESS_KEY_ID and"
                                 + " AWS_SECRET_ACCESS_KEY: aws --endpoint-url http://127.0.0.1:9000 s3 mb s3://first-bucket");
+    }
+
+    @Test
+    void aLogGetsThePlaceOfTheSecretInsteadOfTheSecret() {
+        assertThat(String.join(
+                        "\n",
+                        new RootCredentials("AKIA", "hidden", true)
+                                .introduction(new File("/data/keys/root"), "ls", false)))
+                .contains("AKIA", "/data/keys/root")
+                .doesNotContain("hidden");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.coffer.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Suite;
+import io.coffer.deploy.config.RootCredentials;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import java.io.IOException;
@@ -64,7 +65,7 @@ class LostMetadataIT {
     }
 
     @Test
-    void theRootKeyIsPrintedByTheFirstStartThatServes() throws Exception {
+    void theFirstStartThatServesLogsWhereTheRootSecretIs() throws Exception {
         Path directory = temp.resolve("store");
         Map<String, String> noKeys = Map.of("COFFER_ROOT_ACCESS_KEY", "", "COFFER_ROOT_SECRET_KEY", "");
         for (String port : List.of("--s3", "--admin")) {
@@ -76,7 +77,12 @@ class LostMetadataIT {
             assertThat(directory.resolve("store")).doesNotExist();
         }
         try (StoreProcess store = StoreProcess.start(List.of(directory), noKeys)) {
-            assertThat(store.output()).contains("root access key: ", "root secret key: ");
+            Path file = directory.resolve("keys/root");
+            RootCredentials kept =
+                    RootCredentials.parse(Files.readAllBytes(file)).orElseThrow();
+            assertThat(store.output())
+                    .contains("root access key: " + kept.accessKey(), file.toString())
+                    .doesNotContain(kept.secretKey());
         }
     }
 
@@ -88,7 +94,7 @@ class LostMetadataIT {
         try (StoreProcess store = StoreProcess.start(List.of(directory), noKeys)) {
             assertThat(store.output())
                     .contains("keeps its key " + StoreProcess.ACCESS_KEY)
-                    .doesNotContain("root secret key: ");
+                    .doesNotContain("root access key: ");
         }
     }
 

@@ -12,6 +12,7 @@ import io.coffer.deploy.cli.Progress;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.StandardStreams;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -151,7 +152,10 @@ public final class ClusterCommand extends CommandFamily {
             LocalCluster.Started started = cluster.start(size, policy, System.getenv());
             RootCredentials root = started.root();
             if (root.made()) {
-                root.introduction(new File(dir, "root"), RootCredentials.firstCommand("http://127.0.0.1:" + s3Port))
+                root.introduction(
+                                new File(dir, "root"),
+                                RootCredentials.firstCommand("http://127.0.0.1:" + s3Port),
+                                StandardStreams.isTerminal(StandardStreams.OUTPUT))
                         .forEach(out()::println);
             }
             cluster.existing().stream()

@@ -124,7 +124,7 @@ final class HostFiles {
         return Optional.empty();
     }
 
-    /** The service would print a key pair that it made itself, and so put it into the journal. */
+    /** Stores the given key pair, or a new one, before the first start of the service. */
     void writeRootKey(Optional<RootCredentials> given)
             throws SetupException, StartException, IOException, InterruptedException {
         Files.setPosixFilePermissions(

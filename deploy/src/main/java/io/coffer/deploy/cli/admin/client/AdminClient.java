@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.admin.client;
 
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.observe.StandardStreams;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -26,12 +28,24 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
-/** A command's view of the admin API: it calls a {@link StoreClient}, and words every failure as an {@link AdminFailure}. Used by one command. */
+/**
+ * A command's view of the admin API: it calls a {@link StoreClient}, and words every failure as an {@link AdminFailure}. Used by one command.
+ *
+ * <p>An answer with a secret makes the file of standard output private, before any command can print it there.
+ */
 public final class AdminClient implements AutoCloseable {
     /** Any will do; the interface takes every region. */
     public static final String REGION = "us-east-1";
 
     private static final List<String> NAMED_WITH_SLASHES = List.of("disks", "hosts", "orphans");
+
+    /** The members in which the answer to a change has a secret, at any depth. */
+    private static final List<String> SECRETS =
+            List.of("secretKey", "secret", "signingSecret", "token", "seed", "joinLine", "recoveryCodes");
+
+    /** At the top of such an answer, these are a recovery key and a link. */
+    private static final List<String> SECRETS_AT_TOP = List.of("key", "url");
+
     private static final byte[] NO_BODY = {};
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -149,8 +163,19 @@ public final class AdminClient implements AutoCloseable {
         return repeating(() -> {
             HttpResponse<byte[]> response =
                     exchange(method, path, query, body, HttpResponse.BodyHandlers.ofByteArray());
-            return answer(response.statusCode(), response.body());
+            JsonNode answer = answer(response.statusCode(), response.body());
+            if (answer != null && !method.equals("GET") && hasSecret(answer)) {
+                StandardStreams.makeOutputPrivate();
+            }
+            return answer;
         });
+    }
+
+    private static boolean hasSecret(JsonNode answer) {
+        return Stream.concat(
+                        SECRETS.stream().flatMap(name -> answer.findValues(name).stream()),
+                        SECRETS_AT_TOP.stream().map(answer::path))
+                .anyMatch(value -> value.isString() ? !value.asString().isEmpty() : !value.isEmpty());
     }
 
     @FunctionalInterface
