@@ -80,7 +80,7 @@ public record Disk(
 
     /** Whether it is full, or has too little room to catch up on writes that it misses. A full disk reports no free bytes. */
     public boolean isNearlyFull() {
-        return state != State.FAILED && freeBytes < totalBytes / NEARLY_FULL_FRACTION;
+        return state != State.FAILED && freeBytes < nearlyFullBytes();
     }
 
     /** Whether it refuses writes for lack of room, as opposed to a disk that is mounted read-only. */
@@ -95,7 +95,12 @@ public record Disk(
 
     /** The bytes that it can take before it is nearly full. */
     public long spareBytes() {
-        return hasRoom() ? freeBytes - totalBytes / NEARLY_FULL_FRACTION : 0;
+        return hasRoom() ? freeBytes - nearlyFullBytes() : 0;
+    }
+
+    /** The free bytes below which it is nearly full. */
+    public long nearlyFullBytes() {
+        return totalBytes / NEARLY_FULL_FRACTION;
     }
 
     /** Whether it may get new members. */

@@ -3,6 +3,10 @@ package io.coffer.gateway.feature.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -21,6 +25,7 @@ import io.coffer.gateway.MemoryGateways.Client;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.memory.Interceptor;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -167,6 +172,24 @@ final class RollbacksTest extends RecoveryFixture {
         assertThat(List.of("a", "z"))
                 .map(key -> lab.ok("HEAD", "/copy/" + key, "").headers().first("x-amz-server-side-encryption"))
                 .containsOnly("aws:kms");
+    }
+
+    @Test
+    void copiesIntoANewBucketWaitForRoomBesideTheWritesOfClients() throws Exception {
+        put("old", "a", "z");
+        String then = moment();
+        // One of the halves is in another group than the new bucket, which therefore cannot share its bytes.
+        gateways.metadata.splits().cut("data", "m");
+        NodeId node = new NodeId(new UUID(0, 1));
+        Disk disk = new Disk(new DiskId(new UUID(0, 2)), node, "/a", Disk.State.HEALTHY, 10_000, 1_000);
+        gateways.metadata.given().node(new Node(node, "s/r/h", ""));
+        gateways.metadata.given().disk(disk);
+        JsonNode started = call(lab, rollback(then, "'into':'copy'"));
+        assertThatThrownBy(() -> work(started)).hasMessageContaining("waits for free space");
+
+        gateways.metadata.given().disk(disk.withReport(Disk.State.HEALTHY, 10_000, 2_000));
+        assertThat(values(work(started), "state", "changes")).containsExactly("done", "2");
+        assertThat(contents("copy")).containsExactly("a=old", "z=old");
     }
 
     @Test

@@ -219,7 +219,7 @@ final class Copies {
                     new Payload.Shared(MetadataService.ref(from, source), key, version.version(), 0, version.size());
             metadata.submit(target, key, partition -> put.apply(partition, shared));
         } else {
-            shipments.ship(
+            shipments.shipIfRoom(
                     version,
                     new Shipments.Recipient(from, target, key, target.owner(), attributes.encryption(), false, seals),
                     payload -> metadata.submit(

@@ -25,6 +25,7 @@ import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.payload.DataKeys;
+import io.coffer.gateway.store.placement.BackgroundRoom;
 import io.coffer.gateway.store.tier.ClassCatalog;
 import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.gateway.store.tier.ReturnRoom;
@@ -124,6 +125,11 @@ public final class ObjectService {
     /** The same for all versions of a bucket that is to get a recovery window. Returns the bytes that will come back. */
     public long requireRoomForWindow(Bucket bucket, long storedBytes) throws RefusedException, RequestException {
         return returns.requireForWindow(writer.policyOf(bucket), bucket, storedBytes);
+    }
+
+    /** Claims room for bytes that are fetched into a bucket from another store. The error is InsufficientStorage. */
+    public BackgroundRoom.Claim claimRoom(Bucket bucket, long bytes) throws RequestException {
+        return writer.claimRoom(bucket, bytes);
     }
 
     public VersionChanges changes() {

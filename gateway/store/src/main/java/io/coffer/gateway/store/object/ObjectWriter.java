@@ -15,11 +15,13 @@ import io.coffer.gateway.store.extent.ExtentCopier;
 import io.coffer.gateway.store.extent.ExtentPlacer;
 import io.coffer.gateway.store.extent.ExtentReader;
 import io.coffer.gateway.store.extent.StandInCoder;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.DegradedWrites;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.BodySealer;
 import io.coffer.gateway.store.payload.ObjectBody;
 import io.coffer.gateway.store.payload.SealedLayout;
+import io.coffer.gateway.store.placement.BackgroundRoom;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
@@ -47,6 +49,8 @@ public final class ObjectWriter {
     private final Settings settings;
     private final Compressor compressor;
     private final LongAdder standIns;
+    private final ClusterMapCache maps;
+    private final BackgroundRoom room;
 
     /**
      * @param inlineLimit the longest body that goes into metadata, in bytes
@@ -83,6 +87,8 @@ public final class ObjectWriter {
         this.reader = reader.extents();
         this.settings = settings;
         this.compressor = compressor;
+        this.maps = places.maps();
+        this.room = new BackgroundRoom(clock);
         this.standIns = places.metrics()
                 .counter(
                         "coffer.writes.standins",
@@ -127,6 +133,16 @@ public final class ObjectWriter {
     /** A coder of stand-ins that shares this writer's memory and its view of the members' health. */
     public StandInCoder standInCoder(MetadataService metadata) {
         return new StandInCoder(metadata, placer, reader);
+    }
+
+    /** Claims room for bytes that no client sends. The error is InsufficientStorage. */
+    public BackgroundRoom.Claim claimRoom(String policy, BackgroundRoom.Work work, long bytes) throws RequestException {
+        return room.claim(maps.get(), policy, work, bytes);
+    }
+
+    /** The same for further bytes in a bucket. */
+    BackgroundRoom.Claim claimRoom(Bucket bucket, long bytes) throws RequestException {
+        return claimRoom(policyOf(bucket), BackgroundRoom.Work.GROWING, bytes);
     }
 
     /** A copier of extents that shares this writer's memory and its view of the members' health. */

@@ -103,6 +103,14 @@ final class Shipments {
         return collect(ranges, to, commit);
     }
 
+    /** The same for background work, which gets InsufficientStorage before it would take the room of clients. */
+    <R> R shipIfRoom(ObjectVersion source, Recipient to, Commit<R> commit)
+            throws RefusedException, RequestException, IOException {
+        try (var _ = writer.claimRoom(to.bucket(), source.size())) {
+            return ship(source, to, commit);
+        }
+    }
+
     private List<ObjectPart> parts(Bucket bucket, ObjectVersion source) throws RefusedException, RequestException {
         try {
             return versions.parts(bucket, source);

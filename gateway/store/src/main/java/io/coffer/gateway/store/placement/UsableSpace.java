@@ -32,6 +32,11 @@ public record UsableSpace(long total, long free) {
      * replicas, and during a {@link SiteOutage} that of the remaining sites.
      */
     public static UsableSpace of(ClusterMap map, String policy) {
+        return of(map, policy, _ -> 0);
+    }
+
+    /** The same if some bytes of each disk must stay free. */
+    static UsableSpace of(ClusterMap map, String policy, ToLongFunction<Disk> kept) {
         Optional<ProtectionPolicy> found = map.policy(policy);
         if (found.isEmpty()) {
             return NONE;
@@ -42,7 +47,7 @@ public record UsableSpace(long total, long free) {
                 .map(SiteOutage::kinds)
                 .orElseGet(() -> found.get().choicesFor(large))
                 .stream()
-                .map(kind -> of(domains, kind))
+                .map(kind -> of(domains, kind, kept))
                 .filter(space -> space.total > 0)
                 .findFirst()
                 .orElse(NONE);
@@ -50,13 +55,17 @@ public record UsableSpace(long total, long free) {
 
     /** Computes the space for one kind of volume. Volumes that lack members count as long as they have a write quorum. */
     public static UsableSpace of(FailureDomains domains, VolumeKind kind) {
+        return of(domains, kind, _ -> 0);
+    }
+
+    private static UsableSpace of(FailureDomains domains, VolumeKind kind, ToLongFunction<Disk> kept) {
         if (!(kind.scheme() instanceof PerSiteScheme(List<SiteTerm> terms))) {
-            return ofPart(domains, kind);
+            return ofPart(domains, kind, kept);
         }
         // Each site stores everything, so the smallest one decides. Writes go on without an asynchronous site.
         UsableSpace least = new UsableSpace(Long.MAX_VALUE, Long.MAX_VALUE);
         for (int term = 0; term < terms.size(); term++) {
-            UsableSpace site = ofPart(domains, kind.parts().get(term));
+            UsableSpace site = ofPart(domains, kind.parts().get(term), kept);
             if (site.total > 0 || !terms.get(term).async()) {
                 least = new UsableSpace(Math.min(least.total, site.total), Math.min(least.free, site.free));
             }
@@ -64,7 +73,7 @@ public record UsableSpace(long total, long free) {
         return least;
     }
 
-    private static UsableSpace ofPart(FailureDomains domains, VolumeKind kind) {
+    private static UsableSpace ofPart(FailureDomains domains, VolumeKind kind, ToLongFunction<Disk> kept) {
         Spread spread = domains.spread(kind);
         List<Disk> disks = domains.within(kind.filter()).serving();
         int members = Math.min(
@@ -76,8 +85,13 @@ public record UsableSpace(long total, long free) {
                 .map(group -> split(domains, FailureDomain.DISK, group))
                 .toList();
         long total = slotBytes(groups, spread, members, Disk::totalBytes);
-        long free =
-                slotBytes(groups, spread, members, disk -> disk.state() == Disk.State.HEALTHY ? disk.freeBytes() : 0);
+        long free = slotBytes(
+                groups,
+                spread,
+                members,
+                disk -> disk.state() == Disk.State.HEALTHY
+                        ? Math.max(0, disk.freeBytes() - kept.applyAsLong(disk))
+                        : 0);
         // As many members as a read needs hold exactly the bytes of the objects.
         return new UsableSpace(
                 total * kind.scheme().readQuorum(), free * kind.scheme().readQuorum());

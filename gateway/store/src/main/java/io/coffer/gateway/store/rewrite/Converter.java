@@ -26,6 +26,7 @@ import io.coffer.gateway.store.metadata.GroupRotation;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.metadata.WorkAssignment;
+import io.coffer.gateway.store.placement.BackgroundRoom;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -68,6 +69,11 @@ public final class Converter implements Step {
     private final GroupRotation rotation = new GroupRotation();
     private boolean hasAdvanced;
 
+    /** A bucket that has had to wait for free space in this round. The job then fails, so that the health shows it. */
+    private @Nullable Bucket lacksRoom;
+
+    private boolean isWaitingForRoom;
+
     /** A page of a walk, after its runs were moved. */
     private record Page(FoundRuns found, RunRewriter.Result result) {}
 
@@ -92,7 +98,29 @@ public final class Converter implements Step {
                 throw e;
             }
         }
-        return round.isEmpty() && !hasAdvanced ? Progress.DONE : Progress.MORE;
+        if (!round.isEmpty()) {
+            return Progress.MORE;
+        }
+        isWaitingForRoom = lacksRoom != null;
+        if (hasAdvanced) {
+            return Progress.MORE;
+        }
+        if (lacksRoom != null) {
+            throw new JobException("bucket " + lacksRoom.qualifiedName() + ": " + BackgroundRoom.WAITS);
+        }
+        return Progress.DONE;
+    }
+
+    private String noteProblem(Bucket bucket, JobException e) {
+        if (e instanceof RunRewriter.NoRoomException) {
+            lacksRoom = bucket;
+        }
+        return String.valueOf(e.getMessage());
+    }
+
+    /** Whether the last whole round has lacked free space. */
+    boolean isWaitingForRoom() {
+        return isWaitingForRoom;
     }
 
     boolean mayHaveRevisits() {
@@ -101,6 +129,7 @@ public final class Converter implements Step {
 
     private void begin() throws RefusedException, RequestException {
         hasAdvanced = false;
+        lacksRoom = null;
         List<Conversion> conversions = rewrites.buckets.conversions(true);
         rewrites.unfinished.set(conversions.size());
         locked.keySet()
@@ -131,7 +160,7 @@ public final class Converter implements Step {
                             hasRevisits(bucket) ? before.stage() : ConversionProgress.Stage.CONVERTED,
                             problems.getOrDefault(bucket.id(), ""));
         } catch (JobException e) {
-            after = before.with(before.stage(), String.valueOf(e.getMessage()));
+            after = before.with(before.stage(), noteProblem(bucket, e));
         }
         after = after.plusLocked(locked.getOrDefault(bucket.id(), 0L));
         if (after.stage() == ConversionProgress.Stage.CONVERTED) {
@@ -273,7 +302,7 @@ public final class Converter implements Step {
                 hasAdvanced = true;
             }
         } catch (JobException e) {
-            problems.put(bucket.id(), String.valueOf(e.getMessage()));
+            problems.put(bucket.id(), noteProblem(bucket, e));
         }
     }
 }

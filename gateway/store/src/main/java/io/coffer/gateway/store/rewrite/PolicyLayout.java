@@ -1,7 +1,6 @@
 package io.coffer.gateway.store.rewrite;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.ProtectionPolicy;
@@ -13,8 +12,8 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.gateway.store.placement.BackgroundRoom;
 import io.coffer.gateway.store.placement.Overflow;
-import io.coffer.gateway.store.tier.ReturnRoom;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -113,31 +112,20 @@ final class PolicyLayout {
         return packVolumes.contains(volume.id());
     }
 
-    /** Whether a volume has room for work that can wait. */
-    boolean hasRoom(Volume volume) {
-        return volume.members().stream().noneMatch(member -> map.isNearlyFull(member.disk()));
+    boolean hasRoom(Volume volume, BackgroundRoom.Work work) {
+        return work.fits(map, volume);
     }
 
-    /** The same for work that a customer has ordered and that takes room. */
-    boolean hasRoomBesideClients(Volume volume) {
-        return volume.members().stream()
-                .map(member -> map.disks().get(member.disk()))
-                .noneMatch(disk -> disk != null
-                        && disk.state() != Disk.State.FAILED
-                        && disk.freeBytes() < disk.totalBytes() / 100 * ReturnRoom.PERCENT_FOR_CLIENTS);
-    }
-
-    /** Whether a run returns from a tier, or moves into a storage class in which it is no smaller. */
-    boolean takesRoom(FoundRun run) {
-        Volume volume = run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
+    /** Whether a run returns from a tier, or moves to another layout in which it is no smaller. */
+    boolean takesRoom(FoundRun run, ProtectionScheme to) {
+        Volume from = run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
                 ? map.volumes().get(slice.volume())
                 : null;
-        long length = run.stored().length();
         return run.isInTier()
-                || (run.storageClass() != 0
-                        && volume != null
+                || (from != null
                         && !fits(run.stored())
-                        && costAlone(length) >= cost(volume.scheme(), length));
+                        && to.width() * from.scheme().readQuorum()
+                                >= from.scheme().width() * to.readQuorum());
     }
 
     /** Whether all members of a slice's volume are reachable and complete, apart from the backlog of an asynchronous site. */

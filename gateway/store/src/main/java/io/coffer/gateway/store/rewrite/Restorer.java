@@ -26,6 +26,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.GroupRounds;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.WorkAssignment;
+import io.coffer.gateway.store.placement.BackgroundRoom;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -205,12 +206,18 @@ public final class Restorer implements Step {
 
     private void fetch(GroupId group, PolicyLayout layout, Wanted wanted, long expiresMillis)
             throws ChunkException, JobException, RefusedException, RequestException {
+        long length = wanted.remote().extentLength();
+        VolumeKind kind = layout.policy().lastingKindFor(length);
+        try (RunRewriter.Place place =
+                rewrites.rewriter.place(layout, kind, _ -> true, BackgroundRoom.Work.GROWING, length)) {
+            copy(group, wanted, place.volume(), expiresMillis);
+        }
+    }
+
+    private void copy(GroupId group, Wanted wanted, Volume volume, long expiresMillis)
+            throws ChunkException, RefusedException, RequestException {
         ExtentSlice remote = wanted.remote();
         long length = remote.extentLength();
-        VolumeKind kind = layout.policy().lastingKindFor(length);
-        Volume volume = rewrites.copier
-                .choose(kind, layout::hasRoomBesideClients)
-                .orElseThrow(() -> new JobException("no volume of " + kind + " has all its members and free space"));
         // With an unrelated id, a restore of the metadata does not take the copy for the place to which the bytes have
         // moved.
         ExtentSlice copy = new ExtentSlice(rewrites.copier.newId(), volume.id(), group, length, 0, length);

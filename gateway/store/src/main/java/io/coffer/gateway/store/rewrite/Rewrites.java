@@ -107,7 +107,7 @@ public final class Rewrites implements Measured {
         this.tiers = tiers;
         this.locks = locks;
         this.copier = writer.extentCopier();
-        this.rewriter = new RunRewriter(metadata, copier, workers);
+        this.rewriter = new RunRewriter(metadata, copier, writer, workers);
         metrics.gauge("coffer.conversion.buckets", "Buckets whose conversion is not finished", unfinished::get);
     }
 
@@ -119,6 +119,7 @@ public final class Rewrites implements Measured {
         return List.of(
                 Job.of(JobKind.CONVERSION, converter, Duration.ZERO, BETWEEN_CONVERSION_ROUNDS)
                         .watching(Changes.Kind.DATA)
+                        .failingWhile(converter::isWaitingForRoom)
                         .awakeWhile(() -> unfinished.get() > 0 || converter.mayHaveRevisits())
                         .resting(new Pace(metadata::routedCalls, Ticker.SYSTEM)::restFactor)
                         .firstAfter(BETWEEN_CONVERSION_ROUNDS),

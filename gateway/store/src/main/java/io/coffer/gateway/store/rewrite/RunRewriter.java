@@ -1,6 +1,8 @@
 package io.coffer.gateway.store.rewrite;
 
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.JobException;
 import io.coffer.common.metadata.RefusedException;
@@ -11,14 +13,19 @@ import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.tier.TierQuery;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.extent.ExtentCopier;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.placement.BackgroundRoom;
 import io.coffer.gateway.store.tier.OwnedTier;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +39,7 @@ final class RunRewriter {
 
     private final MetadataService metadata;
     private final ExtentCopier copier;
+    private final ObjectWriter writer;
     private final Executor workers;
 
     /** A partition, and the layout that its bytes should have. */
@@ -65,7 +73,8 @@ final class RunRewriter {
         }
     }
 
-    RunRewriter(MetadataService metadata, ExtentCopier copier, Executor workers) {
+    RunRewriter(MetadataService metadata, ExtentCopier copier, ObjectWriter writer, Executor workers) {
+        this.writer = writer;
         this.metadata = metadata;
         this.copier = copier;
         this.workers = workers;
@@ -101,6 +110,41 @@ final class RunRewriter {
         new VolumeRewrite(this, copier, batch)
                 .writeAlone(new RunSource(List.of(run)), new DataRun.ExtentRun(same), any -> true);
         return batch.run();
+    }
+
+    /** The work has to wait, because the free space is kept for clients. */
+    static final class NoRoomException extends JobException {
+        NoRoomException() {
+            super(BackgroundRoom.WAITS);
+        }
+    }
+
+    /** A volume with room for some bytes, which stays claimed until this is closed. */
+    record Place(Volume volume, BackgroundRoom.Claim claim) implements AutoCloseable {
+        @Override
+        public void close() {
+            claim.close();
+        }
+    }
+
+    /** @throws JobException if the work has to wait for a volume or for room */
+    Place place(
+            PolicyLayout layout, VolumeKind kind, Predicate<Volume> isSuitable, BackgroundRoom.Work work, long bytes)
+            throws JobException, RequestException {
+        Optional<Volume> volume = copier.choose(kind, isSuitable.and(one -> layout.hasRoom(one, work)));
+        if (volume.isEmpty()) {
+            throw copier.choose(kind, isSuitable).isPresent()
+                    ? new NoRoomException()
+                    : new JobException("no volume of " + kind + " has all its members and free space");
+        }
+        try {
+            return new Place(volume.get(), writer.claimRoom(layout.policy().name(), work, bytes));
+        } catch (RequestException e) {
+            if (e.error() == RequestError.INSUFFICIENT_STORAGE) {
+                throw new NoRoomException();
+            }
+            throw e;
+        }
     }
 
     /** The place from which a slice is copied: the slice itself, unless it is in a remote archive and has a readable restored copy. */

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.RunReplacement;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.extent.ExtentCopier;
+import io.coffer.gateway.store.placement.BackgroundRoom;
 import io.coffer.gateway.store.rewrite.RunRewriter.Target;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -123,14 +124,18 @@ final class VolumeRewrite {
      */
     void writeAlone(RunSource source, DataRun from, Predicate<Volume> isSafe)
             throws JobException, RefusedException, RequestException {
-        Volume volume = choose(
-                layout.policy().lastingKindFor(source.length()),
-                source.runs().stream().anyMatch(layout::takesRoom) ? isSafe.and(layout::hasRoomBesideClients) : isSafe);
+        try (RunRewriter.Place place =
+                place(List.of(source), layout.policy().lastingKindFor(source.length()), isSafe, source.length())) {
+            writeAlone(source, from, place.volume(), isSafe.test(place.volume()));
+        }
+    }
+
+    private void writeAlone(RunSource source, DataRun from, Volume volume, boolean isSafe)
+            throws RefusedException, RequestException {
         ExtentId id = source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
                 ? copier.successor(slice)
                 : copier.newId();
-        List<RunReplacement> replacements =
-                source.replacements(batch.successor(source, id, volume.id(), null), isSafe.test(volume));
+        List<RunReplacement> replacements = source.replacements(batch.successor(source, id, volume.id(), null), isSafe);
         try {
             boolean taken = switch (from) {
                 case DataRun.ExtentRun(ExtentSlice slice) ->
@@ -150,9 +155,17 @@ final class VolumeRewrite {
 
     private void writePack(List<RunSource> sources, PackLayout pack)
             throws JobException, RefusedException, RequestException {
-        Volume volume = choose(
+        try (RunRewriter.Place place = place(
+                sources,
                 layout.packKind(),
-                one -> layout.takesPacks(one) && sources.stream().allMatch(source -> isSafe(source, one)));
+                one -> layout.takesPacks(one) && sources.stream().allMatch(source -> isSafe(source, one)),
+                pack.length())) {
+            writePack(sources, pack, place.volume());
+        }
+    }
+
+    private void writePack(List<RunSource> sources, PackLayout pack, Volume volume)
+            throws RefusedException, RequestException {
         ExtentId id = PackIndex.asPack(copier.newId());
         ByteBuffer content = ByteBuffer.allocate(pack.length());
         List<PackIndex.Entry> entries = new ArrayList<>();
@@ -199,8 +212,12 @@ final class VolumeRewrite {
         };
     }
 
-    private Volume choose(VolumeKind kind, Predicate<Volume> isSuitable) throws JobException, RequestException {
-        return copier.choose(kind, isSuitable.and(layout::hasRoom))
-                .orElseThrow(() -> new JobException("no volume of " + kind + " has all its members and free space"));
+    private RunRewriter.Place place(List<RunSource> sources, VolumeKind kind, Predicate<Volume> isSuitable, long bytes)
+            throws JobException, RequestException {
+        boolean grows = sources.stream()
+                .flatMap(source -> source.runs().stream())
+                .anyMatch(run -> layout.takesRoom(run, kind.scheme()));
+        return rewriter.place(
+                layout, kind, isSuitable, grows ? BackgroundRoom.Work.GROWING : BackgroundRoom.Work.SAVING, bytes);
     }
 }

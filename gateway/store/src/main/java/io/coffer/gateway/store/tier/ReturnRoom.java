@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.tier;
 
-import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -15,15 +14,12 @@ import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.placement.UsableSpace;
+import io.coffer.gateway.store.placement.BackgroundRoom;
 import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Refuses the orders that would bring more bytes back from remote tiers than fit. The error is InsufficientStorage. Thread-safe; blocks. */
 public record ReturnRoom(MetadataService metadata, ClassCatalog classes) {
-    /** The part of each disk that background work leaves to the writes of clients, if it takes more room than it frees. */
-    public static final int PERCENT_FOR_CLIENTS = 10;
-
     /** The share of the tiers in a larger bucket is estimated from so many pages of its runs. */
     private static final int MAX_PAGES = 100;
 
@@ -87,10 +83,8 @@ public record ReturnRoom(MetadataService metadata, ClassCatalog classes) {
         if (bytes == 0) {
             return;
         }
-        ClusterMap map = classes.map();
-        UsableSpace space = UsableSpace.of(map, policy);
-        long room = Math.max(0, space.free() - space.total() / 100 * PERCENT_FOR_CLIENTS);
-        if (space.total() > 0 && bytes > room) {
+        long room = BackgroundRoom.Work.GROWING.freeBytes(classes.map(), policy);
+        if (bytes > room) {
             throw new RequestException(
                     RequestError.INSUFFICIENT_STORAGE,
                     "This would bring %s back from a remote tier, but the disks have room for only %s beside the writes of clients. An operator can add disks."

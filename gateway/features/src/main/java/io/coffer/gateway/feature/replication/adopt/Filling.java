@@ -102,7 +102,8 @@ record Filling(OldBucket old, ObjectVersion version, Pace pace) {
 
     private ObjectVersion whole(NewObject object) throws IOException, RequestException {
         Checksummer md5 = Md5.newChecksummer();
-        try (InputStream bytes = open(0, version.size(), List.of(md5))) {
+        try (var _ = old.site().objects().claimRoom(old.bucket(), version.size());
+                InputStream bytes = open(0, version.size(), List.of(md5))) {
             StreamBody body = new StreamBody(bytes, version.size(), () -> {
                 String read = HEX.formatHex(md5.digest());
                 if (!read.equals(version.etag())) {
@@ -160,8 +161,9 @@ record Filling(OldBucket old, ObjectVersion version, Pace pace) {
             throws IOException, RequestException {
         Checksummer md5 = Md5.newChecksummer();
         StringBuilder etag = new StringBuilder();
-        try (InputStream bytes =
-                open(piece.offset(), piece.size(), ofObject == null ? List.of(md5) : List.of(md5, ofObject))) {
+        try (var _ = old.site().objects().claimRoom(old.bucket(), piece.size());
+                InputStream bytes =
+                        open(piece.offset(), piece.size(), ofObject == null ? List.of(md5) : List.of(md5, ofObject))) {
             StreamBody body = new StreamBody(bytes, piece.size(), () -> HEX.formatHex(etag, md5.digest()));
             old.site()
                     .objects()
