@@ -110,7 +110,7 @@ public final class MigrateCommand implements Callable<Integer> {
                 node.isPresent()
                         ? "The cluster is migrated, and its waiting processes now start by themselves."
                         : "The store is migrated: start it.");
-        dialogue.say("Then run 'coffer admin harden', which offers the protections that this store lacks.");
+        dialogue.say("Then run 'coffer admin upgrade finish', which switches on the corrections of this release.");
     }
 
     private static void reportPending(Dialogue dialogue, GroupId group) {

@@ -44,7 +44,7 @@ final class MigrateCommandTest {
 
         FakeHost.Run agreed = host.migrate(store.getFirst());
 
-        assertThat(agreed.out()).contains("The store is migrated", "coffer admin harden");
+        assertThat(agreed.out()).contains("The store is migrated", "coffer admin upgrade finish");
         assertThat(agreed.exitCode()).isZero();
         assertThat(isDue()).isFalse();
         assertThat(host.migrate(store.getFirst(), "--json").out()).contains("\"changed\":false");
