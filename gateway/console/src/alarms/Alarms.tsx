@@ -42,7 +42,6 @@ const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
   DISK_BACKUP_UNVERIFIED: BACKUPS,
   EVENTS_SET_ASIDE: EVENTS,
   LOCKED_VERSIONS_EXPOSED: TIERS,
-  METRICS_EXPOSED: { label: t.open.settings, path: "/system/settings" },
   NO_BACKUP: BACKUPS,
   NO_DISK_BACKUP: BACKUPS,
   ORPHANS_HELD: JOBS,

@@ -116,7 +116,6 @@ export const de: typeof en = {
     ORPHANS_HELD: "Verwaiste Chunks zurückgehalten",
     SHARED_ADDRESS_UNHELD: "Gemeinsame Adresse auf keinem Host aktiv",
     SHARED_ADDRESS_CONFLICT: "Gemeinsame Adresse auf mehreren Hosts aktiv",
-    METRICS_EXPOSED: "Kunden in den Metriken sichtbar",
     REPLICATION_LEAVES_SITES: "Objekte verlassen ihre Standorte",
     LOCKED_VERSIONS_EXPOSED: "Gesperrte Versionen im Tier ungeschützt",
     QUOTA_NEARLY_FULL: "Kontingent fast voll",
@@ -135,7 +134,6 @@ export const de: typeof en = {
   open: {
     protection: "Zur Datensicherheit",
     pair: "Zum zweiten Standort",
-    settings: "Zu den Einstellungen",
     security: "Zu den Anträgen",
     audit: "Zum Audit-Protokoll",
     host: "Host öffnen",

@@ -108,7 +108,6 @@ export const en = {
     ORPHANS_HELD: "Orphan chunks held",
     SHARED_ADDRESS_UNHELD: "Shared address without a holder",
     SHARED_ADDRESS_CONFLICT: "Shared address on several hosts",
-    METRICS_EXPOSED: "Customers visible in the metrics",
     REPLICATION_LEAVES_SITES: "Objects leave their sites",
     LOCKED_VERSIONS_EXPOSED: "Locked versions exposed in a tier",
     QUOTA_NEARLY_FULL: "Quota nearly full",
@@ -127,7 +126,6 @@ export const en = {
   open: {
     protection: "Go to Protection",
     pair: "Go to Second site",
-    settings: "Go to Settings",
     security: "Go to Security",
     audit: "Go to Audit log",
     host: "Open the host",

@@ -106,7 +106,6 @@ export const ko: typeof en = {
     ORPHANS_HELD: "고아 청크 보류 중",
     SHARED_ADDRESS_UNHELD: "공유 주소를 보유한 호스트 없음",
     SHARED_ADDRESS_CONFLICT: "여러 호스트가 공유 주소를 보유",
-    METRICS_EXPOSED: "메트릭에 고객 이름 노출",
     REPLICATION_LEAVES_SITES: "객체가 사이트를 벗어남",
     LOCKED_VERSIONS_EXPOSED: "계층에서 보호되지 않는 잠긴 버전",
     QUOTA_NEARLY_FULL: "할당량 거의 가득 참",
@@ -125,7 +124,6 @@ export const ko: typeof en = {
   open: {
     protection: "데이터 보호 보기",
     pair: "두 번째 사이트 보기",
-    settings: "설정 보기",
     security: "보안으로 이동",
     audit: "감사 로그로 이동",
     host: "호스트 열기",

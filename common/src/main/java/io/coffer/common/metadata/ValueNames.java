@@ -12,7 +12,6 @@ public final class ValueNames {
 
     public static final String AUTHORITY = listed("authority");
     public static final String DEFAULT_POLICY = listed("default-policy");
-    public static final String PRIVATE_METRICS = listed("private-metrics");
     public static final String METRICS_TOKEN = listed("metrics-token");
     public static final String KEY_STORE = listed("key-store");
     public static final String KEY_USERS = listed("key-users");

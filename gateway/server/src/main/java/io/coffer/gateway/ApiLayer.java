@@ -55,6 +55,7 @@ import io.coffer.gateway.core.switches.SigV2;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.ObjectServer;
 import io.coffer.gateway.feature.delivery.link.LinkPath;
+import io.coffer.gateway.feature.health.PublicMetrics;
 import io.coffer.gateway.feature.inspect.RecentRequests;
 import io.coffer.gateway.feature.replication.link.ReplicaReceiver;
 import io.coffer.gateway.feature.replication.pair.PairedReplicas;
@@ -118,7 +119,11 @@ final class ApiLayer {
                 access.audit,
                 parts.clock());
         serving = serving();
-        health = new HealthService(parts.readiness(), features.health.publicMetrics()::text);
+        health = new HealthService(
+                parts.readiness(),
+                settings.console().metricsFrom().isEmpty()
+                        ? () -> PublicMetrics.of(parts.metrics().get())
+                        : parts.metrics());
         admin = admin();
         DeliveryHost delivery = delivery();
         HostRouter sites = sites(delivery);

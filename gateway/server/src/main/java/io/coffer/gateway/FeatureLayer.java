@@ -28,7 +28,6 @@ import io.coffer.gateway.feature.event.BucketEvents;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
-import io.coffer.gateway.feature.health.PublicMetrics;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
 import io.coffer.gateway.feature.health.fitness.TargetSurvey;
 import io.coffer.gateway.feature.health.window.WindowWatch;
@@ -253,10 +252,6 @@ final class FeatureLayer implements Measured {
                 access.identities.safeguards(),
                 store.tiers,
                 residency,
-                new PublicMetrics(
-                        metadata,
-                        parts.metrics(),
-                        !settings.console().metricsFrom().isEmpty()),
                 clock)));
         jobs.add(_ -> health.job());
         jobs.add(at -> health.certificates().job(at.self()));

@@ -39,7 +39,6 @@ final class RootAccount {
             return existing.get();
         }
         // The marks precede the account, so that an interrupted first start cannot leave a store without them.
-        NamedValue.ofText(calls.systemGroup(), ValueNames.PRIVATE_METRICS).replace(0, "true");
         NamedValue.ofText(calls.systemGroup(), ValueNames.SETTINGS_ALLOWED).replace(0, "true");
         NamedValue.ofText(calls.systemGroup(), ValueNames.BOUNDED_TARGETS).replace(0, "true");
         byte[] canonicalId = new byte[CANONICAL_ID_BYTES];

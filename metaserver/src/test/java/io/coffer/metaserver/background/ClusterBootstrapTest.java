@@ -16,7 +16,6 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.TestValues;
-import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
 import io.coffer.common.time.ManualTime;
@@ -25,7 +24,6 @@ import io.coffer.metaserver.background.node.NodeLimits;
 import io.coffer.metaserver.background.reclaim.OrphanNotes;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -74,15 +72,6 @@ final class ClusterBootstrapTest {
             }
         }
         return ready;
-    }
-
-    @Test
-    void aNewStoreKeepsCustomersOutOfItsMetrics() throws Exception {
-        bootstrap.run(CLUSTER, NODE, disks(1), "replica-1");
-
-        assertThat(metadata.ask(new ClusterQuery.GetDocument(ValueNames.PRIVATE_METRICS))
-                        .value())
-                .isEqualTo(StandardCharsets.UTF_8.encode("true"));
     }
 
     @Test

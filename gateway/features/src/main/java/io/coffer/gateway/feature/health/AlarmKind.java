@@ -142,11 +142,6 @@ public enum AlarmKind {
     LOCKED_VERSIONS_EXPOSED(Severity.WARNING),
     /** Replication takes objects [out of the sites of their policy](docs/use/compliance.md#data-residency) without an operator's allowance. */
     REPLICATION_LEAVES_SITES(Severity.WARNING),
-    /**
-     * The [metrics](docs/reference/metrics.md#access) of a store from before release 0.4.0 name customers to everybody. Each gateway reports only
-     * its own.
-     */
-    METRICS_EXPOSED(Severity.WARNING),
     /** The last [order of a certificate by ACME](docs/deploy/acme.md#when-an-order-fails) has failed. */
     CERTIFICATE_ORDER_FAILED(Severity.WARNING),
     /** A certificate expires within 14 days, or the cluster's authority within 180. */

@@ -107,7 +107,6 @@ public final class ClusterHealth implements Measured {
             Safeguards safeguards,
             Tiers tiers,
             Residency residency,
-            PublicMetrics publicMetrics,
             InstantSource clock) {}
 
     /** @param findings empty if the metadata cannot be reached */
@@ -274,7 +273,6 @@ public final class ClusterHealth implements Measured {
                 parts.quotasAtSoftLevel().get(),
                 parts.tiers().losses(),
                 parts.residency().recentlyUnallowed(),
-                parts.publicMetrics().survey(),
                 SharedAddresses.stored(metadata).read().value(),
                 OutgrownBucket.find(metadata),
                 parts.incidents().survey(),
@@ -320,10 +318,6 @@ public final class ClusterHealth implements Measured {
         return parts.isCluster().getAsBoolean()
                 ? DiskBackupHealth.read(parts.diskBackups(), parts.clock().millis())
                 : DiskBackupHealth.UNAVAILABLE;
-    }
-
-    public PublicMetrics publicMetrics() {
-        return parts.publicMetrics();
     }
 
     public HardwareInventory hardware() {

@@ -43,7 +43,6 @@ import org.jspecify.annotations.Nullable;
  * @param overdueLock the oldest of the new locks that have waited too long; null if none has
  * @param classes empty in a store with one disk class
  * @param tierLosses by the names of storage classes
- * @param metricsNameCustomers whether the surveying gateway shows the names of customers to everybody
  */
 public record Findings(
         long millis,
@@ -71,7 +70,6 @@ public record Findings(
         List<QuotaUse> quotasAtSoftLevel,
         Map<String, TierState.Losses> tierLosses,
         List<Exit> unallowedExits,
-        boolean metricsNameCustomers,
         SharedAddresses sharedAddresses,
         List<OutgrownBucket> outgrownBuckets,
         Incidents.Survey incidents,

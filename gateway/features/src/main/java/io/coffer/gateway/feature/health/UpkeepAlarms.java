@@ -42,7 +42,6 @@ final class UpkeepAlarms {
         rules.overdueLock();
         found.tierLosses().forEach(rules::tier);
         rules.exits();
-        rules.metrics();
         rules.events();
         found.quotasAtSoftLevel().forEach(rules::quota);
         found.outgrownBuckets().forEach(rules::outgrown);
@@ -107,12 +106,6 @@ final class UpkeepAlarms {
                                             ? " and " + (exits.size() - named.size()) + " more."
                                             : "."),
                             "Stop each replication that 'coffer admin residency list' names, or allow it with 'coffer admin residency allow'."));
-        }
-    }
-
-    private void metrics() {
-        if (found.metricsNameCustomers()) {
-            alarms.add(AlarmKind.METRICS_EXPOSED.of("/metrics", PublicMetrics.PROBLEM, PublicMetrics.REMEDY));
         }
     }
 

@@ -11,7 +11,6 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.health.ClusterHealth;
-import io.coffer.gateway.feature.health.PublicMetrics;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,9 +56,6 @@ public record UpgradeReadiness(List<String> obstacles, List<String> warnings) {
                             ? " except that on the data disks, which keeps no state from before the upgrade"
                             : "")
                     + ": 'coffer admin backup create PLACE --key-file FILE' makes one");
-        }
-        if (health.publicMetrics().survey()) {
-            warnings.add(PublicMetrics.PROBLEM + " " + PublicMetrics.REMEDY);
         }
         return new UpgradeReadiness(obstacles, warnings);
     }

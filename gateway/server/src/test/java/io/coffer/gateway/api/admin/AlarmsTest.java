@@ -31,7 +31,6 @@ import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.KnownCertificate;
-import io.coffer.gateway.feature.health.PublicMetrics;
 import io.coffer.gateway.store.tier.TierLocks;
 import io.coffer.gateway.store.tier.TierState;
 import io.coffer.metaserver.memory.Interceptor;
@@ -330,39 +329,17 @@ final class AlarmsTest extends AdminFixture {
     }
 
     @Test
-    void onlyAStoreOfAnEarlierReleaseNamesCustomersInItsMetrics() throws Exception {
-        expect();
+    void noStoreNamesCustomersToEverybodyInItsMetrics() throws Exception {
         scraped = """
                 # HELP coffer_quota_used The use
                 coffer_quota_used{kind="tenant",name="campus",resource="bytes"} 1
                 coffer_rate_limit{kind="tenant",name="campus",resource="lists"} 1
+                # TYPE coffer_bucket_objects gauge
+                coffer_bucket_objects{bucket="photos"} 1
                 coffer_up 1
                 """;
-        expect(AlarmKind.METRICS_EXPOSED);
-        assertThat(unsigned("GET", "/metrics").text()).isEqualTo(scraped);
-        assertThat(ok("GET", "/v1/upgrade/check", "").get("warnings").toString())
-                .contains("admin.console.metrics-from");
-        PublicMetrics limited = new PublicMetrics(metadata, () -> scraped, true);
-        assertThat(limited.survey()).isFalse();
-        assertThat(new PublicMetrics(metadata, () -> scraped, false).text())
-                .as("before the first survey")
-                .isEqualTo(scraped);
 
-        NamedValue.ofText(metadata, ValueNames.PRIVATE_METRICS).replace(0, "true");
-
-        expect();
         assertThat(unsigned("GET", "/metrics").text()).matches("# .* withheld.*metrics-from.*\ncoffer_up 1\n");
-        assertThat(limited.text()).isEqualTo(scraped);
-        assertThat(new PublicMetrics(metadata, () -> scraped, false).text()).doesNotContain("campus");
-    }
-
-    @Test
-    void evenAStoreOfAnEarlierReleaseNamesItsLargestBucketsOnlyToListedReaders() throws Exception {
-        scraped = "# TYPE coffer_bucket_objects gauge\ncoffer_bucket_objects{bucket=\"photos\"} 1\ncoffer_up 1\n";
-
-        expect();
-        assertThat(unsigned("GET", "/metrics").text()).isEqualTo("coffer_up 1\n");
-        assertThat(new PublicMetrics(metadata, () -> scraped, true).text()).isEqualTo(scraped);
     }
 
     @Test
