@@ -56,6 +56,7 @@ final class AdminKeysTest extends TenantsFixture {
     @ValueSource(
             strings = {
                 "'polcy':'{}'",
+                "'limit':'{}'",
                 "'policy':[]",
                 "'policy':'{'",
                 "'policy':' '",
@@ -70,13 +71,6 @@ final class AdminKeysTest extends TenantsFixture {
     void aLimitThatIsNotUnderstoodMakesNoKey(String member) {
         assertThat(send("POST keys {'account':'lab'," + member + "}").status()).isEqualTo(400);
         assertThat(all("keys?account=lab", "accessKey")).isEmpty();
-    }
-
-    @Test
-    void otherUnknownMembersAreIgnoredAsInTheFirstRelease() {
-        assertThat(send("POST keys {'account':'lab','comment':'nightly'}").status())
-                .isEqualTo(200);
-        assertThat(all("keys?account=lab", "accessKey")).hasSize(1);
     }
 
     @Test

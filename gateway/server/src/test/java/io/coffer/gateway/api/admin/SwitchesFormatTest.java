@@ -24,6 +24,11 @@ final class SwitchesFormatTest extends TenantsFixture {
         String account = idOf("lab").value();
         List<String> names = List.of("account-operator-block/" + account, "account-public-access-block/" + account);
         call("PUT accounts/lab/public-access-block {'blockPublicPolicy':true}");
+        // Neither Amazon's spelling nor a missing body may clear it.
+        assertThat(send("PUT accounts/lab/public-access-block {'BlockPublicPolicy':true}")
+                        .status())
+                .isEqualTo(400);
+        assertThat(send("PUT accounts/lab/public-access-block").status()).isEqualTo(400);
         assertThat(names.stream().map(this::stored))
                 .containsOnly("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
                         + "<PublicAccessBlockConfiguration xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">"

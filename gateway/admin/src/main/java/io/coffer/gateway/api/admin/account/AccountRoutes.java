@@ -92,7 +92,6 @@ public final class AccountRoutes {
                                         .needed(),
                                 Field.text("email", "An e-mail address, by which grants can name the account."),
                                 Field.name("tenant", "Default: none, or that of a tenant's administrator."))
-                        .lenient()
                         .answers(AccountJson.CreatedAccount.class, accounts::create),
                 route("GetAccount", "GET accounts/{account}", SEE, "Shows an account.")
                         .answers(AccountJson.ListedAccount.class, accounts::show),
@@ -144,7 +143,6 @@ public final class AccountRoutes {
                                 Field.flag("ignorePublicAcls", "As in S3."),
                                 Field.flag("blockPublicPolicy", "As in S3."),
                                 Field.flag("restrictPublicBuckets", "As in S3."))
-                        .lenient()
                         .does(blocks::put),
                 route("DeleteAccountBlock", "DELETE" + block, MANAGE, "Removes the public-access block of an account.")
                         .does(blocks::delete),
@@ -163,7 +161,6 @@ public final class AccountRoutes {
                                         "ownership",
                                         "ObjectWriter, BucketOwnerPreferred, BucketOwnerEnforced, or default for the gateways' s3.ownership.")
                                 .needed())
-                        .lenient()
                         .does(ownerships::put));
     }
 }

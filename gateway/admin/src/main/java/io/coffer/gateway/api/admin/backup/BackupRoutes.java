@@ -47,7 +47,6 @@ public final class BackupRoutes {
                                         "Makes this the trial of the schedule with the same body. One approval then covers both calls."),
                                 Field.count("last", "As in that schedule."),
                                 Field.count("days", "As in that schedule."))
-                        .lenient()
                         .answers(BackupOperations.ListedBackup.class, backups::create),
                 route(
                                 "GetBackupSchedule",
@@ -62,7 +61,6 @@ public final class BackupRoutes {
                                         .needed(),
                                 Field.count("last", "The number of backups to keep."),
                                 Field.count("days", "The number of days for which backups are kept."))
-                        .lenient()
                         .answers(BackupOperations.ListedSchedule.class, backups::putSchedule),
                 route(
                                 "RunBackupSchedule",

@@ -113,7 +113,6 @@ public final class HardwareRoutes {
                                 Field.name(
                                         "sealFor",
                                         "The name of a pod of the Helm chart. The token is then sealed for it with the caller's secret key."))
-                        .lenient()
                         .answers(TokenOperations.CreatedToken.class, tokens::create),
                 route(
                                 "DeleteJoinToken",

@@ -43,7 +43,6 @@ final class KeyOperations {
     }
 
     KeyJson.CreatedKey create(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        request.refuseMisspelt("user", "policy", "expires", "purpose", "buckets");
         Account account = reach.account(request, request.required("account"));
         String userName = request.optional("user");
         String user = "";

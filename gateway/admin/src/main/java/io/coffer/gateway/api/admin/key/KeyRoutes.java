@@ -56,7 +56,6 @@ public final class KeyRoutes {
                                         "user",
                                         "A user of that account. Default: the account itself, with all its rights."))
                         .body(settings)
-                        .lenient()
                         .answers(KeyJson.CreatedKey.class, keys::create),
                 route("GetAccessKey", "GET keys/{accessKey}", see, "Shows a key with its last use.")
                         .answers(KeyJson.ListedKey.class, keys::show),

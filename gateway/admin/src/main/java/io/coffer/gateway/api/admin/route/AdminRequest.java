@@ -76,7 +76,9 @@ public final class AdminRequest {
     }
 
     private static JsonNode parse(Route route, String text) throws AdminException {
-        boolean needed = route.body().stream().anyMatch(Field::required) || !route.strict();
+        // A PUT replaces everything, so a body that was forgotten must not count as an empty one.
+        boolean needed = route.body().stream().anyMatch(Field::required)
+                || route.method().equals("PUT");
         String given = text.isBlank() && !needed ? "{}" : text;
         JsonNode object;
         try {
@@ -94,22 +96,11 @@ public final class AdminRequest {
         List<String> names = route.body().stream().map(Field::name).toList();
         for (String name : object.propertyNames()) {
             // A misspelt member would silently get its default.
-            if (route.strict() && !names.contains(name)) {
+            if (!names.contains(name)) {
                 throw AdminException.invalid("there is no field '" + name + "'; there are " + String.join(", ", names));
             }
         }
         return object;
-    }
-
-    /** For a route that has always ignored unknown members: refuses those that begin like one of these and so are probably misspelt. */
-    public void refuseMisspelt(String... names) throws AdminException {
-        for (String given : body.propertyNames()) {
-            for (String name : names) {
-                if (!given.equals(name) && given.regionMatches(true, 0, name, 0, 3)) {
-                    throw AdminException.invalid("there is no field '" + given + "'; there is '" + name + "'");
-                }
-            }
-        }
     }
 
     /** Charges an authorised read of a bucket's objects to its owner, and may wait for a rate limit. */

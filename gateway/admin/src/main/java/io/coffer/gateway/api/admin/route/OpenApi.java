@@ -116,7 +116,7 @@ public final class OpenApi {
     }
 
     private static ObjectNode body(Route route) {
-        ObjectNode schema = Schemas.typed("object").put("additionalProperties", !route.strict());
+        ObjectNode schema = Schemas.typed("object").put("additionalProperties", false);
         ObjectNode properties = schema.putObject("properties");
         for (Field field : route.body()) {
             properties.set(field.name(), Schemas.of(field));

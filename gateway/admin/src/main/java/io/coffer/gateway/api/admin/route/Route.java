@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param name the call's name in the audit log and the OpenAPI document
  * @param pattern the segments behind {@code /v1}; one in braces is a parameter
  * @param changes whether it changes anything; every such call is audited
- * @param strict whether a body with a member that is not declared is refused
  */
 public record Route(
         String name,
@@ -25,7 +24,6 @@ public record Route(
         String summary,
         List<Field> query,
         List<Field> body,
-        boolean strict,
         Answer answer,
         Operation<?> operation) {
     /** Does the work, and returns the answer; null if there is none. */
@@ -103,7 +101,6 @@ public record Route(
         private final List<Field> query = new ArrayList<>();
         private final List<Field> body = new ArrayList<>();
         private boolean changes;
-        private boolean strict = true;
 
         private Builder(String name, String request, Access access, String summary) {
             int space = request.indexOf(' ');
@@ -134,12 +131,6 @@ public record Route(
 
         public Builder body(Field... members) {
             body.addAll(List.of(members));
-            return this;
-        }
-
-        /** For routes that have always ignored members that they do not know, which scripts may rely on. */
-        public Builder lenient() {
-            strict = false;
             return this;
         }
 
@@ -189,7 +180,6 @@ public record Route(
                     summary,
                     List.copyOf(query),
                     List.copyOf(body),
-                    strict,
                     new Answer(shape, type),
                     operation);
         }

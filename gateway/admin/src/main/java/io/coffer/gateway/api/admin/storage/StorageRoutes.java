@@ -184,7 +184,6 @@ public final class StorageRoutes {
                                 Field.name("policy", "A protection policy or a scheme.")
                                         .needed(),
                                 account)
-                        .lenient()
                         .does(protection::setDefault),
                 route(
                                 "DeleteDefaultProtection",
@@ -212,7 +211,6 @@ public final class StorageRoutes {
                                 Field.name("alias", "Another name for it."),
                                 Field.text("description", "A text for human readers."),
                                 Field.name("account", "Its owner. Default: the caller's account."))
-                        .lenient()
                         .answers(MasterKeyOperations.ListedMasterKey.class, keys::create),
                 route("RotateMasterKey", "POST kms/keys/{keyId}/rotate", FULL, "Adds a new version to a key.")
                         .answers(MasterKeyOperations.ListedMasterKey.class, keys::rotate),
@@ -223,7 +221,6 @@ public final class StorageRoutes {
                                 "Replaces the list of other accounts that may use a key. 409 BuiltInKey for the key of SSE-S3.")
                         .body(Field.name(
                                 "users", "Accounts with commas between them, every-account, anybody, or nothing."))
-                        .lenient()
                         .answers(MasterKeyOperations.ListedMasterKey.class, keys::share),
                 route("EnableMasterKey", "POST kms/keys/{keyId}/enable", FULL, "Enables a key.")
                         .does(keys::enable),

@@ -30,7 +30,6 @@ public final class VerifyRoutes {
                                 "readTiers",
                                 "Reads the objects in remote tiers in full, instead of only the end of each."),
                         Field.text("after", "The field next of the previous page."))
-                .lenient()
                 .answers(VerifyOperations.VerifiedPage.class, new VerifyOperations(verifier)::verify);
     }
 
