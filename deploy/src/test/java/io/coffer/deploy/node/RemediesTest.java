@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.admin.client.Terminal;
 import io.coffer.gateway.access.factor.Seed;
@@ -26,10 +27,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands that a new store recommends, and commands that can have no effect. */
+@Tag(Suite.FEATURES)
 final class RemediesTest {
     private static final Pattern RECOMMENDED = Pattern.compile("'coffer admin ([^']+)'");
 
@@ -78,6 +81,7 @@ final class RemediesTest {
     }
 
     @Test
+    @Tag(Suite.QUICK)
     void theAdviceForANewStoreWorks() throws Exception {
         List<String> commands = Stream.of("status", "health", "harden --check")
                 .flatMap(review -> RECOMMENDED.matcher(run(review).out()).results())

@@ -3,6 +3,7 @@ package io.coffer.deploy.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.gateway.access.auth.RequestSigner;
@@ -20,12 +21,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs {@code coffer admin undo-attack} against a store with approvals, after a thief has used a backup key and an operator's key. */
+@Tag(Suite.FEATURES)
 final class UndoAttackTest {
     private static final int FILES = 12;
     private static final Key ROOT = new Key(SmallCluster.ACCESS_KEY, SmallCluster.SECRET_KEY);
@@ -69,6 +72,7 @@ final class UndoAttackTest {
     }
 
     @Test
+    @Tag(Suite.QUICK)
     void oneCommandShutsTheThiefOutAndBringsTheBackupsBack() throws Exception {
         Key early = Key.of(json(ann, "key create --account root --purpose read --bucket office"));
         await().until(() -> Instant.now().isAfter(created(early).plusMillis(5)));
