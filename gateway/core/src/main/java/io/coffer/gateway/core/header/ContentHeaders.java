@@ -127,14 +127,21 @@ public final class ContentHeaders {
     }
 
     /**
-     * Gives a copy the manifest mark of its source, whose bytes it has.
-     *
-     * @param ontoItself false for a copy under another name, which is no manifest: its writer need not be allowed to read the segments
+     * InvalidObjectState for the manifest of a large object, whose stored bytes are not its content. Only Swift joins the segments: listings have the
+     * size of the manifest, so a client that trusts them would take the first bytes for the whole.
      */
-    public static ObjectAttributes withManifestOf(ObjectAttributes source, ObjectAttributes copy, boolean ontoItself) {
+    public static void refuseManifest(ObjectAttributes attributes) throws RequestException {
+        if (attributes.headers().containsKey(SWIFT_MANIFEST)) {
+            throw new RequestException(RequestError.INVALID_OBJECT_STATE,
+                "The object was uploaded in segments through Swift. Use it through Swift's API, or join the segments there with a COPY.");
+        }
+    }
+
+    /** Gives a copy the manifest mark of its source, whose bytes it has. */
+    public static ObjectAttributes withManifestOf(ObjectAttributes source, ObjectAttributes copy) {
         Map<String, String> stored = new HashMap<>(copy.headers());
         stored.compute(
-                SWIFT_MANIFEST, (name, _) -> ontoItself ? source.headers().get(name) : null);
+                SWIFT_MANIFEST, (name, _) -> source.headers().get(name));
         return copy.withHeaders(stored);
     }
 

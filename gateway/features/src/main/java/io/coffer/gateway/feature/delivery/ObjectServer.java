@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.delivery;
 
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -52,6 +53,7 @@ public final class ObjectServer {
             }
             terms.check().require(found.version());
             refuseCustomerKey(found.version());
+ContentHeaders.refuseManifest(found.version().attributes());
             try {
                 return answer(visit, bucket, found, terms);
             } catch (RequestException e) {

@@ -23,6 +23,7 @@ public final class RequestNotes {
     private DeferredCharge deferredCharge = () -> {};
     private List<DeleteResult.Outcome> deletions = List.of();
     private @Nullable Long fileTime;
+private boolean joinsSegments;
     private @Nullable Consumer<ObjectVersion> listed;
 
     /**
@@ -76,6 +77,11 @@ public final class RequestNotes {
     public @Nullable ObjectVersion version() {
         return version;
     }
+
+/** Swift reads the manifest of a large object in order to join its segments. */
+public void willJoinSegments() { joinsSegments = true; }
+
+public boolean joinsSegments() { return joinsSegments; }
 
     /** Another protocol gives the object of a completed upload the time of its file, in seconds since 1970. */
     public void hasFileTime(long seconds) {

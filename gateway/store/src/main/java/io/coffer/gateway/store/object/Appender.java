@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -22,8 +23,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends a body to an object. The bytes become durable first, and then one command makes a version of the old bytes and the new ones. Only that
- * command reads the object, so a short append costs as much as a short object. Thread-safe; blocks.
+ * Appends a body to an object. The bytes become durable first, and then one command makes a version of the old bytes and the new ones. The old
+ * bytes are not read, so a short append costs about as much as a short object. Thread-safe; blocks.
  */
 final class Appender {
     /** An object's checksum in one of these can be combined with the body's. All three together cost less than the MD5. */
@@ -47,9 +48,11 @@ final class Appender {
             throws RequestException, IOException {
         long length = body.bytes().length();
         ingest.checkEarly(object, length);
+ObjectVersion current = current(object);
+if (current != null) { ContentHeaders.refuseManifest(current.attributes()); }
         WriteCondition condition = rules.onlyAppendable() ? checkAppendable(object, rules) : object.condition();
         if (!rules.onlyAppendable() && length >= LONG_BODY && rules.offset() != AppendRules.ANYWHERE) {
-            checkOffset(current(object), rules);
+            checkOffset(current, rules);
         }
         try {
             return ingest.receive(

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -45,7 +46,7 @@ record Rearrangements(
                         .map(source -> new WritePreparation.Source(source.key(), source.version()))
                         .toList());
         try {
-            requireRestored(bucket, sources);
+            requireReadable(bucket, sources);
             return inOnePartition(
                     bucket,
                     object.key(),
@@ -56,14 +57,15 @@ record Rearrangements(
         }
     }
 
-    /** The new object would not be readable with bytes that a remote archive has yet to restore. The error is InvalidObjectState. */
-    private void requireRestored(Bucket bucket, List<ComposeSource> sources) throws RequestException {
+    /** InvalidObjectState for a source that is one of Swift's manifests, or whose bytes a remote archive has yet to restore. */
+private void requireReadable(Bucket bucket, List<ComposeSource> sources) throws RequestException {
         RemoteExtents tiers = reader.extents().tiers();
-        for (ComposeSource source : tiers.hasArchives() ? sources : List.<ComposeSource>of()) {
+        for (ComposeSource source : sources) {
             try {
                 ObjectVersion version = lookup.locate(bucket, source.key(), source.version(), ByteSelection.NONE)
                         .version();
-                ClassMark mark = ClassMark.of(version.attributes());
+                ContentHeaders.refuseManifest(version.attributes());
+ClassMark mark = ClassMark.of(version.attributes());
                 if (mark.archive() && tiers.isArchive(new VolumeId(mark.id()))) {
                     lookup.restores().requireReadable(bucket, version);
                 }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.replication.link;
 
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -242,7 +243,8 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
         if (version.deleteMarker()) {
             return Objects.requireNonNullElse(delete(version.key()), "");
         }
-        if (destination.kind() == ReplicationDestination.Kind.WRITE_BACK) {
+        ContentHeaders.refuseManifest(version.attributes());
+if (destination.kind() == ReplicationDestination.Kind.WRITE_BACK) {
             // The notes come first, because the answer may be lost and a client may delete the version meanwhile.
             site.objects()
                     .replicas()
@@ -380,6 +382,7 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
     }
 
     private String difference(ObjectVersion version, String copy) throws IOException, RequestException {
+if (version.attributes().headers().containsKey(ContentHeaders.SWIFT_MANIFEST)) { return "it is a large object of Swift, and the copy has only its manifest"; }
         if (version.latest() && !copy.equals(VersionIds.NULL)) {
             HeadObjectResponse current = there.head(version.key(), "");
             if (version.deleteMarker()

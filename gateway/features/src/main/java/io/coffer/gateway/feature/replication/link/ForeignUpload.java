@@ -95,7 +95,7 @@ record ForeignUpload(
                 .removeAll(Set.of(
                         "content-type",
                         AppendableObjects.TYPE,
-                        ContentHeaders.SWIFT_MANIFEST,
+                        
                         ContentHeaders.SWIFT_MD5));
         Map<String, String> metadata = new HashMap<>(attributes.userMetadata());
         metadata.put(ForeignBucket.ORIGIN, origin());

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.s3.operation.multipart;
 
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.upload.PartReply;
@@ -87,6 +88,7 @@ public final class UploadPartCopy implements Operation {
     /** Finds and authorises the source, and chooses the encryption. */
     private PartCopy plan(Request request, Bucket bucket, Upload upload, int number) throws RequestException {
         SourceVersion source = sources.open(request);
+ContentHeaders.refuseManifest(source.version().attributes());
         SourceRange range = range(request, source);
         CopyEncryption encrypted = encryption.ofPartCopy(request, upload, source.version());
         return new PartCopy(

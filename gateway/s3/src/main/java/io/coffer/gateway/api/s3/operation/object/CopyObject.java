@@ -146,6 +146,7 @@ public final class CopyObject implements Operation {
         boolean ontoItself = !source.bucket().isView()
                 && source.bucket().id().equals(bucket.id())
                 && source.name().key().equals(request.key());
+if (!ontoItself) { ContentHeaders.refuseManifest(source.version().attributes()); }
         NewObject target = new NewObject(
                 bucket,
                 request.key(),
@@ -153,7 +154,7 @@ public final class CopyObject implements Operation {
                 classes.assign(
                         request,
                         bucket,
-                        ContentHeaders.withManifestOf(source.version().attributes(), attributes, ontoItself)),
+                        ContentHeaders.withManifestOf(source.version().attributes(), attributes)),
                 encrypted.chosen(),
                 change.condition(),
                 request.switches());

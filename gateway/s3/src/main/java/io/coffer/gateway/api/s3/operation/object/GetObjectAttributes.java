@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.s3.operation.object;
 
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
@@ -87,7 +88,8 @@ public final class GetObjectAttributes implements Operation {
         int marker = ListParameters.number(PART_MARKER, headers.first(PART_MARKER), 0);
         Bucket bucket = buckets.of(request);
         ObjectVersion version = objects.head(bucket, key, asked, new PermittedVersion(request));
-        encryption.ofRead(request, version, CustomerKey.Place.TARGET);
+        ContentHeaders.refuseManifest(version.attributes());
+encryption.ofRead(request, version, CustomerKey.Place.TARGET);
         ObjectAttributesResult result = new ObjectAttributesResult(
                 wanted.contains(Attribute.ETAG) ? version.etag() : null,
                 wanted.contains(Attribute.CHECKSUM) ? version.checksum() : null,

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.s3.operation.object;
 
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.ObjectAttributes;
@@ -181,6 +182,7 @@ final class ObjectRead {
         ObjectReply reply = objects.get(bucket, request.key(), version, selection, new PermittedVersion(request));
         ObjectVersion found = reply.version();
         request.notes().reads(found);
+if (!request.notes().joinsSegments()) { ContentHeaders.refuseManifest(found.attributes()); }
         DataKeys keys = encryption.ofRead(request, found, CustomerKey.Place.TARGET);
         ReadConditions conditions = ReadConditions.of(request.headers());
         return switch (conditions.check(found.etag(), found.date(), request.nowMillis())) {
