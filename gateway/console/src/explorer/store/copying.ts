@@ -18,13 +18,13 @@ interface Options {
   overwrite: boolean;
   /** Replace the content headers and the metadata of the source. */
   attributes?: Record<string, string>;
-  /** The ETag that the target must still have when the copy replaces it. */
+  /** The ETag that the target must still have when the copy replaces it. The copy then keeps the target's owner, ACL, tags and encryption. */
   replaces?: string;
   job?: Job;
 }
 
 function targetCondition({ overwrite, replaces }: Options): Record<string, string> {
-  if (replaces) return { "If-Match": replaces };
+  if (replaces) return { "If-Match": replaces, "x-coffer-keep": "protection" };
   return overwrite ? {} : { "If-None-Match": "*" };
 }
 
@@ -46,16 +46,17 @@ export function keptHeaders({ headers }: Head, sameBucket: boolean): Record<stri
 /** Copies on the server. It fails if the source is no longer the one that `source` describes. */
 export async function copyFile(from: Place, source: Head, to: Place, options: Options) {
   const origin = { "x-amz-copy-source": copySource(from), "x-amz-copy-source-if-match": source.etag };
-  const kept = keptHeaders(source, from.bucket === to.bucket);
+  const kept = keptHeaders(source, from.bucket === to.bucket && !options.replaces);
   const replaced = options.attributes && { ...options.attributes, "x-amz-metadata-directive": "REPLACE" };
   const headers = { ...origin, ...kept, ...replaced, ...targetCondition(options) };
   try {
     await s3Xml({ method: "PUT", ...to, headers, action: WRITE });
   } catch (error) {
     if (source.size <= MAX_SINGLE_COPY || !isRefusal(error, "InvalidRequest", "EntityTooLarge")) throw error;
-    const tags = source.headers.has("x-amz-tagging-count") ? await tagsOf(from) : [];
+    const tags = source.headers.has("x-amz-tagging-count") && !options.replaces ? await tagsOf(from) : [];
     const tagging = tags.map((tag) => tag.map(encodeURIComponent).join("=")).join("&");
-    const properties = { ...kept, ...(options.attributes ?? source.attributes) };
+    const protection = options.replaces && targetCondition(options);
+    const properties = { ...kept, ...(options.attributes ?? source.attributes), ...protection };
     await copyInParts(
       origin,
       source.size,

@@ -146,7 +146,7 @@ export const de: typeof en = {
   editMetadata: "Metadaten bearbeiten",
   addMetadata: "Metadaten hinzufügen",
   metadataNote:
-    "Beim Speichern wird die Datei auf sich selbst kopiert. Sie erhält ein neues Datum, Standard-ACL und -Sperre und bei Versionierung eine neue Version.",
+    "Beim Speichern wird die Datei auf sich selbst kopiert. Sie erhält ein neues Datum, die Standardsperre und bei Versionierung eine neue Version.",
   tags: "Tags",
   editTags: "Tags bearbeiten",
   addTag: "Tag hinzufügen",

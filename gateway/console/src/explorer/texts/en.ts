@@ -141,7 +141,7 @@ export const en = {
   editMetadata: "Edit metadata",
   addMetadata: "Add metadata",
   metadataNote:
-    "Saving copies the file onto itself. It gets a new date, the default ACL and lock, and with versioning a new version.",
+    "Saving copies the file onto itself. It gets a new date, the default lock, and with versioning a new version.",
   tags: "Tags",
   editTags: "Edit tags",
   addTag: "Add tag",

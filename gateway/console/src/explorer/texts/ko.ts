@@ -141,7 +141,7 @@ export const ko: typeof en = {
   editMetadata: "메타데이터 편집",
   addMetadata: "메타데이터 추가",
   metadataNote:
-    "저장하면 파일이 같은 위치에 복사됩니다. 날짜가 바뀌고 기본 ACL과 잠금이 적용되며, 버전 관리 중이면 새 버전이 생깁니다.",
+    "저장하면 파일이 같은 위치에 복사됩니다. 날짜가 바뀌고 기본 잠금이 적용되며, 버전 관리 중이면 새 버전이 생깁니다.",
   tags: "태그",
   editTags: "태그 편집",
   addTag: "태그 추가",

@@ -37,7 +37,9 @@ final class Contents {
 
     Handle open(Inode file, boolean writes) throws IOException {
         // No read of an empty file reaches the store, and listings show some of Swift's large objects as empty.
-if (!(file.attributes.size() == 0 ? tree.verify(file) : tree.isCurrent(file))) { throw Inode.stale(); }
+        if (!(file.attributes.size() == 0 ? tree.verify(file) : tree.isCurrent(file))) {
+            throw Inode.stale();
+        }
         if (writes) {
             file.requireWritable();
         }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 
 /**
@@ -98,12 +99,11 @@ final class Draft implements AutoCloseable {
             upload.settle();
             sent = upload.bytes();
         }
-        room.require(
-                file.path(),
-                new UploadRoom.Condition(kept > 0 ? file.version().etag() : null, null),
-                wanted,
-                inParts,
-                sent);
+        room.require(file.path(), condition(), wanted, inParts, sent);
+    }
+
+    private UploadRoom.Condition condition() {
+        return new UploadRoom.Condition(kept > 0 ? file.version().etag() : null, null, file.isStored());
     }
 
     void write(long offset, ByteBuffer data) throws IOException {
@@ -149,10 +149,10 @@ final class Draft implements AutoCloseable {
     String store() throws IOException {
         requirePossible(0, size);
         Version base = file.version();
-        String replaced = kept > 0 ? base.etag() : null;
+
         if (upload == null && isShortAppend(base)) {
             try {
-                return put(base, kept, replaced);
+                return put(base, kept);
             } catch (FileException e) {
                 // An object takes only so many appends, and a profile may forbid them.
                 if (e.reason() == Reason.CHANGED) {
@@ -163,9 +163,9 @@ final class Draft implements AutoCloseable {
         try {
             if (size == 0 || upload == null && size <= Parts.FIRST_BYTES) {
                 fill(base, 0, size);
-                return put(base, 0, replaced);
+                return put(base, 0);
             }
-            String etag = sendParts(base).complete(replaced);
+            String etag = sendParts(base).complete(condition());
             upload = null;
             return etag;
         } finally {
@@ -182,13 +182,14 @@ final class Draft implements AutoCloseable {
                 && Parts.at(kept) == Parts.at(size);
     }
 
-    private String put(Version base, long start, @Nullable String replaced) throws FileException {
+    private String put(Version base, long start) throws FileException {
+        AwsRequestOverrideConfiguration.Builder options = Calls.timeFor(size - start).toBuilder();
+        condition().addTo(options);
         PutObjectRequest.Builder request = PutObjectRequest.builder()
                 .bucket(base.folders().bucket())
                 .key(base.key())
-                .ifMatch(replaced)
                 .contentMD5(spool.md5(start, size))
-                .overrideConfiguration(Calls.timeFor(size - start));
+                .overrideConfiguration(options.build());
         if (start > 0) {
             request.writeOffsetBytes(start);
         } else {
@@ -243,7 +244,7 @@ final class Draft implements AutoCloseable {
     private PartUpload upload() throws IOException {
         if (upload == null || !upload.key().equals(file.path())) {
             abortUpload();
-            upload = PartUpload.begin(file.export, table, file.path());
+            upload = PartUpload.begin(file.export, table, file.path(), condition());
         }
         return upload;
     }

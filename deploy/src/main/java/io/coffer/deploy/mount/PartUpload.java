@@ -5,6 +5,7 @@ import static io.coffer.gateway.api.files.FileException.translate;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
 import io.coffer.gateway.api.files.Folders;
+import io.coffer.gateway.api.files.UploadRoom;
 import io.coffer.gateway.feature.website.ContentTypes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -43,11 +44,14 @@ final class PartUpload {
         this.upload = upload;
     }
 
-    static PartUpload begin(Export export, NodeTable table, String key) throws IOException {
+    static PartUpload begin(Export export, NodeTable table, String key, UploadRoom.Condition condition)
+            throws IOException {
         Folders folders = export.folders();
         String id = translate(() -> folders.s3()
-                        .createMultipartUpload(create ->
-                                create.bucket(folders.bucket()).key(key).contentType(ContentTypes.guess(key))))
+                        .createMultipartUpload(create -> create.bucket(folders.bucket())
+                                .key(key)
+                                .contentType(ContentTypes.guess(key))
+                                .overrideConfiguration(condition::addTo)))
                 .uploadId();
         NodeTable.OpenUpload upload = new NodeTable.OpenUpload(export.storedName(), id, key);
         table.add(upload);
@@ -139,12 +143,8 @@ final class PartUpload {
         return part.handle((_, failure) -> failure == null).join();
     }
 
-    /**
-     * Returns the object's ETag.
-     *
-     * @param replaced the ETag of the only object that may be replaced; null for any
-     */
-    String complete(@Nullable String replaced) throws IOException {
+    /** Returns the object's ETag. */
+    String complete(UploadRoom.Condition condition) throws IOException {
         List<CompletedPart> all = new ArrayList<>();
         for (Map.Entry<Integer, CompletableFuture<String>> part : parts.entrySet()) {
             all.add(CompletedPart.builder()
@@ -156,7 +156,7 @@ final class PartUpload {
                         .completeMultipartUpload(complete -> complete.bucket(folders.bucket())
                                 .key(key())
                                 .uploadId(upload.id())
-                                .ifMatch(replaced)
+                                .overrideConfiguration(condition::addTo)
                                 .multipartUpload(list -> list.parts(all))))
                 .eTag();
         table.remove(upload);

@@ -157,7 +157,7 @@ public final class OperationCatalog {
         CopySources sources = new CopySources(metadata, objects, buckets, parts.access(), parts.switches());
         ObjectEncryption encryption = parts.encryption();
         NewObjectClasses classes = new NewObjectClasses(parts.classes(), parts.documents());
-        NewObjects described = new NewObjects(lists, encryption, classes);
+        NewObjects described = new NewObjects(lists, encryption, classes, objects.lookup());
         ExpiryHeaders expiry = new ExpiryHeaders(parts.documents());
 
         offer(new ListBuckets(parts.buckets(), parts.access()), "");
@@ -186,7 +186,7 @@ public final class OperationCatalog {
         offer(new HeadObject(objects, buckets, parts.access(), encryption, expiry), "");
         offer(new GetObjectAttributes(objects, buckets, encryption), "");
         offer(
-                new CopyObject(objects, buckets, lists, sources, encryption, classes, expiry),
+                new CopyObject(objects, buckets, sources, described, expiry),
                 WRITE_LIMITS + "; the copy of a multipart object keeps its ETag unless a checksum has to be computed");
         offer(new RestoreObject(objects, buckets), "no queries; the retrieval tier is ignored");
         offer(new DeleteObject(objects, buckets, overrides, parts.mfa()), "");
@@ -209,7 +209,7 @@ public final class OperationCatalog {
         offer(
                 new UploadPartCopy(objects, buckets, sources, encryption),
                 "a part made of a range has an ETag that is the MD5 of no bytes, unless a checksum has to be computed");
-        offer(new CompleteMultipartUpload(objects, buckets, encryption, expiry), "");
+        offer(new CompleteMultipartUpload(objects, buckets, described, expiry), "");
         offer(new AbortMultipartUpload(objects, buckets), "");
         offer(new ListParts(metadata, objects, buckets, expiry), "");
         offer(new ListMultipartUploads(metadata, buckets, objects.list()), "");

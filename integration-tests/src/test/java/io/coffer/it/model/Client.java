@@ -328,7 +328,12 @@ final class Client implements AutoCloseable {
                             Version old = source.current().orElseThrow();
                             answers.write(
                                     key,
-                                    new Change().add(key, plainVersion(old.body(), old.tag())),
+                                    new Change()
+                                            .add(
+                                                    key,
+                                                    key.bucket == source.bucket
+                                                            ? successor(old, old.body())
+                                                            : plainVersion(old.body(), old.tag())),
                                     () -> swift.send("PUT", key, new byte[0], "X-Copy-From", source.path()));
                         }));
     }
@@ -346,11 +351,14 @@ final class Client implements AutoCloseable {
     }
 
     private void sftpPut() {
-        writable(_ -> true).ifPresent(key -> {
-            Version version = plainVersion(Content.any(random), "");
-            byte[] bytes = version.body().bytes();
-            // A replica that arrives during the break is a second writer, and the client would continue its file.
-            boolean breaks = bytes.length % 2 == 1 && !key.isReplicating;
+        // A replica that arrives meanwhile would pass on its attributes, and after a break the client would continue
+        // its file.
+        writable(key -> !key.isReplicating).ifPresent(key -> {
+            Content content = Content.any(random);
+            Version version =
+                    key.current().map(old -> successor(old, content)).orElseGet(() -> plainVersion(content, ""));
+            byte[] bytes = content.bytes();
+            boolean breaks = bytes.length % 2 == 1;
             answers.write(key, new Change().add(key, version), () -> {
                 if (breaks) {
                     return sftp.writeOverBrokenLine(key, bytes);
@@ -366,7 +374,7 @@ final class Client implements AutoCloseable {
         joinable(_ -> true).ifPresent(key -> {
             Content more = Content.any(random);
             Content old = key.current().orElseThrow().body();
-            Version longer = plainVersion(old.followedBy(more), "");
+            Version longer = successor(key.current().orElseThrow(), old.followedBy(more));
             key.extended.add(old);
             answers.write(key, new Change().add(key, longer), () -> sftp.write(key, more.bytes(), OpenMode.Append));
         });
@@ -406,6 +414,11 @@ final class Client implements AutoCloseable {
 
     private static Version plainVersion(Content content, String tag) {
         return Version.of(content, Encryption.DEFAULT, tag, Lock.NONE);
+    }
+
+    /** A version that keeps the tag and the encryption of another, because its protocol cannot name them. */
+    private static Version successor(Version old, Content content) {
+        return Version.of(content, old.encryption(), old.tag(), Lock.NONE);
     }
 
     /** The headers of an S3 request that creates the version. */

@@ -132,16 +132,16 @@ public final class ContentHeaders {
      */
     public static void refuseManifest(ObjectAttributes attributes) throws RequestException {
         if (attributes.headers().containsKey(SWIFT_MANIFEST)) {
-            throw new RequestException(RequestError.INVALID_OBJECT_STATE,
-                "The object was uploaded in segments through Swift. Use it through Swift's API, or join the segments there with a COPY.");
+            throw new RequestException(
+                    RequestError.INVALID_OBJECT_STATE,
+                    "The object was uploaded in segments through Swift. Use it through Swift's API, or join the segments there with a COPY.");
         }
     }
 
     /** Gives a copy the manifest mark of its source, whose bytes it has. */
     public static ObjectAttributes withManifestOf(ObjectAttributes source, ObjectAttributes copy) {
         Map<String, String> stored = new HashMap<>(copy.headers());
-        stored.compute(
-                SWIFT_MANIFEST, (name, _) -> source.headers().get(name));
+        stored.compute(SWIFT_MANIFEST, (name, _) -> source.headers().get(name));
         return copy.withHeaders(stored);
     }
 

@@ -1,12 +1,12 @@
 package io.coffer.gateway.feature.delivery;
 
-import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.ByteRange;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.header.ReadConditions;
 import io.coffer.gateway.core.http.Headers;
@@ -53,7 +53,7 @@ public final class ObjectServer {
             }
             terms.check().require(found.version());
             refuseCustomerKey(found.version());
-ContentHeaders.refuseManifest(found.version().attributes());
+            ContentHeaders.refuseManifest(found.version().attributes());
             try {
                 return answer(visit, bucket, found, terms);
             } catch (RequestException e) {

@@ -2,8 +2,10 @@ package io.coffer.gateway.api.files;
 
 import static io.coffer.gateway.api.files.FileException.translate;
 
+import io.coffer.gateway.core.header.Keep;
 import io.coffer.gateway.core.header.UploadCheck;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.services.s3.model.CreateMultipartUploadResponse;
 
 /**
@@ -16,10 +18,27 @@ public final class UploadRoom {
     private long limit = -1;
     private boolean limitOfParts;
 
-    /** The conditions under which a file will be stored; null for none. */
+    /**
+     * The conditions under which a file will be stored; null for none.
+     *
+     * @param keeps whether the file exists, so that its new object must keep the attributes of the old one
+     */
     public record Condition(
-            @Nullable String ifMatch, @Nullable String ifNoneMatch) {
-        public static final Condition NONE = new Condition(null, null);
+            @Nullable String ifMatch, @Nullable String ifNoneMatch, boolean keeps) {
+        public static final Condition NONE = new Condition(null, null, false);
+
+        /** Adds the headers to a request that checks, begins or commits the write. */
+        public void addTo(AwsRequestOverrideConfiguration.Builder request) {
+            if (ifMatch != null) {
+                request.putHeader("If-Match", ifMatch);
+            }
+            if (ifNoneMatch != null) {
+                request.putHeader("If-None-Match", ifNoneMatch);
+            }
+            if (keeps) {
+                request.putHeader(Keep.HEADER, Keep.ALL.toHeader());
+            }
+        }
     }
 
     public UploadRoom(Folders folders) {
@@ -52,12 +71,7 @@ public final class UploadRoom {
                         .key(key)
                         .overrideConfiguration(request -> {
                             request.putHeader(UploadCheck.HEADER, check.toHeader());
-                            if (condition.ifMatch() != null) {
-                                request.putHeader("If-Match", condition.ifMatch());
-                            }
-                            if (condition.ifNoneMatch() != null) {
-                                request.putHeader("If-None-Match", condition.ifNoneMatch());
-                            }
+                            condition.addTo(request);
                         })));
         String room = answer.sdkHttpResponse()
                 .firstMatchingHeader(UploadCheck.ROOM_HEADER)

@@ -57,6 +57,7 @@ final class Draft {
     private final SftpPath path;
     private final SessionMemory memory;
     private final @Nullable FileEntry base;
+    private final UploadRoom.Condition condition;
     private final Pieces pieces = new Pieces();
     private final PartGrid grid = new PartGrid();
     private final TreeMap<Integer, Sent> sent = new TreeMap<>();
@@ -82,7 +83,14 @@ final class Draft {
     private record Sent(String etag, long end, long keptEnd) {}
 
     /** @param base the stored file; null if none of its bytes are kept */
-    Draft(S3Client s3, Login login, SftpPath path, @Nullable FileEntry base, SessionMemory memory) {
+    Draft(
+            S3Client s3,
+            Login login,
+            SftpPath path,
+            @Nullable FileEntry base,
+            UploadRoom.Condition condition,
+            SessionMemory memory) {
+        this.condition = condition;
         this.s3 = s3;
         this.login = login;
         this.path = path;
@@ -293,8 +301,10 @@ final class Draft {
 
     private String upload() throws FileException {
         if (uploadId == null) {
-            uploadId = translate(() -> s3.createMultipartUpload(upload ->
-                            upload.bucket(path.bucket()).key(path.key()).contentType(ContentTypes.guess(path.key()))))
+            uploadId = translate(() -> s3.createMultipartUpload(upload -> upload.bucket(path.bucket())
+                            .key(path.key())
+                            .contentType(ContentTypes.guess(path.key()))
+                            .overrideConfiguration(condition::addTo)))
                     .uploadId();
         }
         return uploadId;
@@ -312,7 +322,7 @@ final class Draft {
     }
 
     /** Replaces the object atomically, and returns its ETag. */
-    String store(UploadRoom.Condition condition, Instant time) throws FileException {
+    String store(Instant time) throws FileException {
         if (uploadId == null && size < PartGrid.FIRST_BYTES) {
             for (int part = 0; grid.start(part) < size; part++) {
                 load(part, size);
@@ -322,8 +332,7 @@ final class Draft {
                                     .key(path.key())
                                     .contentType(ContentTypes.guess(path.key()))
                                     .metadata(FileTimes.metadata(time))
-                                    .ifMatch(condition.ifMatch())
-                                    .ifNoneMatch(condition.ifNoneMatch())
+                                    .overrideConfiguration(condition::addTo)
                                     .contentMD5(md5(0, size)),
                             body(0, size)))
                     .eTag();
@@ -337,8 +346,7 @@ final class Draft {
                         .key(path.key())
                         .uploadId(uploadId)
                         .multipartUpload(all -> all.parts(parts))
-                        .ifMatch(condition.ifMatch())
-                        .ifNoneMatch(condition.ifNoneMatch())))
+                        .overrideConfiguration(condition::addTo)))
                 .eTag();
         uploadId = null;
         return etag;

@@ -23,7 +23,7 @@ final class OpenFile {
     private static final Duration CHECK_LIFETIME = Duration.ofSeconds(5);
 
     private static final long MAX_BYTES = new PartGrid().maxFileBytes();
-    private static final Condition NEW = new Condition(null, "*");
+    private static final Condition NEW = new Condition(null, "*", false);
 
     private final S3Client s3;
     private final Login login;
@@ -87,7 +87,7 @@ final class OpenFile {
     private void restOn(@Nullable FileEntry stored) {
         base = stored;
         target = null;
-        condition = stored == null ? NEW : new Condition(stored.etag(), null);
+        condition = stored == null ? NEW : new Condition(stored.etag(), null, true);
         time = stored == null ? Instant.EPOCH : stored.modified();
         room.forget();
     }
@@ -180,7 +180,8 @@ final class OpenFile {
     /** Must succeed before the open is acknowledged. A refusal changes nothing for the other handles of the file. */
     void openForWriting(Mode mode) throws FileException {
         if (mode.truncate()) {
-            Condition replacing = mode.exclusive() ? NEW : Condition.NONE;
+            Condition replacing =
+                    mode.exclusive() ? NEW : new Condition(null, null, base != null && !target().isHidden());
             try {
                 room.forget();
                 requireRoom(replacing, 0);
@@ -194,7 +195,7 @@ final class OpenFile {
             }
             discard();
             condition = replacing;
-            draft = new Draft(s3, login, path, null, memory);
+            draft = new Draft(s3, login, path, null, condition, memory);
             touch();
             mayResume = false;
         } else if (draft == null) {
@@ -210,7 +211,7 @@ final class OpenFile {
     /** Returns the draft for a change, which renews the time of the file. */
     private Draft draft() {
         if (draft == null) {
-            draft = new Draft(s3, login, path, showsAsEmpty() ? null : base, memory);
+            draft = new Draft(s3, login, path, showsAsEmpty() ? null : base, condition, memory);
         }
         touch();
         return draft;
@@ -345,7 +346,7 @@ final class OpenFile {
     void store() throws FileException {
         step(() -> {
             if (draft != null) {
-                FileEntry stored = new FileEntry(path.name(), false, draft.size(), time, draft.store(condition, time));
+                FileEntry stored = new FileEntry(path.name(), false, draft.size(), time, draft.store(time));
                 if (target != null) {
                     target.end();
                 }

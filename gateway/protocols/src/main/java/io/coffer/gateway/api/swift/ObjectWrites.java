@@ -8,12 +8,19 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.common.metadata.value.SystemGroupCalls;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.header.CopySource;
+import io.coffer.gateway.core.header.EncryptionContext;
+import io.coffer.gateway.core.header.EncryptionHeaders;
+import io.coffer.gateway.core.header.Keep;
+import io.coffer.gateway.core.header.StorageClasses;
+import io.coffer.gateway.core.header.TagSet;
+import io.coffer.gateway.core.header.TaggingHeader;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.header.UserMetadata;
 import io.coffer.gateway.core.http.Headers;
@@ -39,8 +46,13 @@ final class ObjectWrites {
     private final StaticManifests manifests;
     private final LargeObjects large;
 
-    /** An object that is written, with the S3 headers for its attributes. */
-    private record Destination(Account account, Address address, Bucket bucket, Headers attributes) {}
+    /**
+     * An object that is written, with the S3 headers for its attributes.
+     *
+     * @param keepsManagedKey whether it is a copy that is encrypted with the managed key of its source
+     */
+    private record Destination(
+            Account account, Address address, Bucket bucket, Headers attributes, boolean keepsManagedKey) {}
 
     ObjectWrites(SwiftParts parts, ContainerNames names, StaticManifests manifests, LargeObjects large) {
         this.objects = parts.objects();
@@ -52,7 +64,7 @@ final class ObjectWrites {
     private Destination destination(Call call, Account account, Address address, ObjectAttributes kept)
             throws RequestException {
         Bucket bucket = names.require(call, account, address.container(), false);
-        return new Destination(account, address, bucket, ObjectHeaders.ofWrite(call, address.object(), kept));
+        return new Destination(account, address, bucket, ObjectHeaders.ofWrite(call, address.object(), kept), false);
     }
 
     void put(Call call, Account account, Address address) throws RequestException, IOException {
@@ -126,7 +138,7 @@ final class ObjectWrites {
             BucketEncryption encryption = Objects.requireNonNull(request.authorizedBucket())
                     .settings()
                     .encryption();
-            if (encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY) {
+            if ((encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY) || to.keepsManagedKey()) {
                 marks.put(ContentHeaders.SWIFT_MD5, "true");
             }
             request.write().markAsSwift(marks);
@@ -171,7 +183,7 @@ final class ObjectWrites {
         ObjectAttributes kept = Texts.isTrue(call.header("X-Fresh-Metadata"))
                 ? new ObjectAttributes(Map.of(ObjectHeaders.CONTENT_TYPE, ObjectHeaders.type(source)), Map.of())
                 : source.attributes();
-        Destination to = destination(call, toAccount, toAddress, kept);
+        Destination to = inheriting(call, bucket, source, destination(call, toAccount, toAddress, kept));
         Manifest manifest = Manifest.of(source);
         boolean ofManifest = call.parameter(Manifest.PARAMETER).equals("get");
         String etag;
@@ -203,6 +215,47 @@ final class ObjectWrites {
                 .forEach((name, value) ->
                         headers.add("X-Object-Meta-" + Headers.capitalized(name), Texts.asHeader(value)));
         created(call, etag, headers);
+    }
+
+    /**
+     * Adds the attributes that Swift's clients cannot name. They change and rename objects by copies, so a copy within a bucket keeps the encryption
+     * and the storage class, and a copy onto itself also the owner and the ACL.
+     */
+    private static Destination inheriting(Call call, Bucket bucket, ObjectVersion source, Destination to)
+            throws RequestException {
+        ObjectAttributes former = source.attributes();
+        boolean sameBucket = bucket.id().equals(to.bucket().id()) && !bucket.isView();
+        boolean ontoItself = sameBucket && source.key().equals(to.address().object());
+        Encryption encryption = sameBucket ? former.encryption() : null;
+        Headers.Builder headers = new Headers.Builder().addAll(to.attributes());
+        if (sameBucket) {
+            headers.addIfPresent(
+                    ContentHeaders.WEBSITE_REDIRECT, former.headers().get(ContentHeaders.WEBSITE_REDIRECT));
+            if (ontoItself || !ClassMark.of(former).archive()) {
+                headers.addIfPresent(StorageClasses.HEADER, former.headers().get(StorageClasses.HEADER));
+            }
+        }
+        if (ontoItself) {
+            headers.add(Keep.HEADER, Keep.PROTECTION.toHeader()).add("If-Match", source.etag());
+        } else {
+            EncryptionHeaders.write(encryption, headers);
+            if (encryption != null && !encryption.context().isEmpty()) {
+                headers.add(EncryptionContext.HEADER, EncryptionContext.header(encryption.context()));
+            }
+            if (Manifest.of(source) != null && !former.tags().isEmpty()) {
+                // A large object is copied by a PUT, so the permission to read its tags needs a request of its own.
+                S3Call.of(call, "GET", bucket, source.key())
+                        .parameter("tagging", "")
+                        .run();
+                headers.add(TaggingHeader.HEADER, TaggingHeader.format(new TagSet(former.tags())));
+            }
+        }
+        return new Destination(
+                to.account(),
+                to.address(),
+                to.bucket(),
+                headers.build(),
+                encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY);
     }
 
     private String copyContent(Call call, Destination to, LargeObjects.Content content, @Nullable Manifest manifest)

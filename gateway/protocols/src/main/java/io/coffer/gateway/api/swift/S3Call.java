@@ -148,7 +148,7 @@ final class S3Call implements DelegatingExchange {
         Variation variation = new Variation(bucket == null ? "" : bucket.tenant(), name, (request, operation) -> {
             requireSameOwner(request.authorizedBucket(), client);
             authorized = request;
-request.notes().willJoinSegments();
+            request.notes().willJoinSegments();
             return step.run(request, operation);
         });
         try {

@@ -66,6 +66,28 @@ public final class ObjectEncryption {
         return ofWrite(request, bucket, null);
     }
 
+    /** The encryption of an object that takes the place of another. If that one has none, the bucket's default applies. */
+    public WriteEncryption ofSuccessor(Request request, Bucket bucket, @Nullable Encryption former)
+            throws RequestException {
+        if (former == null) {
+            return ofWrite(request, bucket);
+        }
+        return withTagsOfProtocol(
+                request,
+                switch (former.method()) {
+                    case STORE_KEY -> storeKey();
+                    case MANAGED_KEY -> managedKey(request, former.key(), former.context(), former.bucketKey());
+                    case CUSTOMER_KEY ->
+                        throw new RequestException(
+                                RequestError.INVALID_REQUEST,
+                                "The object is encrypted with a customer's key (SSE-C), which this change cannot keep.");
+                });
+    }
+
+    private static WriteEncryption withTagsOfProtocol(Request request, WriteEncryption chosen) {
+        return request.write().isOfSwift() ? chosen.withMd5Tags() : chosen;
+    }
+
     /**
      * Chooses the encryption of an object that the store itself writes for the bucket's owner, such as an access log.
      */
@@ -195,9 +217,8 @@ public final class ObjectEncryption {
 
     private WriteEncryption ofWrite(Request request, Bucket bucket, @Nullable Encryption source)
             throws RequestException {
-        return switch (request.write().encryption(mayTravel(request))) {
-            case Wish.Nothing() ->
-                request.write().isOfSwift() ? byDefault(request, bucket).withMd5Tags() : byDefault(request, bucket);
+        WriteEncryption chosen = switch (request.write().encryption(mayTravel(request))) {
+            case Wish.Nothing() -> byDefault(request, bucket);
             case Wish.StoreKey() -> storeKey();
             case Wish.ManagedKey(String name, String context, Boolean bucketKey) ->
                 managedKey(request, name, context, bucketKey == null ? isBucketKeyDefault(bucket) : bucketKey);
@@ -206,6 +227,7 @@ public final class ObjectEncryption {
                 yield customersKey(source != null && isKeyOf(source, key) ? source : ofKey(key), key);
             }
         };
+        return withTagsOfProtocol(request, chosen);
     }
 
     private Encryption ofKey(CustomerKey key) {

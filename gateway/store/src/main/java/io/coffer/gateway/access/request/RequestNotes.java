@@ -23,7 +23,7 @@ public final class RequestNotes {
     private DeferredCharge deferredCharge = () -> {};
     private List<DeleteResult.Outcome> deletions = List.of();
     private @Nullable Long fileTime;
-private boolean joinsSegments;
+    private boolean joinsSegments;
     private @Nullable Consumer<ObjectVersion> listed;
 
     /**
@@ -78,10 +78,14 @@ private boolean joinsSegments;
         return version;
     }
 
-/** Swift reads the manifest of a large object in order to join its segments. */
-public void willJoinSegments() { joinsSegments = true; }
+    /** Swift reads the manifest of a large object in order to join its segments. */
+    public void willJoinSegments() {
+        joinsSegments = true;
+    }
 
-public boolean joinsSegments() { return joinsSegments; }
+    public boolean joinsSegments() {
+        return joinsSegments;
+    }
 
     /** Another protocol gives the object of a completed upload the time of its file, in seconds since 1970. */
     public void hasFileTime(long seconds) {

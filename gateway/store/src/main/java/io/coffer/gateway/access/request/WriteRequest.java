@@ -5,9 +5,11 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.core.acl.AclRequest;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.header.EncryptionHeaders;
+import io.coffer.gateway.core.header.Keep;
 import io.coffer.gateway.core.header.LockHeaders;
 import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.header.TaggingHeader;
@@ -111,6 +113,17 @@ public final class WriteRequest {
         return EncryptionHeaders.parse(headers, mayTravel);
     }
 
+    /** The attributes that the write takes from the object that it replaces; null for none. */
+    public @Nullable Keep keep() throws RequestException {
+        Keep keep = Keep.of(headers);
+        if (keep != null && (asksForTags() || asksForEncryption() || !(acl() instanceof AclRequest.Nothing))) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "A write with " + Keep.HEADER + " cannot name tags, an ACL or an encryption.");
+        }
+        return keep;
+    }
+
     public boolean asksForEncryption() {
         return EncryptionHeaders.any(headers);
     }
@@ -141,7 +154,7 @@ public final class WriteRequest {
                 return true;
             }
         }
-        return false;
+        return headers.contains(Keep.HEADER);
     }
 
     /** The mode of the retention as it was written, with which policies compare it; null for none. */

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.object;
 
-import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -14,6 +13,7 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.AppendableObjects;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.BodyDigests;
 import io.coffer.gateway.store.payload.ExpectedDigests;
@@ -48,8 +48,10 @@ final class Appender {
             throws RequestException, IOException {
         long length = body.bytes().length();
         ingest.checkEarly(object, length);
-ObjectVersion current = current(object);
-if (current != null) { ContentHeaders.refuseManifest(current.attributes()); }
+        ObjectVersion current = current(object);
+        if (current != null) {
+            ContentHeaders.refuseManifest(current.attributes());
+        }
         WriteCondition condition = rules.onlyAppendable() ? checkAppendable(object, rules) : object.condition();
         if (!rules.onlyAppendable() && length >= LONG_BODY && rules.offset() != AppendRules.ANYWHERE) {
             checkOffset(current, rules);

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.object;
 
-import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -17,6 +16,7 @@ import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.store.bucket.LockBounds;
 import io.coffer.gateway.store.extent.RemoteExtents;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -58,14 +58,14 @@ record Rearrangements(
     }
 
     /** InvalidObjectState for a source that is one of Swift's manifests, or whose bytes a remote archive has yet to restore. */
-private void requireReadable(Bucket bucket, List<ComposeSource> sources) throws RequestException {
+    private void requireReadable(Bucket bucket, List<ComposeSource> sources) throws RequestException {
         RemoteExtents tiers = reader.extents().tiers();
         for (ComposeSource source : sources) {
             try {
                 ObjectVersion version = lookup.locate(bucket, source.key(), source.version(), ByteSelection.NONE)
                         .version();
                 ContentHeaders.refuseManifest(version.attributes());
-ClassMark mark = ClassMark.of(version.attributes());
+                ClassMark mark = ClassMark.of(version.attributes());
                 if (mark.archive() && tiers.isArchive(new VolumeId(mark.id()))) {
                     lookup.restores().requireReadable(bucket, version);
                 }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication.link;
 
-import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -13,6 +12,7 @@ import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.common.metadata.replica.SourceEntry;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.feature.replication.transfer.Attempts;
 import io.coffer.gateway.feature.replication.transfer.Pace;
@@ -244,7 +244,7 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
             return Objects.requireNonNullElse(delete(version.key()), "");
         }
         ContentHeaders.refuseManifest(version.attributes());
-if (destination.kind() == ReplicationDestination.Kind.WRITE_BACK) {
+        if (destination.kind() == ReplicationDestination.Kind.WRITE_BACK) {
             // The notes come first, because the answer may be lost and a client may delete the version meanwhile.
             site.objects()
                     .replicas()
@@ -382,7 +382,9 @@ if (destination.kind() == ReplicationDestination.Kind.WRITE_BACK) {
     }
 
     private String difference(ObjectVersion version, String copy) throws IOException, RequestException {
-if (version.attributes().headers().containsKey(ContentHeaders.SWIFT_MANIFEST)) { return "it is a large object of Swift, and the copy has only its manifest"; }
+        if (version.attributes().headers().containsKey(ContentHeaders.SWIFT_MANIFEST)) {
+            return "it is a large object of Swift, and the copy has only its manifest";
+        }
         if (version.latest() && !copy.equals(VersionIds.NULL)) {
             HeadObjectResponse current = there.head(version.key(), "");
             if (version.deleteMarker()

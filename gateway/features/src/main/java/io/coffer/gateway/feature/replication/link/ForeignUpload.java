@@ -91,12 +91,8 @@ record ForeignUpload(
         ObjectAttributes attributes = version.attributes();
         Map<String, String> headers =
                 new HashMap<>(ClassMark.NONE.onto(attributes, "").headers());
-        headers.keySet()
-                .removeAll(Set.of(
-                        "content-type",
-                        AppendableObjects.TYPE,
-                        
-                        ContentHeaders.SWIFT_MD5));
+        headers.keySet().removeAll(Set.of("content-type", AppendableObjects.TYPE, ContentHeaders.SWIFT_MD5));
+
         Map<String, String> metadata = new HashMap<>(attributes.userMetadata());
         metadata.put(ForeignBucket.ORIGIN, origin());
         metadata.replaceAll((_, value) -> UserMetadata.encode(value));

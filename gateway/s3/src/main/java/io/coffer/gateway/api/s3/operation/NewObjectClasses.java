@@ -16,11 +16,21 @@ import java.util.Optional;
 public record NewObjectClasses(ClassCatalog catalog, BucketDocuments documents) {
     /** Marks the attributes with the class. The error is InvalidStorageClass. */
     public ObjectAttributes assign(Request request, Bucket bucket, ObjectAttributes given) throws RequestException {
+        if (request.write().isOfSwift() && request.headers().contains(StorageClasses.HEADER)) {
+            // Swift's clients cannot name a class, so this is that of a copy's source.
+            return inherit(bucket, given, ClassMark.nameIn(given));
+        }
         // The attributes omit STANDARD, which overrides the default too.
         Optional<String> usual =
                 defaultOf(bucket).filter(_ -> !request.headers().contains(StorageClasses.HEADER));
         return catalog.assign(
                 bucket, usual.map(name -> ClassMark.NONE.onto(given, name)).orElse(given));
+    }
+
+    /** Marks the attributes with the class of a former object, or with STANDARD if that class takes no objects any more. */
+    ObjectAttributes inherit(Bucket bucket, ObjectAttributes given, String name) throws RequestException {
+        return catalog.assign(
+                bucket, ClassMark.NONE.onto(given, name.isEmpty() || catalog.takes(bucket, name) ? name : ""));
     }
 
     /** Empty for STANDARD. A default lapses with its class, because uploads that name no class must not fail for it. */

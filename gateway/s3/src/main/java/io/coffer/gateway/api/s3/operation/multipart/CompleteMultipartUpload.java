@@ -7,13 +7,13 @@ import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.Upload;
-import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.UploadIds;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.ChecksumRequest;
 import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
+import io.coffer.gateway.api.s3.operation.NewObjects;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
@@ -50,14 +50,13 @@ public final class CompleteMultipartUpload implements Operation {
 
     private final ObjectService objects;
     private final Buckets buckets;
-    private final ObjectEncryption encryption;
+    private final NewObjects described;
     private final ExpiryHeaders expiry;
 
-    public CompleteMultipartUpload(
-            ObjectService objects, Buckets buckets, ObjectEncryption encryption, ExpiryHeaders expiry) {
+    public CompleteMultipartUpload(ObjectService objects, Buckets buckets, NewObjects described, ExpiryHeaders expiry) {
         this.objects = objects;
         this.buckets = buckets;
-        this.encryption = encryption;
+        this.described = described;
         this.expiry = expiry;
     }
 
@@ -84,7 +83,8 @@ public final class CompleteMultipartUpload implements Operation {
         if (upload != null) {
             checkType(upload, type);
             parts.checkAgainst(upload);
-            encryption.checkCompletion(request, upload);
+            described.encryption().checkCompletion(request, upload);
+            condition = described.ofCompletion(request, bucket, upload);
         }
         Completion completion = new Completion(
                 bucket,

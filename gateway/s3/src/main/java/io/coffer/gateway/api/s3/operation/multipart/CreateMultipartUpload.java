@@ -70,13 +70,15 @@ public final class CreateMultipartUpload implements Operation {
         UploadCheck check = UploadCheck.of(headers);
         if (check != null) {
             long room = objects.room(
-                    described.of(request, bucket, attributes, request.write().condition()), check);
+                    described.keeping(
+                            request, bucket, attributes, request.write().condition()),
+                    check);
             return S3Response.xml(
                     200,
                     Headers.of(UploadCheck.ROOM_HEADER, Long.toString(room)),
                     new InitiateUploadResult(request.bucket(), key, "").toXml());
         }
-        NewObject object = described.of(request, bucket, attributes, WriteCondition.NONE);
+        NewObject object = described.keeping(request, bucket, attributes, WriteCondition.NONE);
 
         UploadId upload = objects.uploads()
                 .create(object, initiator.accountId(), algorithm, type)

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.s3.operation.multipart;
 
-import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.upload.PartReply;
@@ -18,6 +17,7 @@ import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.api.s3.operation.XmlStyles;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.header.CopySource;
 import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.header.UnofferedHeaders;
@@ -88,7 +88,7 @@ public final class UploadPartCopy implements Operation {
     /** Finds and authorises the source, and chooses the encryption. */
     private PartCopy plan(Request request, Bucket bucket, Upload upload, int number) throws RequestException {
         SourceVersion source = sources.open(request);
-ContentHeaders.refuseManifest(source.version().attributes());
+        ContentHeaders.refuseManifest(source.version().attributes());
         SourceRange range = range(request, source);
         CopyEncryption encrypted = encryption.ofPartCopy(request, upload, source.version());
         return new PartCopy(

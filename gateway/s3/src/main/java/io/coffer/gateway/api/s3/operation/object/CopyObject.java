@@ -6,14 +6,13 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.WriteCondition;
-import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.ChecksumRequest;
 import io.coffer.gateway.api.s3.operation.CopySources;
 import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
-import io.coffer.gateway.api.s3.operation.NewObjectClasses;
+import io.coffer.gateway.api.s3.operation.NewObjects;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
@@ -23,6 +22,8 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.header.CopySource;
+import io.coffer.gateway.core.header.CustomerKey;
+import io.coffer.gateway.core.header.Keep;
 import io.coffer.gateway.core.header.StorageClasses;
 import io.coffer.gateway.core.header.UnofferedHeaders;
 import io.coffer.gateway.core.header.VersionIds;
@@ -59,26 +60,19 @@ public final class CopyObject implements Operation {
 
     private final ObjectService objects;
     private final Buckets buckets;
-    private final AccessLists lists;
+
     private final CopySources sources;
-    private final ObjectEncryption encryption;
-    private final NewObjectClasses classes;
+    private final NewObjects described;
     private final ExpiryHeaders expiry;
 
     public CopyObject(
-            ObjectService objects,
-            Buckets buckets,
-            AccessLists lists,
-            CopySources sources,
-            ObjectEncryption encryption,
-            NewObjectClasses classes,
-            ExpiryHeaders expiry) {
-        this.classes = classes;
+            ObjectService objects, Buckets buckets, CopySources sources, NewObjects described, ExpiryHeaders expiry) {
+
         this.objects = objects;
         this.buckets = buckets;
-        this.lists = lists;
+
         this.sources = sources;
-        this.encryption = encryption;
+        this.described = described;
         this.expiry = expiry;
     }
 
@@ -99,12 +93,13 @@ public final class CopyObject implements Operation {
             throw RequestException.invalidArgument("RANGE is not supported in Copy!", "Range", range);
         }
         boolean replace = isReplace(headers, METADATA_DIRECTIVE, "Unknown metadata directive.");
-        boolean replaceTags = isReplace(headers, TAGGING_DIRECTIVE, "Unknown tagging directive.");
+        boolean replaceTags = isReplace(headers, TAGGING_DIRECTIVE, "Unknown tagging directive.")
+                || request.write().keep() != null;
         ObjectAttributes attributes = request.write().attributes();
         ChecksumAlgorithm algorithm = ChecksumRequest.algorithm(headers);
         WriteCondition condition = request.write().condition();
         Bucket bucket = buckets.of(request);
-        AccessLists.Written written = lists.ofWrite(request, bucket);
+        AccessLists.Written written = described.lists().ofWrite(request, bucket);
         Change change = new Change(replace, replaceTags, attributes, written, algorithm, condition);
         ObjectCopy plan = plan(request, bucket, change);
         checkChangesAnything(request, plan, change);
@@ -141,20 +136,28 @@ public final class CopyObject implements Operation {
     /** Finds and authorises the source, and chooses the encryption. */
     private ObjectCopy plan(Request request, Bucket bucket, Change change) throws RequestException {
         SourceVersion source = change.replacesTags() ? sources.open(request) : sources.openWithTags(request, bucket);
-        CopyEncryption encrypted = encryption.ofCopy(request, bucket, source.version());
-        ObjectAttributes attributes = change.attributesOf(source.version());
+
+        ObjectAttributes attributes =
+                ContentHeaders.withManifestOf(source.version().attributes(), change.attributesOf(source.version()));
         boolean ontoItself = !source.bucket().isView()
                 && source.bucket().id().equals(bucket.id())
                 && source.name().key().equals(request.key());
-if (!ontoItself) { ContentHeaders.refuseManifest(source.version().attributes()); }
+        if (!ontoItself || request.write().keep() == Keep.ALL) {
+            ContentHeaders.refuseManifest(source.version().attributes());
+        }
+        if (request.write().keep() != null) {
+            return new ObjectCopy(
+                    source,
+                    described.encryption().ofRead(request, source.version(), CustomerKey.Place.SOURCE),
+                    described.keeping(request, bucket, attributes, change.condition()),
+                    change.algorithm());
+        }
+        CopyEncryption encrypted = described.encryption().ofCopy(request, bucket, source.version());
         NewObject target = new NewObject(
                 bucket,
                 request.key(),
                 change.written().owner(),
-                classes.assign(
-                        request,
-                        bucket,
-                        ContentHeaders.withManifestOf(source.version().attributes(), attributes)),
+                described.classes().assign(request, bucket, attributes),
                 encrypted.chosen(),
                 change.condition(),
                 request.switches());

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.s3.operation.object;
 
-import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
@@ -18,6 +17,7 @@ import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.api.s3.operation.XmlStyles;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.header.CustomerKey;
 import io.coffer.gateway.core.header.EncryptionHeaders;
 import io.coffer.gateway.core.header.Keys;
@@ -89,7 +89,7 @@ public final class GetObjectAttributes implements Operation {
         Bucket bucket = buckets.of(request);
         ObjectVersion version = objects.head(bucket, key, asked, new PermittedVersion(request));
         ContentHeaders.refuseManifest(version.attributes());
-encryption.ofRead(request, version, CustomerKey.Place.TARGET);
+        encryption.ofRead(request, version, CustomerKey.Place.TARGET);
         ObjectAttributesResult result = new ObjectAttributesResult(
                 wanted.contains(Attribute.ETAG) ? version.etag() : null,
                 wanted.contains(Attribute.CHECKSUM) ? version.checksum() : null,

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.s3.operation.object;
 
-import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.ObjectAttributes;
@@ -22,6 +21,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.AppendableObjects;
 import io.coffer.gateway.core.header.ChecksumFields;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.header.CustomerKey;
 import io.coffer.gateway.core.header.EncryptionHeaders;
 import io.coffer.gateway.core.header.Keys;
@@ -182,7 +182,9 @@ final class ObjectRead {
         ObjectReply reply = objects.get(bucket, request.key(), version, selection, new PermittedVersion(request));
         ObjectVersion found = reply.version();
         request.notes().reads(found);
-if (!request.notes().joinsSegments()) { ContentHeaders.refuseManifest(found.attributes()); }
+        if (!request.notes().joinsSegments()) {
+            ContentHeaders.refuseManifest(found.attributes());
+        }
         DataKeys keys = encryption.ofRead(request, found, CustomerKey.Place.TARGET);
         ReadConditions conditions = ReadConditions.of(request.headers());
         return switch (conditions.check(found.etag(), found.date(), request.nowMillis())) {

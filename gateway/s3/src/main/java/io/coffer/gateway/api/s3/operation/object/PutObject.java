@@ -72,7 +72,7 @@ public final class PutObject implements Operation {
         ExpectedDigests expected = ExpectedDigests.from(headers);
         Bucket bucket = buckets.of(request);
         LockedBodies.require(request, expected, "Put Object", plain, bucket);
-        NewObject object = described.of(request, bucket, plain, condition);
+        NewObject object = described.keeping(request, bucket, plain, condition);
 
         Committed<PutReply> stored =
                 objects.put(object, new IncomingBody(request.body(), expected, request.notes()::hasSize));
@@ -83,7 +83,7 @@ public final class PutObject implements Operation {
         object.encryption().write(response);
         ObjectHead.lastModifiedOfWrite(request, reply.modifiedMillis(), response);
         VersionIds.writeMade(reply.version(), reply.nullVersion(), response);
-        expiry.ofObject(bucket, key, stored.size(), plain.tags(), reply.modifiedMillis(), response);
+        expiry.ofObject(bucket, key, stored.size(), object.attributes().tags(), reply.modifiedMillis(), response);
         return S3Response.empty(200, response.build());
     }
 
