@@ -193,8 +193,10 @@ class SharingTest extends SwiftFixture {
                 "X-Object-Manifest",
                 "parts/");
         assertThat(visitor.get(download)).isEqualTo("own");
-        s3.ok("PUT", "/box/mine", "", "x-amz-copy-source", "/box/dynamic");
-        assertThat(visitor.get(download)).isEmpty();
+        assertThat(s3.send("PUT", "/box/mine", "", "x-amz-copy-source", "/box/dynamic")
+                        .status())
+                .isEqualTo(403);
+        assertThat(visitor.get(download)).isEqualTo("own");
     }
 
     @ParameterizedTest

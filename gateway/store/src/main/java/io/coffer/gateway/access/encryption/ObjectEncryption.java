@@ -66,7 +66,10 @@ public final class ObjectEncryption {
         return ofWrite(request, bucket, null);
     }
 
-    /** The encryption of an object that takes the place of another. If that one has none, the bucket's default applies. */
+    /**
+     * The encryption of an object that takes the place of another. If that one has none, the bucket's default applies. An object that is written
+     * anew also gets the bucket's managed key in place of the store's key.
+     */
     public WriteEncryption ofSuccessor(Request request, Bucket bucket, @Nullable Encryption former)
             throws RequestException {
         if (former == null) {
@@ -75,13 +78,21 @@ public final class ObjectEncryption {
         return withTagsOfProtocol(
                 request,
                 switch (former.method()) {
-                    case STORE_KEY -> storeKey();
+                    case STORE_KEY ->
+                        request.write().condition().ifMatch().isEmpty() && hasManagedDefault(bucket)
+                                ? byDefault(request, bucket)
+                                : storeKey();
                     case MANAGED_KEY -> managedKey(request, former.key(), former.context(), former.bucketKey());
                     case CUSTOMER_KEY ->
                         throw new RequestException(
                                 RequestError.INVALID_REQUEST,
                                 "The object is encrypted with a customer's key (SSE-C), which this change cannot keep.");
                 });
+    }
+
+    private static boolean hasManagedDefault(Bucket bucket) {
+        BucketEncryption set = bucket.settings().encryption();
+        return set != null && set.method() == Encryption.Method.MANAGED_KEY;
     }
 
     private static WriteEncryption withTagsOfProtocol(Request request, WriteEncryption chosen) {
