@@ -234,6 +234,16 @@ tests:
         exp_samples:
           - {labels: '{alertname="CofferShareFilesDropped"}', value: 1}
 
+  - name: A share cannot store a closed file
+    interval: 1m
+    input_series:
+      - {series: 'coffer_share_waiting_files{job="coffer", instance="files-1", share="scans"}', values: 0 0 1x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="CofferShareFilesWaiting"}', value: 1}
+
   - name: An audit destination fails and loses records
     interval: 1m
     input_series:

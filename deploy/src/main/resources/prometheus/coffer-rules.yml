@@ -297,6 +297,16 @@ groups:
           runbook: docs/operate/alerts.md#coffersharefilesdropped
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#coffersharefilesdropped'
 
+      - alert: CofferShareFilesWaiting
+        expr: coffer_share_waiting_files > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The share {{ $labels.share }} on {{ $labels.instance }} has files that wait to be stored.'
+          description: 'An SMB or NFS file share could not store closed files for ten minutes, and a program on Windows may not have noticed. It keeps them on its host and tries again. `journalctl -u coffer-share` names the files and the cause. Remove the cause.'
+          runbook: docs/operate/alerts.md#coffersharefileswaiting
+          runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#coffersharefileswaiting'
+
       - alert: CofferRequestsFailing
         expr: sum by (job, cluster) (rate(coffer_s3_requests_seconds_count{status="5xx"}[6m:1m])) / sum by (job, cluster) (rate(coffer_s3_requests_seconds_count[6m:1m])) > 0.01
         for: 10m

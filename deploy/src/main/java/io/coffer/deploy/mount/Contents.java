@@ -1,5 +1,6 @@
 package io.coffer.deploy.mount;
 
+import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
 import io.coffer.gateway.api.files.UploadRoom;
@@ -7,12 +8,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens, reads, writes and stores files. A write changes the file's {@link Draft}, and a commit returns only when the bucket has that. A draft is
- * dropped only if its file is deleted, or together with its node, which fails every later commit. Thread-safe; blocks.
+ * Opens, reads, writes and stores files. A write changes the file's {@link Draft}, and a commit returns only when the bucket has that. A draft that
+ * outlasts its writers waits in the {@link Backlog}. It is dropped only if its file is deleted, or together with its node, which fails every later
+ * commit. Thread-safe; blocks.
  */
 final class Contents {
     private static final Logger LOG = LoggerFactory.getLogger(Contents.class);
@@ -24,15 +27,64 @@ final class Contents {
     private final NodeTable table;
     private final Path spool;
     private final Blocks blocks;
+    private final Backlog backlog;
     final ShareMetrics metrics;
     final Writers writers = new Writers();
 
-    Contents(Tree tree, NodeTable table, Path spool) {
+    Contents(Tree tree, NodeTable table, Path spool) throws IOException {
         this.tree = tree;
         this.table = table;
         this.spool = spool;
         this.blocks = new Blocks(tree.ticker);
         this.metrics = new ShareMetrics(tree.shareNames(), spool);
+        this.backlog = new Backlog(table, spool, metrics);
+        for (Map.Entry<Long, NodeTable.Changes> left : backlog.recover().entrySet()) {
+            resume(left.getKey(), left.getValue());
+        }
+    }
+
+    private void resume(long id, NodeTable.Changes changes) throws IOException {
+        Inode file = tree.load(id).orElse(null);
+        if (file == null) {
+            backlog.setAside(
+                    "'" + table.get(id).map(NodeTable.Row::name).orElse("") + "', whose share or folder is gone,",
+                    changes);
+            table.removeWaiting(id);
+            return;
+        }
+        Draft draft = new Draft(
+                file, table, blocks, Spool.open(spool.resolve(changes.spool())), new UploadRoom(file.export.folders()));
+        draft.resume(changes);
+        writers.resume(file, draft);
+        if (!file.isStored()) {
+            tree.publish(file);
+        }
+        backlog.add(file, draft);
+    }
+
+    /** Tries once to store each file of the backlog. */
+    void retry() {
+        for (Inode file : backlog.files()) {
+            try (Held _ = Held.node(file)) {
+                if (file.draft == null) {
+                    backlog.remove(file);
+                } else {
+                    storeWaiting(file);
+                }
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("share {}: the next attempt for '{}' has failed", file.export.name(), file.path(), e);
+            }
+        }
+    }
+
+    /** A waiting draft is stored before its locked file changes again, so that no later failure can drop it. */
+    private void storeWaiting(Inode file) throws IOException {
+        Draft draft = file.draft;
+        if (draft != null && draft.isWaiting()) {
+            file.requireWritable();
+            commit(file);
+            LOG.info("share {}: the changes of '{}' are stored now", file.export.name(), file.path());
+        }
     }
 
     Handle open(Inode file, boolean writes) throws IOException {
@@ -106,6 +158,7 @@ final class Contents {
      */
     void write(Inode file, long offset, ByteBuffer data, boolean checked) throws IOException {
         try (Held _ = Held.node(file)) {
+            storeWaiting(file);
             boolean wasClean = file.draft == null;
             requireNoLostTruncation(file);
             if (checked) {
@@ -132,6 +185,7 @@ final class Contents {
     void truncate(Inode file, long length, boolean atOnce) throws IOException {
         try (Held _ = Held.node(file)) {
             file.requireWritable();
+            storeWaiting(file);
             boolean wasClean = file.draft == null;
             Attributes before = file.attributes;
             if (wasClean && length == 0 && before.size() == 0) {
@@ -242,7 +296,7 @@ final class Contents {
 
     /** Gives a locked file its draft. */
     Draft newDraft(Inode file, UploadRoom room) throws IOException {
-        Draft draft = new Draft(file, table, blocks, spool, room);
+        Draft draft = new Draft(file, table, blocks, Spool.create(spool), room);
         try {
             writers.begin(file, draft);
         } catch (FileException e) {
@@ -265,6 +319,7 @@ final class Contents {
                 draft.close();
                 forgetLosses(file);
                 tree.publish(file);
+                backlog.remove(file);
             }
         }
     }
@@ -279,7 +334,20 @@ final class Contents {
             if (!(e instanceof FileException refused && isConflict(refused))) {
                 throw e;
             }
+            FileEntry present = file.export.folders().find(file.path()).orElse(null);
+            if (file.isStored() ? file.matches(present) : present == null) {
+                throw new FileException(
+                        Reason.FAILED,
+                        "Another client has changed the attributes of the file, or has aborted its upload.");
+            }
+            if (draft.isWaiting() || table.hasChanges(file.id)) {
+                backlog.setAside(
+                        "'" + file.path() + "' in the share " + file.export.name()
+                                + ", which another client has replaced or deleted,",
+                        draft.record());
+            }
             lose(file);
+            backlog.remove(file);
             throw Inode.stale();
         }
     }
@@ -289,15 +357,32 @@ final class Contents {
         LOG.warn("share {}: '{}' cannot be stored: {}", file.export.name(), file.path(), failure.getMessage());
     }
 
+    /** Commits for a close. If that fails for the last writer, its changes are durable in the backlog before the client can go on. */
+    void flush(Handle handle) throws IOException {
+        if (handle.writes()) {
+            try {
+                commit(handle.file());
+            } catch (IOException | RuntimeException e) {
+                keepChanges(handle.file(), 1);
+                throw e;
+            }
+        }
+    }
+
     /** The kernel has asked for a commit before, so changes that outlast their last writer could not be stored. */
     void release(Handle handle) throws IOException {
         Inode file = handle.file();
         file.handles.decrementAndGet();
         if (handle.writes() && file.writers.decrementAndGet() == 0) {
-            try (Held _ = Held.node(file)) {
-                if (file.writers.get() == 0 && file.draft != null) {
-                    lose(file);
-                }
+            keepChanges(file, 0);
+        }
+    }
+
+    private void keepChanges(Inode file, int writers) throws IOException {
+        try (Held _ = Held.node(file)) {
+            Draft draft = file.draft;
+            if (file.writers.get() == writers && draft != null && !draft.isWaiting()) {
+                backlog.add(file, draft);
             }
         }
     }

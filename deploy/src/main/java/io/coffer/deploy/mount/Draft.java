@@ -11,8 +11,8 @@ import io.coffer.gateway.api.files.UploadRoom;
 import io.coffer.gateway.feature.website.ContentTypes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
@@ -45,14 +45,41 @@ final class Draft implements AutoCloseable {
 
     private @Nullable PartUpload upload;
 
-    Draft(Inode file, NodeTable table, Blocks blocks, Path directory, UploadRoom room) throws IOException {
+    /** Whether it has outlasted its writers. It then changes no more, and replaces only the object that its writer has seen. */
+    private volatile boolean waiting;
+
+    Draft(Inode file, NodeTable table, Blocks blocks, Spool spool, UploadRoom room) {
         this.room = room;
         this.file = file;
         this.table = table;
         this.blocks = blocks;
-        this.spool = new Spool(directory);
+        this.spool = spool;
         this.kept = file.attributes.size();
         this.size = kept;
+    }
+
+    /** Makes the draft wait, and returns the durable record from which {@link #resume} continues after a restart. */
+    NodeTable.Changes suspend() throws IOException {
+        waiting = true;
+        abortUpload();
+        return record();
+    }
+
+    /** Describes the changes, after their bytes have become durable. */
+    NodeTable.Changes record() throws IOException {
+        return new NodeTable.Changes(spool.sync(), size, kept, List.copyOf(written.asRanges()));
+    }
+
+    void resume(NodeTable.Changes changes) {
+        waiting = true;
+        size = changes.size();
+        kept = changes.kept();
+        written.addAll(changes.written());
+    }
+
+    /** Needs no lock. */
+    boolean isWaiting() {
+        return waiting;
     }
 
     /** Needs no lock. */
@@ -103,7 +130,9 @@ final class Draft implements AutoCloseable {
     }
 
     private UploadRoom.Condition condition() {
-        return new UploadRoom.Condition(kept > 0 ? file.version().etag() : null, null, file.isStored());
+        return file.isStored()
+                ? new UploadRoom.Condition(kept > 0 || waiting ? file.version().etag() : null, null, true)
+                : new UploadRoom.Condition(null, waiting ? "*" : null, false);
     }
 
     void write(long offset, ByteBuffer data) throws IOException {
@@ -148,6 +177,11 @@ final class Draft implements AutoCloseable {
     /** Replaces the object atomically, and returns its ETag. After a failure the draft is intact, and can be stored again. */
     String store() throws IOException {
         requirePossible(0, size);
+        if (waiting) {
+            // A refusal that lasts must not cost an upload at every attempt.
+            room.forget();
+            requireRoom(kept, size);
+        }
         Version base = file.version();
 
         if (upload == null && isShortAppend(base)) {

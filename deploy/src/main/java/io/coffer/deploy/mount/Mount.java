@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Mounts the shares as the top folders of one file system, for the rest of the process's life. The mount is in a namespace of the thread that makes
@@ -28,6 +30,9 @@ public final class Mount implements Measured {
     /** More than any version of libfuse needs for a {@code struct fuse_buf}. */
     private static final int BUFFER_STRUCT_BYTES = 128;
 
+    /** The pause between the attempts to store the files whose close has failed. */
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(15);
+
     private static final int CLONE_NEWNS = 0x20000;
     private static final int MS_REC_SLAVE = 0x4000 | 0x80000;
     private static final int EINTR = 4;
@@ -38,7 +43,7 @@ public final class Mount implements Measured {
     private final Operations operations;
 
     /**
-     * Opens the table of handles, which only one process can do, and aborts the uploads that the last process has left.
+     * Opens the table of handles, which only one process can do, aborts the uploads that the last process has left, and stores its waiting files.
      *
      * @param spool the directory in which files are gathered
      */
@@ -48,7 +53,13 @@ public final class Mount implements Measured {
         contents = new Contents(tree, table, spool);
         operations = new Operations(c, tree, contents);
         List<PartUpload> left = leftUploads(tree, table);
-        Thread.startVirtualThread(() -> left.forEach(PartUpload::abort));
+        Thread.startVirtualThread(() -> {
+            left.forEach(PartUpload::abort);
+            while (!failure.isDone()) {
+                contents.retry();
+                LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+            }
+        });
     }
 
     static List<PartUpload> leftUploads(Tree tree, NodeTable table) throws IOException {

@@ -1,5 +1,6 @@
 package io.coffer.deploy.mount;
 
+import com.google.common.collect.Range;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -8,7 +9,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -22,13 +25,14 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * Keeps the ids of files and folders across restarts, the uploads that a crash would leave behind, and the changes that it would undo:
+ * Keeps the ids of files and folders across restarts, the uploads that a crash would leave behind, the changes that it would undo, and those that wait to be stored:
  * docs/internals/formats/share.md. Thread-safe.
  */
 final class NodeTable implements AutoCloseable {
     private static final byte FORMAT = 1;
     private static final byte NODE = 'n';
     private static final byte CHILD = 'c';
+    private static final byte WAITING = 'k';
     private static final byte TRUNCATED = 't';
     private static final byte UPLOAD = 'u';
     private static final byte WRITTEN = 'w';
@@ -45,6 +49,14 @@ final class NodeTable implements AutoCloseable {
 
     /** A multipart upload that is neither completed nor aborted. */
     record OpenUpload(String export, String id, String key) {}
+
+    /**
+     * The changes of a closed file that wait to be stored.
+     *
+     * @param spool the name of the local file that has the written ranges
+     * @param kept the number of leading bytes of the stored file that no truncation has removed
+     */
+    record Changes(String spool, long size, long kept, List<Range<Long>> written) {}
 
     @FunctionalInterface
     private interface Access<T extends @Nullable Object> {
@@ -161,6 +173,52 @@ final class NodeTable implements AutoCloseable {
         if (hasChanges(id)) {
             delete(key(WRITTEN, id, ""));
         }
+    }
+
+    /** Durable when it returns. */
+    void addWaiting(long id, Changes changes) throws IOException {
+        put(key(WAITING, id, ""), encode(changes));
+        sync();
+    }
+
+    void removeWaiting(long id) throws IOException {
+        delete(key(WAITING, id, ""));
+    }
+
+    /** By the ids of their files. */
+    Map<Long, Changes> waiting() throws IOException {
+        return access(() -> {
+            Map<Long, Changes> all = new HashMap<>();
+            try (RocksIterator rows = database.newIterator()) {
+                for (rows.seek(new byte[] {WAITING}); rows.isValid() && rows.key()[0] == WAITING; rows.next()) {
+                    all.put(wrap(rows.key()).getLong(1), decodeChanges(rows.value()));
+                }
+            }
+            return all;
+        });
+    }
+
+    private static byte[] encode(Changes changes) {
+        byte[] name = changes.spool().getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = new byte[2 * Long.BYTES * (1 + changes.written().size()) + Integer.BYTES + name.length];
+        ByteBuffer out = wrap(bytes)
+                .putLong(changes.size())
+                .putLong(changes.kept())
+                .putInt(changes.written().size());
+        changes.written().forEach(range -> out.putLong(range.lowerEndpoint()).putLong(range.upperEndpoint()));
+        out.put(name);
+        return bytes;
+    }
+
+    private static Changes decodeChanges(byte[] bytes) {
+        ByteBuffer in = wrap(bytes);
+        long size = in.getLong();
+        long kept = in.getLong();
+        List<Range<Long>> written = new ArrayList<>();
+        for (int left = in.getInt(); left > 0; left--) {
+            written.add(Range.closedOpen(in.getLong(), in.getLong()));
+        }
+        return new Changes(StandardCharsets.UTF_8.decode(in).toString(), size, kept, written);
     }
 
     void add(OpenUpload upload) throws IOException {

@@ -285,10 +285,7 @@ final class Operations {
 
     /** The kernel sends this for each close, and gives its result to the caller. */
     private void flush(Request request) throws IOException {
-        Contents.Handle handle = handle(request, 2);
-        if (handle.writes()) {
-            contents.commit(handle.file());
-        }
+        contents.flush(handle(request, 2));
         request.reply(0);
     }
 

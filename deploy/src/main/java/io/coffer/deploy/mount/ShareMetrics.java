@@ -14,7 +14,13 @@ public final class ShareMetrics implements Measured {
     private final MetricSet metrics = new MetricSet();
     private final Map<String, Counters> shares;
 
-    record Counters(LongAdder read, LongAdder written, LongAdder stored, LongAdder failed, LongAdder dropped) {}
+    record Counters(
+            LongAdder read,
+            LongAdder written,
+            LongAdder stored,
+            LongAdder failed,
+            LongAdder dropped,
+            LongAdder waiting) {}
 
     /** @param spool the directory in which files are gathered */
     public ShareMetrics(Collection<String> names, Path spool) {
@@ -27,6 +33,9 @@ public final class ShareMetrics implements Measured {
 
     private Counters declare(String name) {
         MetricSet share = metrics.labelled("share", name);
+        LongAdder waiting = new LongAdder();
+        share.gauge(
+                "coffer.share.waiting.files", "Closed files whose changes wait on the host to be stored", waiting::sum);
         String commits = "Attempts to store a changed file in its bucket";
         return new Counters(
                 share.counter("coffer.share.read.bytes", "Bytes that the file servers have read"),
@@ -34,7 +43,8 @@ public final class ShareMetrics implements Measured {
                 share.labelled("result", "stored").counter("coffer.share.commits", commits),
                 share.labelled("result", "failed").counter("coffer.share.commits", commits),
                 share.counter(
-                        "coffer.share.dropped.files", "Files whose changes could not be stored, and were dropped"));
+                        "coffer.share.dropped.files", "Files whose changes could not be stored, and were dropped"),
+                waiting);
     }
 
     Counters of(Inode file) {

@@ -10,25 +10,51 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
+import java.util.Set;
 import java.util.UUID;
 import software.amazon.awssdk.core.sync.RequestBody;
 
-/** A sparse local file without a name, which therefore ends with the process. Everything that was not written reads as zeros. Thread-safe. */
+/** A sparse local file, which is deleted when it is closed. Everything that was not written reads as zeros. Thread-safe. */
 final class Spool implements AutoCloseable {
     private static final int PIECE_BYTES = 1 << 16;
 
+    static final String ENDING = ".draft";
+
+    private final Path path;
     private final FileChannel channel;
 
-    Spool(Path directory) throws IOException {
-        channel = FileChannel.open(
-                directory.resolve(UUID.randomUUID().toString()),
+    private Spool(Path path, StandardOpenOption... options) throws IOException {
+        this.path = path;
+        this.channel = FileChannel.open(
+                path,
+                Set.of(options),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    static Spool create(Path directory) throws IOException {
+        return new Spool(
+                directory.resolve(UUID.randomUUID() + ENDING),
                 StandardOpenOption.CREATE_NEW,
                 StandardOpenOption.READ,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.DELETE_ON_CLOSE);
+                StandardOpenOption.WRITE);
+    }
+
+    static Spool open(Path path) throws IOException {
+        return new Spool(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+
+    /** Lets the file survive a power cut, and returns its name. */
+    String sync() throws IOException {
+        channel.force(true);
+        try (FileChannel directory = FileChannel.open(path.toAbsolutePath().getParent())) {
+            directory.force(true);
+        }
+        return path.getFileName().toString();
     }
 
     void write(long offset, ByteBuffer data) throws FileException {
@@ -82,6 +108,7 @@ final class Spool implements AutoCloseable {
     @Override
     public void close() throws IOException {
         channel.close();
+        Files.deleteIfExists(path);
     }
 
     private final class Slice extends InputStream {

@@ -115,7 +115,7 @@ final class Tree {
         return load(id).orElseThrow(Inode::stale);
     }
 
-    private Optional<Inode> load(long id) throws IOException {
+    Optional<Inode> load(long id) throws IOException {
         Inode cached = nodes.getIfPresent(id);
         if (cached != null) {
             return Optional.of(cached);

@@ -16,6 +16,11 @@ final class Writers {
     /** Gives a file its draft, unless another user has one for its path. */
     synchronized void begin(Inode file, Draft draft) throws FileException {
         requireNoOther(file);
+        resume(file, draft);
+    }
+
+    /** Gives a file the draft that it had before a restart. */
+    synchronized void resume(Inode file, Draft draft) {
         if (file.export.isView()) {
             changed.add(file);
         }

@@ -60,7 +60,7 @@ final class MountFixture implements AutoCloseable {
     Names names;
     Inode top;
 
-    private final Path directory;
+    final Path directory;
     private final Export export;
     private final AtomicLong nanos = new AtomicLong();
     private final Views views = new Views(Map.of("team", user -> Optional.of(view(user))));

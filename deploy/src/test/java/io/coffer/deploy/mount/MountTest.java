@@ -240,7 +240,7 @@ final class MountTest {
     }
 
     @Test
-    void aFailedCommitCanBeRepeatedAndDroppedChangesFailEveryLaterOne() throws IOException {
+    void aFailedCommitCanBeRepeated() throws IOException {
         m.put("file", "old");
         Contents.Handle handle = m.contents.open(m.find("file"), true);
         Inode file = handle.file();
@@ -250,12 +250,13 @@ final class MountTest {
         m.failing = _ -> false;
         m.contents.commit(file);
 
+        assertThat(m.get("file")).isEqualTo("one");
+
         m.write(file, 0, "two");
         m.contents.release(handle);
+        m.contents.retry();
 
-        refused(Reason.CHANGED, () -> m.contents.commit(file));
-        refused(Reason.CHANGED, () -> m.contents.open(file, true));
-        assertThat(m.read(m.find("file"))).isEqualTo("one");
+        assertThat(m.get("file")).isEqualTo("two");
     }
 
     @Test

@@ -66,6 +66,7 @@ class AlertRulesTest {
             coffer_pair_unreachable{} 1
             coffer_pair_behind_seconds{} 900
             coffer_share_dropped_files_total{} 0+1
+            coffer_share_waiting_files{} 1
             coffer_s3_requests_seconds_count{status="5xx"} 0+1
             """;
 
