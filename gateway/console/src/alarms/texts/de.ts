@@ -119,6 +119,8 @@ export const de: typeof en = {
     REPLICATION_LEAVES_SITES: "Objekte verlassen ihre Standorte",
     LOCKED_VERSIONS_EXPOSED: "Gesperrte Versionen im Tier ungeschützt",
     QUOTA_NEARLY_FULL: "Kontingent fast voll",
+    CLOCK_JUMPED: "Uhr ist vorgesprungen",
+    CLOCK_BEHIND: "Uhr geht dem Speicher nach",
     UNUSUAL_LOSSES: "Ungewöhnliche Verluste in einem Bucket",
     APPROVAL_WAITING: "Antrag auf Freigabe",
     PROTECTION_WEAKENED: "Schutz wurde geschwächt",

@@ -111,6 +111,8 @@ export const en = {
     REPLICATION_LEAVES_SITES: "Objects leave their sites",
     LOCKED_VERSIONS_EXPOSED: "Locked versions exposed in a tier",
     QUOTA_NEARLY_FULL: "Quota nearly full",
+    CLOCK_JUMPED: "Clock has jumped ahead",
+    CLOCK_BEHIND: "Clock is behind the store",
     UNUSUAL_LOSSES: "Unusual losses in a bucket",
     APPROVAL_WAITING: "Request for approval",
     PROTECTION_WEAKENED: "Protection was weakened",

@@ -109,6 +109,8 @@ export const ko: typeof en = {
     REPLICATION_LEAVES_SITES: "객체가 사이트를 벗어남",
     LOCKED_VERSIONS_EXPOSED: "계층에서 보호되지 않는 잠긴 버전",
     QUOTA_NEARLY_FULL: "할당량 거의 가득 참",
+    CLOCK_JUMPED: "시계가 앞으로 건너뜀",
+    CLOCK_BEHIND: "시계가 저장소보다 늦음",
     UNUSUAL_LOSSES: "버킷의 비정상적인 데이터 손실",
     APPROVAL_WAITING: "승인 요청",
     PROTECTION_WEAKENED: "보호 수준 약화",

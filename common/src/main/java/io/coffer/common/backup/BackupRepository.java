@@ -227,13 +227,17 @@ public final class BackupRepository {
 
     /** The same with several threads that read back. */
     public List<String> expire(ExpiryRule rule, int threads) throws IOException {
+        return expire(rule, threads, environment.clock().now());
+    }
+
+    /** The same at a given time. Later backups stay. */
+    public List<String> expire(ExpiryRule rule, int threads, Instant now) throws IOException {
         try (Lease lease = leaseOfOwner()) {
             BackupListing listing = list();
             if (!listing.unreadable().isEmpty()) {
                 throw new BackupException("no backup expires while one in " + target + " can't be read: "
                         + listing.unreadable().firstEntry().getValue());
             }
-            Instant now = environment.clock().now();
             while (true) {
                 Set<String> good = good(listing);
                 List<String> expired = rule.expired(listing.backups(), good, now);

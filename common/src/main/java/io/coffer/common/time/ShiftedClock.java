@@ -29,6 +29,11 @@ public final class ShiftedClock implements WallClock {
         return System.currentTimeMillis() + (long) MILLIS.getVolatile(shift, 0L);
     }
 
+    /** Whether a test moves the clock of this process. Its steps stand for time that has passed, and are trusted at once. */
+    public static boolean isInUse() {
+        return WallClock.SYSTEM instanceof ShiftedClock;
+    }
+
     /** The time that a test has let pass for locks and recovery windows, beyond the real one. It is 0 outside of tests. */
     public static long skippedMillis() {
         return WallClock.SYSTEM instanceof ShiftedClock clock && clock.shift.byteSize() > Long.BYTES

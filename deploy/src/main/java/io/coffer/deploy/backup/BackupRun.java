@@ -167,7 +167,7 @@ final class BackupRun {
     private String expire(BackupRepository repository, ExpiryRule rule) {
         try {
             repository
-                    .expire(rule, BackupPace.threads())
+                    .expire(rule, BackupPace.threads(), jobs.trustedNow())
                     .forEach(id -> LOG.info("backup {} in {} has expired", id, place));
             return "";
         } catch (IOException e) {

@@ -112,8 +112,7 @@ final class StoreMetadata {
         Instant reached = Instant.ofEpochMilli(meta.client().birthMillis(now.toEpochMilli()));
         if (reached.isAfter(now.plus(TOLERATED_AHEAD))) {
             LOG.warn(
-                    "the clock of this host was ahead when the store ran before, or is behind now: what is written gets the date {}"
-                            + " until the clock has reached it",
+                    "the clock of this host was ahead when the store ran before, or is behind now: the store has already seen {}",
                     reached);
         }
     }

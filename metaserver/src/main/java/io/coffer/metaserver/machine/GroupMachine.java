@@ -1,5 +1,6 @@
 package io.coffer.metaserver.machine;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
@@ -23,6 +24,7 @@ import io.coffer.metaserver.rules.RecentReplies;
 import io.coffer.metaserver.rules.SystemGroupRules;
 import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.UnwatchedTime;
 import io.coffer.metaserver.state.content.QueueClock;
 import io.coffer.metaserver.state.split.SplitRules;
 import io.coffer.metaserver.store.AppliedIndex;
@@ -64,6 +66,9 @@ public final class GroupMachine implements AutoCloseable {
     /** The time of the {@link LockClock}; negative before the first entry. Used by the apply thread. */
     private long lockClock;
 
+    /** Used by the apply thread. */
+    private UnwatchedTime unwatched;
+
     /**
      * The mark of the commands that the rules have failed on, and the index of the last entry with one. Used by the
      * apply thread.
@@ -97,6 +102,7 @@ public final class GroupMachine implements AutoCloseable {
         clock = row == null ? 0 : row;
         Long lockRow = store.begin().get(Tables.NUMBERS, Tables.LOCK_CLOCK);
         lockClock = lockRow == null ? -1 : lockRow;
+        unwatched = UnwatchedTime.read(store.begin());
         Long markRow = store.begin().get(Tables.NUMBERS, Tables.FAILURES);
         failureMark = markRow == null ? 0 : markRow;
         Long failedRow = store.begin().get(Tables.NUMBERS, Tables.FAILED_AT);
@@ -172,8 +178,12 @@ public final class GroupMachine implements AutoCloseable {
         if (store.kind() == GroupKind.BUCKET) {
             QueueClock.advance(tx, clock, batch.stampMicros(), watched);
         }
+        boolean doubtsClock = store.version() >= KnownVersions.RELEASE_0_6;
+        UnwatchedTime lead = doubtsClock ? unwatched.advance(tx, batch.stampMicros(), lockTime) : unwatched;
         for (CommandBatch.Envelope envelope : batch.envelopes()) {
-            Stamp stamp = new Stamp(Math.max(time + 1, batch.stampMicros()), lockTime);
+            long micros = Math.max(time + 1, batch.stampMicros());
+            Stamp stamp =
+                    doubtsClock ? Stamp.of(micros, lockTime, batch.stampMicros(), lead) : new Stamp(micros, lockTime);
             outcomes.add(apply(tx, stamp, envelope, () -> failed.add(outcomes.size() + 1)));
             time = stamp.end();
         }
@@ -183,6 +193,7 @@ public final class GroupMachine implements AutoCloseable {
         changes = hash.latest();
         clock = time;
         lockClock = lockTime;
+        unwatched = lead;
         return outcomes;
     }
 

@@ -9,6 +9,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.clock.TrustedTime;
 import io.coffer.common.metadata.cluster.BackupMarks;
 import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.ClusterQuery;
@@ -18,6 +19,7 @@ import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.seal.Sealer;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,6 +67,11 @@ public final class BackupJobs {
 
     public BackupAgenda agenda() throws BackupException {
         return agenda.read().value().at(clock.millis());
+    }
+
+    /** The time by which backups expire. */
+    public Instant trustedNow() throws BackupException {
+        return Instant.ofEpochMilli(TrustedTime.at(calls, clock.millis()));
     }
 
     public BackupHealth health() throws BackupException {

@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.change;
 
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.clock.TrustedTime;
 import io.coffer.proto.metadata.ChangeMessages;
 import java.time.Duration;
 
@@ -30,6 +31,9 @@ public record ChangeCursor(
         implements Reply {
     public static final Duration LEASE = Duration.ofSeconds(30);
 
+    /** No consumer plans a turn further ahead. */
+    public static final Duration LONGEST_WAIT = Duration.ofDays(1);
+
     public static ChangeCursor at(String consumer, boolean watch, long position) {
         return new ChangeCursor(consumer, watch, position, 0, 0, 0, 0, "", 0, 0);
     }
@@ -38,6 +42,22 @@ public record ChangeCursor(
     public ChangeCursor blockedUntil(long millis) {
         return new ChangeCursor(
                 consumer, watch, position, 0, millis, deliveredMillis, failures, failure, retryMillis, wakeMillis);
+    }
+
+    /** The cursor without the lease and the waits that a clock which was ahead has set. */
+    public ChangeCursor correctedAt(long nowMillis) {
+        long latest = nowMillis + LONGEST_WAIT.toMillis();
+        return new ChangeCursor(
+                consumer,
+                watch,
+                position,
+                holder,
+                leaseMillis > nowMillis + LEASE.plus(TrustedTime.MAX_SKEW).toMillis() ? 0 : leaseMillis,
+                deliveredMillis,
+                failures,
+                failure,
+                retryMillis > latest ? 0 : retryMillis,
+                wakeMillis > latest ? 1 : wakeMillis);
     }
 
     public ChangeCursor wokenAt(long millis) {

@@ -41,10 +41,16 @@ public record ObjectVersion(
 
     /** The time from which its age counts. That of a restored version is the rollback's. */
     public long writtenMillis() {
+        return provenance.restoration() == null ? modifiedMillis : sequenceMillis();
+    }
+
+    /** The time of its writing or restoration by the clock of its group, which never goes back. It compares with the births of ids. */
+    public long sequenceMillis() {
         Restoration restoration = provenance.restoration();
-        return restoration == null
-                ? modifiedMillis
-                : TimeUnit.MICROSECONDS.toMillis(Math.max(version.sequence(), restoration.micros()));
+        if (restoration != null) {
+            return TimeUnit.MICROSECONDS.toMillis(Math.max(version.sequence(), restoration.micros()));
+        }
+        return provenance.datedMillis() == 0 ? modifiedMillis : TimeUnit.MICROSECONDS.toMillis(version.sequence());
     }
 
     public ObjectVersion withContent(int otherParts, @Nullable StoredChecksum otherChecksum) {

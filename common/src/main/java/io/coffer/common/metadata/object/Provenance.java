@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param absent whether its bytes are still in the store that its bucket adopts
  * @param revision the number of changes that clients of this cluster, or a MinIO, have made to its tags, lock and ACL, and of those that this cluster passes on
  * @param restoration null unless a rollback has restored it with its date
+ * @param datedMillis the time of its writing, if its sequence was ahead of the clock; otherwise 0. It needs version 9 of the cluster
  */
 public record Provenance(
         Source source,
@@ -26,7 +27,8 @@ public record Provenance(
         int revision,
         Stamps stamps,
         List<Receipt> receipts,
-        @Nullable Restoration restoration) {
+        @Nullable Restoration restoration,
+        long datedMillis) {
     public static final Provenance NONE = of(Source.CLIENT, "");
 
     /** The maker of a version. The constants have the names of those in the message. */
@@ -107,7 +109,7 @@ public record Provenance(
     }
 
     public static Provenance of(Source source, String foreignId) {
-        return new Provenance(source, 0, foreignId, false, 0, Stamps.NONE, List.of(), null);
+        return new Provenance(source, 0, foreignId, false, 0, Stamps.NONE, List.of(), null, 0);
     }
 
     /** The id of a version with this provenance. */
@@ -131,44 +133,57 @@ public record Provenance(
         List<Receipt> all = Stream.concat(
                         receipts.stream().filter(one -> one.destination() != receipt.destination()), Stream.of(receipt))
                 .toList();
-        return new Provenance(source, arrivedMillis, foreignId, absent, revision, stamps, all, restoration);
+        return new Provenance(
+                source, arrivedMillis, foreignId, absent, revision, stamps, all, restoration, datedMillis);
     }
 
     public Provenance with(Stamps now) {
-        return new Provenance(source, arrivedMillis, foreignId, absent, revision, now, receipts, restoration);
+        return new Provenance(
+                source, arrivedMillis, foreignId, absent, revision, now, receipts, restoration, datedMillis);
     }
 
     public Provenance restored(@Nullable Restoration now) {
-        return new Provenance(source, arrivedMillis, foreignId, absent, revision, stamps, receipts, now);
+        return new Provenance(source, arrivedMillis, foreignId, absent, revision, stamps, receipts, now, datedMillis);
     }
 
     /** As a changed version of this cluster's own, which all destinations are owed. */
     public Provenance asOwn() {
-        return new Provenance(Source.CLIENT, 0, foreignId, absent, revision + 1, stamps, List.of(), restoration);
+        return new Provenance(
+                Source.CLIENT, 0, foreignId, absent, revision + 1, stamps, List.of(), restoration, datedMillis);
     }
 
     /** The date of a version with this provenance. */
     public long dateMillis(long sequence) {
-        return restoration == null ? TimeUnit.MICROSECONDS.toMillis(sequence) : restoration.dateMillis();
+        if (restoration != null) {
+            return restoration.dateMillis();
+        }
+        return datedMillis != 0 ? datedMillis : TimeUnit.MICROSECONDS.toMillis(sequence);
+    }
+
+    public Provenance dated(long millis) {
+        return new Provenance(
+                source, arrivedMillis, foreignId, absent, revision, stamps, receipts, restoration, millis);
     }
 
     /** For the listing of a version of this cluster whose date differs from its arrival. No row stores that. */
     public Provenance withArrival(long millis) {
-        return new Provenance(source, millis, foreignId, absent, revision, stamps, receipts, restoration);
+        return new Provenance(source, millis, foreignId, absent, revision, stamps, receipts, restoration, datedMillis);
     }
 
     public Provenance withAbsent(boolean now) {
-        return new Provenance(source, arrivedMillis, foreignId, now, revision, stamps, receipts, restoration);
+        return new Provenance(
+                source, arrivedMillis, foreignId, now, revision, stamps, receipts, restoration, datedMillis);
     }
 
     /** After a change by a client. */
     public Provenance revised() {
-        return new Provenance(source, arrivedMillis, foreignId, absent, revision + 1, stamps, receipts, restoration);
+        return new Provenance(
+                source, arrivedMillis, foreignId, absent, revision + 1, stamps, receipts, restoration, datedMillis);
     }
 
     /** As a new version of this cluster, without the other cluster's records of it. */
     public Provenance arrivedAt(long millis) {
-        return new Provenance(source, millis, foreignId, absent, 0, stamps, List.of(), restoration);
+        return new Provenance(source, millis, foreignId, absent, 0, stamps, List.of(), restoration, datedMillis);
     }
 
     public ProvenanceMessages.Provenance toMessage() {
@@ -178,6 +193,7 @@ public record Provenance(
                 .setForeignId(foreignId)
                 .setAbsent(absent)
                 .setRevision(revision)
+                .setDatedMillis(datedMillis)
                 .setTagsStamp(stamps.tags())
                 .setHoldStamp(stamps.hold())
                 .setAclStamp(stamps.acl())
@@ -194,6 +210,7 @@ public record Provenance(
                 m.getRevision(),
                 new Stamps(m.getTagsStamp(), m.getHoldStamp(), m.getAclStamp()),
                 Messages.map(m.getReceiptsList(), Receipt::fromMessage),
-                m.hasRestoration() ? Restoration.fromMessage(m.getRestoration()) : null);
+                m.hasRestoration() ? Restoration.fromMessage(m.getRestoration()) : null,
+                m.getDatedMillis());
     }
 }

@@ -9,5 +9,8 @@ public sealed interface WindowQuery extends SystemGroupQuery<WindowsReply> {
     record GetWindow(BucketId bucket) implements WindowQuery {}
 
     /** A page of the buckets with a stored state, from an id on. All others have {@link WindowState#NONE}. */
-    record ListWindows(long start) implements WindowQuery {}
+    record ListWindows(long start) implements WindowQuery {
+        /** Every page carries the clocks of the system group, including the empty one after the last. */
+        public static final ListWindows CLOCKS = new ListWindows(Long.MAX_VALUE);
+    }
 }

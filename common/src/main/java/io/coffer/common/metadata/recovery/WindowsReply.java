@@ -11,8 +11,11 @@ import java.util.List;
  * @param clockMillis the time of the system group's last command
  * @param lockMillis the time of its lock clock at that command
  * @param next the start of the next page; 0 after the last
+ * @param unwatchedMillis the time beyond the lock clock that the group believes to have passed
  */
-public record WindowsReply(List<BucketWindow> windows, long clockMillis, long lockMillis, long next) implements Reply {
+public record WindowsReply(
+        List<BucketWindow> windows, long clockMillis, long lockMillis, long next, long unwatchedMillis)
+        implements Reply {
     public record BucketWindow(Bucket bucket, WindowState state) {}
 
     public WindowsReply {
@@ -22,6 +25,11 @@ public record WindowsReply(List<BucketWindow> windows, long clockMillis, long lo
     /** The expected time of day of a due time. Downtime postpones it. */
     public long timeOfDay(long dueMillis) {
         return time().timeOfDay(dueMillis);
+    }
+
+    /** The time that has certainly been reached, whatever the clocks of the hosts say. */
+    public long confirmedMillis() {
+        return lockMillis + unwatchedMillis;
     }
 
     public LockTime time() {

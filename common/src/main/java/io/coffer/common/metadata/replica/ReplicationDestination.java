@@ -139,7 +139,7 @@ public final class ReplicationDestination {
     private static long madeMillis(ObjectVersion version) {
         return version.provenance().source() == Provenance.Source.CLIENT
                         || version.provenance().arrivedMillis() == 0
-                ? version.writtenMillis()
+                ? version.sequenceMillis()
                 : version.provenance().arrivedMillis();
     }
 

@@ -197,7 +197,7 @@ final class LifecycleScan {
                         resume));
         resume = page.resume();
         replication = bucket.settings().hasChangeLog() ? replication() : ReplicationRules.NONE;
-        long now = calls.now();
+        long now = calls.trustedNow();
         for (Entry<ObjectVersion> entry : page.entries()) {
             if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)) {
                 judge.show(version, now);
@@ -244,7 +244,7 @@ final class LifecycleScan {
                         Query.MAX_PAGE,
                         resume));
         resume = page.resume();
-        long now = calls.now();
+        long now = calls.trustedNow();
         for (Entry<Upload> entry : page.entries()) {
             if (entry instanceof Entry.Item<Upload>(Upload upload)) {
                 lastUpload = upload;

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.clock.TrustedTime;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.common.metadata.value.SystemGroupCalls;
@@ -57,6 +58,11 @@ public final class Calls {
 
     public long now() {
         return clock.millis();
+    }
+
+    /** The time by which things are deleted for their age. */
+    public long trustedNow() throws MetadataUnavailableException {
+        return TrustedTime.at(systemGroup(), now());
     }
 
     private static <R> R await(CompletableFuture<R> answer)

@@ -40,7 +40,7 @@ public final class AccessKeyRules {
         tx.put(
                 AccountRows.ACCESS_KEYS,
                 AccountRows.accessKey(c.accessKey()),
-                new AccessKey(c.accessKey(), c.account(), c.sealedSecret(), c.description(), true, stamp.nowMillis()));
+                new AccessKey(c.accessKey(), c.account(), c.sealedSecret(), c.description(), true, stamp.dateMillis()));
         tx.put(AccountRows.ACCESS_KEY_INDEX, AccountRows.accessKeyOf(c.account(), c.accessKey()), c.accessKey());
         ChangeLog.note(tx, Subjects.ofKey(c.accessKey()));
         return Reply.DONE;

@@ -52,7 +52,7 @@ public final class AccountRules {
             throw new RefusedException(Refusal.ACCOUNT_EXISTS, "canonical id");
         }
         Account account = new Account(
-                c.id(), c.canonicalId(), c.name(), c.email(), c.root(), true, stamp.nowMillis(), c.tenant());
+                c.id(), c.canonicalId(), c.name(), c.email(), c.root(), true, stamp.dateMillis(), c.tenant());
         TenantRules.join(tx, account);
         StoredAccount stored = new StoredAccount(account, 0);
         tx.put(AccountRows.ACCOUNTS, AccountRows.account(c.id()), stored);

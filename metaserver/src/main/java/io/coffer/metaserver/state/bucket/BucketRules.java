@@ -97,7 +97,7 @@ public final class BucketRules {
                 c.name(),
                 c.owner(),
                 c.region(),
-                stamp.nowMillis(),
+                stamp.dateMillis(),
                 Bucket.State.CREATING,
                 policy,
                 List.of(new Partition(ids.partition(), "", "", groupOf(tx, ids.bucket()), 1)),

@@ -20,6 +20,7 @@ import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.UnwatchedTime;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
@@ -337,6 +338,11 @@ public final class WindowRules {
                     BucketRules.requireEvenDeleted(reader, bucket).bucket(), stateOf(reader, bucket)));
         }
         Stamp clocks = Stamp.after(reader);
-        return new WindowsReply(windows, clocks.nowMillis(), clocks.lockMillis(), next);
+        return new WindowsReply(
+                windows,
+                clocks.nowMillis(),
+                clocks.lockMillis(),
+                next,
+                UnwatchedTime.read(reader).believedMillis());
     }
 }

@@ -146,7 +146,7 @@ public final class BucketLog {
         BucketLog log = new BucketLog(tx, bucket);
         log.cursors.replaceAll((_, cursor) -> cursor.watch()
                 ? cursor
-                : cursor.blockedUntil(Math.min(cursor.leaseMillis(), stamp.nowMillis() + HAND_OVER.toMillis())));
+                : cursor.blockedUntil(Math.min(cursor.leaseMillis(), stamp.dateMillis() + HAND_OVER.toMillis())));
         log.save(tx, stamp, false);
     }
 
@@ -255,14 +255,14 @@ public final class BucketLog {
     /** Whether it has changes set aside, and the last of them is younger than an entry may become. */
     boolean hasRecentlySetAside(Stamp stamp) {
         return row.getSetAside() > 0
-                && row.getSetAsideMillis() >= stamp.nowMillis() - StateLimits.CHANGE_RETENTION.toMillis();
+                && row.getSetAsideMillis() >= stamp.trustedMillis() - StateLimits.CHANGE_RETENTION.toMillis();
     }
 
     /** The change must be new. If a cut has given its key to another group, that group delivers it or sets it aside. */
     void setAside(Transaction tx, Stamp stamp, String consumer, RefusedChange change) {
         if (belongsHere(change)) {
             tx.put(ChangeRows.SET_ASIDE, ChangeRows.setAside(bucket, consumer, change.number()), change);
-            row.setSetAsideMillis(stamp.nowMillis());
+            row.setSetAsideMillis(stamp.dateMillis());
             countSetAside(tx, consumer, 1);
         }
     }
@@ -348,10 +348,10 @@ public final class BucketLog {
 
     /** Deletes the expired watches, and a batch of the entries that are acknowledged, too old, or over the limit. */
     void trim(Transaction tx, Stamp stamp) {
-        cursors.values().removeIf(cursor -> cursor.watch() && cursor.leaseMillis() <= stamp.nowMillis());
+        cursors.values().removeIf(cursor -> cursor.watch() && cursor.leaseMillis() <= stamp.dateMillis());
         long limit = Math.min(last(), trimmed() + StateLimits.MAX_TRIMMED);
         trimTo(tx, Math.min(acknowledged(), limit));
-        long oldest = stamp.nowMillis() - StateLimits.CHANGE_RETENTION.toMillis();
+        long oldest = stamp.trustedMillis() - StateLimits.CHANGE_RETENTION.toMillis();
         while (trimmed() < limit && (isLongestOverTheLimit() || millisOf(trimmed() + 1) < oldest)) {
             trimTo(tx, trimmed() + 1);
         }
@@ -420,7 +420,7 @@ public final class BucketLog {
                 due = Math.min(
                         due,
                         tended || !row.hasDueMillis() || row.getDueMillis() == ONLY_LISTED
-                                ? stamp.nowMillis() + TRIM_PERIOD.toMillis()
+                                ? stamp.dateMillis() + TRIM_PERIOD.toMillis()
                                 : row.getDueMillis());
             }
         }

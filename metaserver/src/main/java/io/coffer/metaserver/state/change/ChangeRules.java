@@ -58,7 +58,8 @@ public final class ChangeRules {
         if (cursor == null || cursor.watch()) {
             throw new RefusedException(Refusal.NO_SUCH_ENTITY);
         }
-        if (cursor.holder() != holder && stamp.nowMillis() < cursor.leaseMillis()) {
+        cursor = stamp.isAhead() ? cursor.correctedAt(stamp.dateMillis()) : cursor;
+        if (cursor.holder() != holder && stamp.dateMillis() < cursor.leaseMillis()) {
             throw new RefusedException(Refusal.STALE_EPOCH, "another gateway holds the cursor");
         }
         return cursor;
@@ -74,7 +75,7 @@ public final class ChangeRules {
         tx.put(ChangeRows.DEFINITIONS, ChangeRows.progress(c.bucket(), c.consumer()), c.progress());
         boolean current = log.isClosed()
                 || log.definitionAfter(c.consumer(), log.last()).definition().hashCode() == c.definitionHash();
-        long wake = !current ? 1 : c.wakeAfterMillis() < 0 ? 0 : stamp.nowMillis() + c.wakeAfterMillis();
+        long wake = !current ? 1 : c.wakeAfterMillis() < 0 ? 0 : stamp.dateMillis() + c.wakeAfterMillis();
         store(tx, stamp, log, cursor.recovered().wokenAt(wake));
         return Reply.DONE;
     }
@@ -82,7 +83,7 @@ public final class ChangeRules {
     private static Reply advance(Transaction tx, Stamp stamp, ChangeCommand.AdvanceCursor c) throws RefusedException {
         BucketLog log = new BucketLog(tx, c.bucket());
         ChangeCursor cursor = held(log, stamp, c.consumer(), c.holder());
-        long now = stamp.nowMillis();
+        long now = stamp.dateMillis();
         long position = Math.clamp(c.position(), cursor.position(), log.last());
         boolean advanced = position > cursor.position();
         boolean failed = !c.failure().isEmpty();
@@ -141,7 +142,7 @@ public final class ChangeRules {
             throw new RefusedException(Refusal.NO_SUCH_BUCKET);
         }
         long watches = log.cursors().values().stream()
-                .filter(one -> one.watch() && one.leaseMillis() > stamp.nowMillis())
+                .filter(one -> one.watch() && one.leaseMillis() > stamp.dateMillis())
                 .count();
         if (cursor == null ? watches >= StateLimits.MAX_WATCHES : !cursor.watch()) {
             throw new RefusedException(Refusal.ENTITY_IN_USE);
@@ -156,7 +157,7 @@ public final class ChangeRules {
                         true,
                         position,
                         0,
-                        stamp.nowMillis() + ChangeCursor.LEASE.toMillis(),
+                        stamp.dateMillis() + ChangeCursor.LEASE.toMillis(),
                         0,
                         0,
                         "",

@@ -29,7 +29,7 @@ final class TokenRules {
     private TokenRules() {}
 
     static Reply create(Transaction tx, Stamp stamp, CreateToken c) throws RefusedException {
-        if (c.id().isEmpty() || c.secretHash().remaining() != HASH_BYTES || c.expiresMillis() <= stamp.nowMillis()) {
+        if (c.id().isEmpty() || c.secretHash().remaining() != HASH_BYTES || c.expiresMillis() <= stamp.dateMillis()) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a token");
         }
         add(
@@ -43,7 +43,7 @@ final class TokenRules {
         List<JoinToken> tokens = all(tx);
         int left = tokens.size();
         for (JoinToken token : tokens) {
-            if (token.expiresMillis() <= stamp.nowMillis()) {
+            if (token.expiresMillis() <= stamp.dateMillis()) {
                 tx.delete(ClusterRows.TOKENS, ClusterRows.token(token.id()));
                 left--;
             }
@@ -58,7 +58,7 @@ final class TokenRules {
         JoinToken parent = tx.get(ClusterRows.TOKENS, ClusterRows.token(c.parent()));
         if (parent == null
                 || !parent.forHosts()
-                || parent.expiresMillis() <= stamp.nowMillis()
+                || parent.expiresMillis() <= stamp.dateMillis()
                 || !parent.hasSecret(c.parentSecretHash())) {
             throw new RefusedException(Refusal.INVALID_TOKEN);
         }
@@ -75,12 +75,12 @@ final class TokenRules {
                         all(tx),
                         c.id(),
                         node -> tx.get(ClusterRows.REMOVED_NODES, ClusterRows.removedNode(node)) != null,
-                        stamp.nowMillis());
+                        stamp.dateMillis());
         JoinToken token = new JoinToken(
                 c.id(),
                 metaserver ? Node.Role.METASERVER : c.role(),
                 c.secretHash(),
-                Math.min(parent.expiresMillis(), stamp.nowMillis() + EXCHANGED_LIFE.toMillis()),
+                Math.min(parent.expiresMillis(), stamp.dateMillis() + EXCHANGED_LIFE.toMillis()),
                 null,
                 NO_KEY,
                 false,
@@ -92,7 +92,7 @@ final class TokenRules {
     static Reply redeem(Transaction tx, Stamp stamp, RedeemToken c) throws RefusedException {
         JoinToken token = tx.get(ClusterRows.TOKENS, ClusterRows.token(c.id()));
         if (token == null
-                || token.expiresMillis() <= stamp.nowMillis()
+                || token.expiresMillis() <= stamp.dateMillis()
                 || token.role() != c.role()
                 || token.forHosts()
                 || !token.hasSecret(c.secretHash())

@@ -55,8 +55,8 @@ final class AppendRules {
         // A command's own payload always becomes runs.
         Content.Runs added = (Content.Runs) contents.take(scope, c.payload(), c.size(), false);
         Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
-        StoredVersion version =
-                current == null ? first(scope, versions, c, added) : longer(scope, versions, c, current, added);
+        StoredVersion version = versions.dated(
+                current == null ? first(scope, versions, c, added) : longer(scope, versions, c, current, added));
         versions.addAppended(version);
         versions.nameHeir(c.key(), version.id());
         return new CompleteReply(

@@ -53,7 +53,7 @@ final class ComposeRules {
             scope.noteRename();
         }
         KeyVersions versions = new KeyVersions(scope, c.key());
-        StoredVersion version = new StoredVersion(
+        StoredVersion version = versions.dated(new StoredVersion(
                 versions.nextSequence(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
                 false,
@@ -63,7 +63,7 @@ final class ComposeRules {
                 0,
                 sum.checksum,
                 LockRules.ofNew(scope, c.attributes()),
-                content.make());
+                content.make()));
         versions.add(version, ObjectChange.Kind.OBJECT_COPIED);
         return new CompleteReply(
                 version.id(),

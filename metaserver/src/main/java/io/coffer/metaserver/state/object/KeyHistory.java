@@ -113,7 +113,7 @@ final class KeyHistory {
     /** A renamed object is lost to its readers too, unless it is so new that it had a temporary name. */
     void countRename(StoredVersion source) {
         if (ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_5)
-                && nowMicros - source.modifiedMillis() * MICROS_PER_MILLI >= MAX_LOCK_MICROS) {
+                && scope.stamp().dateMicros() - source.modifiedMillis() * MICROS_PER_MILLI >= MAX_LOCK_MICROS) {
             addLoss(source);
         }
     }

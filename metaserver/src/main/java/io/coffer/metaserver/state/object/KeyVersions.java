@@ -9,6 +9,7 @@ import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.tier.ClassMark;
+import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.change.BucketLog;
@@ -143,12 +144,19 @@ public final class KeyVersions {
         return BucketLog.nextVersion(tx, scope.bucket(), newest == null ? tick : Math.max(tick, newest.sequence() + 1));
     }
 
+    /** A version with the next sequence, with the present as its date. The sequence is that date unless a clock was ahead. */
+    public StoredVersion dated(StoredVersion version) {
+        Stamp stamp = scope.stamp();
+        return stamp.isAhead() ? version.withProvenance(version.provenance().dated(stamp.dateMillis())) : version;
+    }
+
     /** A delete marker with the next sequence. */
     StoredVersion newMarker(boolean nullVersion, AccountId owner) {
         StoredVersion marker = StoredVersion.deleteMarker(nextSequence(), nullVersion, owner);
-        return cause == ObjectChange.Cause.BY_LIFECYCLE && scope.partition().logged()
-                ? marker.withProvenance(Provenance.of(Provenance.Source.EXPIRATION, ""))
-                : marker;
+        return dated(
+                cause == ObjectChange.Cause.BY_LIFECYCLE && scope.partition().logged()
+                        ? marker.withProvenance(Provenance.of(Provenance.Source.EXPIRATION, ""))
+                        : marker);
     }
 
     /** Puts a version from another store into its place. Its sequence is free, and it is a null version only if the key has no other. */

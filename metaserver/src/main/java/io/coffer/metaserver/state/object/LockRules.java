@@ -47,16 +47,16 @@ public final class LockRules {
             HoldDuration duration = standard.eventHold();
             lock = lock.withRetention(
                     standard.mode(),
-                    end(scope.stamp().nowMillis(), standard),
+                    end(scope.stamp().dateMillis(), standard),
                     duration == null ? null : EventHold.on(duration));
         }
         // A held version is stored with a date too, which protects its copy at a store that drops the hold.
         return lock.mode() == null ? asked : asked.withLock(lock.at(holdMillis(scope)));
     }
 
-    /** The moment from which the duration of an event hold counts. Neither clock goes back with the clock of a host. */
+    /** The moment from which the duration of an event hold counts. No clock of a host takes it back before the lock clock. */
     static long holdMillis(PartitionScope scope) {
-        return Math.max(scope.stamp().nowMillis(), scope.stamp().lockMillis());
+        return Math.max(scope.stamp().dateMillis(), scope.stamp().lockMillis());
     }
 
     private static long end(long bornMillis, ObjectLock.DefaultRetention standard) throws RefusedException {
@@ -76,7 +76,7 @@ public final class LockRules {
     }
 
     private static void requireFuture(PartitionScope scope, long untilMillis) throws RefusedException {
-        if (untilMillis <= scope.stamp().nowMillis()) {
+        if (untilMillis <= scope.stamp().dateMillis()) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "The retain until date must be in the future!");
         }
     }

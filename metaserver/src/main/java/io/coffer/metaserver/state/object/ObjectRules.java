@@ -83,7 +83,7 @@ public final class ObjectRules {
 
     static Reply add(PartitionScope scope, PutObject c, KeyVersions versions, Content content, int parts)
             throws RefusedException {
-        StoredVersion version = new StoredVersion(
+        StoredVersion version = versions.dated(new StoredVersion(
                 versions.nextSequence(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
                 false,
@@ -93,7 +93,7 @@ public final class ObjectRules {
                 parts,
                 c.checksum(),
                 LockRules.ofNew(scope, c.attributes()),
-                content);
+                content));
         if (c.dateMillis() != 0) {
             version = version.withProvenance(
                     Provenance.NONE.restored(new Restoration(version.sequence(), c.dateMillis(), false, false)));

@@ -115,7 +115,7 @@ final class RenameRules {
             throws RefusedException {
         scope.noteRename();
         KeyVersions targets = new KeyVersions(scope, c.key());
-        StoredVersion version = new StoredVersion(
+        StoredVersion version = targets.dated(new StoredVersion(
                 targets.nextSequence(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
                 false,
@@ -125,7 +125,7 @@ final class RenameRules {
                 source.parts(),
                 source.checksum(),
                 LockRules.ofNew(scope, source.attributes().withLock(VersionLock.NONE)),
-                content.make());
+                content.make()));
         targets.add(version, ObjectChange.Kind.OBJECT_COPIED);
         return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
     }

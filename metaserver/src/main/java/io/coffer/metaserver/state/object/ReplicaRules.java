@@ -153,7 +153,7 @@ public final class ReplicaRules {
             throw new RefusedException(
                     Refusal.INVALID_ARGUMENT, "The version is dated more than a day ahead of this cluster's clock.");
         }
-        if (given.attributes().lock().forbidsDeletion(scope.stamp().nowMillis(), false)
+        if (given.attributes().lock().forbidsDeletion(scope.stamp().dateMillis(), false)
                 && !scope.partition().settings().lock().enabled()) {
             throw new RefusedException(
                     Refusal.INVALID_ARGUMENT, "The version is locked, but the destination bucket has no Object Lock.");

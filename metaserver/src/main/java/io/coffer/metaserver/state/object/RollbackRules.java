@@ -225,9 +225,9 @@ public final class RollbackRules {
         StoredVersion shared = share(then);
         long sequence = versions.nextSequence();
         versions.add(
-                shared.withId(sequence, isNull)
-                        .withProvenance(Provenance.NONE.restored(
-                                command.keepsDates() ? restoration(then, sequence, false) : null))
+                versions.dated(shared.withId(sequence, isNull)
+                                .withProvenance(Provenance.NONE.restored(
+                                        command.keepsDates() ? restoration(then, sequence, false) : null)))
                         .withAttributes(
                                 isExact
                                         ? then.attributes()
@@ -240,7 +240,7 @@ public final class RollbackRules {
     private void addMarker(KeyVersions versions, boolean isNull) throws RefusedException {
         StoredVersion marker = versions.newMarker(isNull, command.owner());
         if (undoesUncovering() && wanted != null && wanted.provenance().source() == Provenance.Source.EXPIRATION) {
-            marker = marker.withProvenance(Provenance.of(Provenance.Source.EXPIRATION, ""));
+            marker = versions.dated(marker.withProvenance(Provenance.of(Provenance.Source.EXPIRATION, "")));
         }
         versions.add(marker.withMark(HistoryMark.of(0, marker.sequence())), ObjectChange.Kind.MARKER_ADDED);
     }

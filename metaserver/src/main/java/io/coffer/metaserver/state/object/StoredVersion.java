@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A version of an object, or a delete marker, as it is stored under its key.
  *
- * @param sequence the version id; in microseconds since 1970, so that it is the date as well, unless a rollback has restored an earlier one
+ * @param sequence the version id; in microseconds since 1970, so that it is the date as well, unless its provenance has another one
  * @param parts number of parts it was assembled from; 0 when it was not
  */
 public record StoredVersion(

@@ -59,7 +59,7 @@ final class VersionRules {
     /** A lock protects the user metadata too, and no other store learns of a change to them. */
     private static boolean takesFileTime(PartitionScope scope, StoredVersion version) {
         Provenance provenance = version.provenance();
-        return scope.stamp().nowMillis() - version.modifiedMillis() <= UPLOAD_GRACE.toMillis()
+        return scope.stamp().dateMillis() - version.modifiedMillis() <= UPLOAD_GRACE.toMillis()
                 && version.attributes().lock().equals(VersionLock.NONE)
                 && provenance.source() == Provenance.Source.CLIENT
                 && provenance.receipts().isEmpty()

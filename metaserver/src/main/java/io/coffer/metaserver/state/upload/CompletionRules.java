@@ -67,7 +67,7 @@ final class CompletionRules {
         if (c.expectedChecksum() != null && !sameValue(c.expectedChecksum(), checksum)) {
             throw new RefusedException(Refusal.CHECKSUM_MISMATCH);
         }
-        StoredVersion version = new StoredVersion(
+        StoredVersion version = versions.dated(new StoredVersion(
                 versions.nextSequence(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
                 false,
@@ -81,7 +81,7 @@ final class CompletionRules {
                         c.fileTime() == null
                                 ? upload.attributes()
                                 : upload.attributes().withFileTime(c.fileTime())),
-                new Content.Assembly(c.upload()));
+                new Content.Assembly(c.upload())));
         CompleteReply reply = new CompleteReply(
                 version.id(),
                 version.nullVersion(),

@@ -101,7 +101,7 @@ public final class UploadRules {
         StoredPart replaced = tx.get(ContentRows.PARTS, row);
         Content content = contents.take(scope, c.payload(), c.size(), false);
         Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
-        StoredPart part = new StoredPart(c.etag(), c.size(), stamp.nowMillis(), c.checksum(), (Content.Runs) content);
+        StoredPart part = new StoredPart(c.etag(), c.size(), stamp.dateMillis(), c.checksum(), (Content.Runs) content);
         SealFences.moved(tx, content);
         tx.put(ContentRows.PARTS, row, part);
         long bytes = c.size();

@@ -26,6 +26,7 @@ import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.Subscription;
+import io.coffer.common.metadata.clock.TrustedTime;
 import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectAttributes;
@@ -392,6 +393,57 @@ final class LifecycleEngineTest {
         runAll();
         assertThat(objects()).isEqualTo(1);
         assertThat(metadata.calls(BucketQuery.GetBucketDocument.class)).hasSize(1);
+    }
+
+    /** The store starts with its clock set by so much, writes to its system group as every start does, and scans. */
+    private void restart(Duration step) throws Exception {
+        time.advance(Duration.ofMinutes(1));
+        time.setWallMillis(time.millis() + step.toMillis());
+        metadata.changeLeader(GroupId.SYSTEM);
+        metadata.changeLeader(partition.group());
+        TrustedTime.advanceLockClock(new Calls(metadata, time, new Random(time.millis())).systemGroup());
+        runAll();
+    }
+
+    private void runFor(int days) throws Exception {
+        for (int i = 0; i < days; i++) {
+            time.advance(Duration.ofDays(1));
+            runAll();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {365, -20_000})
+    void startsWithAWrongClockNeitherHastenNorDelayAnExpiry(int errorDays) throws Exception {
+        store(rules(30));
+        put(1);
+        for (int i = 0; i < 2; i++) {
+            restart(Duration.ofDays(errorDays));
+            runFor(4);
+            restart(Duration.ofDays(-errorDays));
+        }
+        metadata.given().object(bucket, "later", 1);
+        runFor(22);
+        assertThat(objects()).isEqualTo(2);
+        runFor(1);
+        assertThat(objects()).isOne();
+        runFor(7);
+        assertThat(objects()).isOne();
+        runFor(1);
+        assertThat(objects()).isZero();
+    }
+
+    @Test
+    void aStoreThatWasSwitchedOffExpiresAfterTheTrialOfItsClock() throws Exception {
+        store(rules(90));
+        put(1);
+        restart(Duration.ofDays(365));
+        runFor(6);
+        assertThat(objects()).isOne();
+        restart(Duration.ofDays(3650));
+        metadata.given().object(bucket, "dated ahead", 1);
+        runFor(2);
+        assertThat(objects()).as("only the first jump has passed its trial").isOne();
     }
 
     private void bucketWithRule(String name, int objects, int days) {

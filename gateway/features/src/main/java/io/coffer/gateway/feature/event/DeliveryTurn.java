@@ -137,7 +137,7 @@ final class DeliveryTurn {
                     rules,
                     position + 1,
                     page.first() - 1,
-                    parts.metadata().idClock().millis());
+                    parts.metadata().dateClock().millis());
             if (!LeasedWork.<Boolean>run(turn, parts.threads(), List.of(() -> send(target, notice)))
                     .getFirst()) {
                 return position;

@@ -40,6 +40,12 @@ public enum AlarmKind {
     CERTIFICATE_EXPIRED(Severity.CRITICAL),
     /** [No host holds a shared address](docs/deploy/shared-address.md#an-address-has-no-holder-or-several). */
     SHARED_ADDRESS_UNHELD(Severity.CRITICAL),
+    /** The clock is more than four days ahead of the time that the store has measured, so [expiry waits](docs/reference/metadata-operations.md#clocks-and-certificates). A long downtime raises it too. */
+    CLOCK_JUMPED(Severity.WARNING),
+
+    /** The clock is more than 15 minutes behind a time that the store has seen. It is wrong, or [was ahead before](docs/reference/metadata-operations.md#clocks-and-certificates). */
+    CLOCK_BEHIND(Severity.WARNING),
+
     /** A bucket with a recovery window has [lost far more than usual](docs/operate/unusual-losses.md), or was deleted by force. */
     UNUSUAL_LOSSES(Severity.WARNING),
     /** A recovery window [will be shortened or switched off](docs/operate/unusual-losses.md#a-shorter-window). */

@@ -251,6 +251,7 @@ public final class ClusterHealth implements Measured {
                 groups.silent(),
                 GroupSize.wanted(map, List.of(parts.policy())),
                 parts.copied().getAsBoolean(),
+                ClockAlarms.survey(metadata, now),
                 backups(),
                 diskBackup(),
                 orphans.read().value(),

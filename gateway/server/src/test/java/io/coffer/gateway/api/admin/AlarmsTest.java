@@ -328,6 +328,22 @@ final class AlarmsTest extends AdminFixture {
         expect();
     }
 
+    private void restartWithClockAhead(Duration step) throws Exception {
+        now += step.toMillis();
+        group.changeLeader(GroupId.SYSTEM);
+        metadata.advanceLockClock();
+    }
+
+    @Test
+    void aClockThatContradictsTheMetadataRaisesAnAlarm() throws Exception {
+        restartWithClockAhead(Duration.ofDays(3));
+        expect();
+        restartWithClockAhead(Duration.ofDays(362));
+        assertThat(expect(AlarmKind.CLOCK_JUMPED).get("problem").asString()).contains("364 days later");
+        restartWithClockAhead(Duration.ofDays(-365));
+        expect(AlarmKind.CLOCK_BEHIND);
+    }
+
     @Test
     void noStoreNamesCustomersToEverybodyInItsMetrics() throws Exception {
         scraped = """

@@ -117,7 +117,7 @@ public final class LockBounds {
     }
 
     private Duration until(long millis) {
-        return Duration.ofMillis(millis - metadata.idClock().millis()).minus(SKEW);
+        return Duration.ofMillis(millis - metadata.dateClock().millis()).minus(SKEW);
     }
 
     private void require(

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.change;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
@@ -173,16 +174,24 @@ public final class ChangeDispatcher {
 
     private void poll(GroupId group, ConsumerJob asker, long began, Duration idleRest, Duration quietRest)
             throws RefusedException, RequestException {
-        long now = metadata.idClock().millis();
+        long reached = metadata.idClock().millis();
+        long date = metadata.dateClock().millis();
+        boolean wasAhead = date < reached && metadata.hasReached(KnownVersions.RELEASE_0_6);
+        long now = wasAhead ? date : reached;
         List<ChangeLogsReply.Log> due = new ArrayList<>();
         ChangeTotals totals = logs.visit(group, now, due::add);
+        List<ChangeLogsReply.Log> offered = wasAhead ? new ArrayList<>() : due;
+        if (wasAhead) {
+            // The turns that were planned by the wrong clock are due too.
+            logs.visit(group, reached + ChangeCursor.LONGEST_WAIT.toMillis(), offered::add);
+        }
         boolean busy = totals.subscribedLogs() > 0 || totals.bytes() > 0;
         long rest = Math.clamp(REST_FACTOR * (System.nanoTime() - began), BUSY.toNanos(), IDLE.toNanos())
                 + (due.isEmpty() ? quietRest.toNanos() : 0);
         long delay = busy ? rest : IDLE.minus(BUSY).plus(idleRest).toNanos();
         Poll before = polls.put(group, new Poll(busy, began + delay));
         for (ConsumerJob job : jobs) {
-            if (job.offer(group, due, now) || (busy && before != null && !before.busy())) {
+            if (job.offer(group, offered, now) || (busy && before != null && !before.busy())) {
                 job.signal.raise();
             }
         }
@@ -290,7 +299,7 @@ public final class ChangeDispatcher {
             Set<Work> due = new LinkedHashSet<>();
             for (ChangeLogsReply.Log log : dueLogs) {
                 for (ChangeLogsReply.Consumer consumer : log.consumers()) {
-                    ChangeCursor cursor = consumer.cursor();
+                    ChangeCursor cursor = consumer.cursor().correctedAt(now);
                     if (consumers.includes(cursor.consumer())
                             && cursor.dueMillis(consumer.isBehind()) <= now
                             && (cursor.holder() == holder || cursor.leaseMillis() <= now)) {

@@ -43,11 +43,12 @@ public record Turn(
 
     /** Whether the pause after a failure still lasts. The poll that has started this turn may be older than the failure. */
     public boolean isEarly() throws RefusedException, RequestException {
+        long now = metadata.dateClock().millis();
         return metadata.query(group, new ChangeQuery.GetChangeLog(bucket)).logs().stream()
                 .flatMap(log -> log.consumers().stream())
                 .map(ChangeLogsReply.Consumer::cursor)
                 .anyMatch(cursor -> cursor.consumer().equals(consumer)
-                        && cursor.retryMillis() > metadata.idClock().millis());
+                        && cursor.correctedAt(now).retryMillis() > now);
     }
 
     /** See {@link ChangeCommand.SetChangeAside}. */

@@ -19,15 +19,14 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.common.metadata.SystemGroupQuery;
-import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.clock.TrustedTime;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.recovery.WindowQuery;
-import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.SystemGroupCalls;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -78,6 +77,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     private final MetricSet metrics = new MetricSet();
     private final MetadataClient client;
     private final InstantSource idClock;
+    private final InstantSource dateClock;
     private final Supplier<RandomGenerator> random;
     private final Duration deadline;
     private final Allowances allowances;
@@ -103,6 +103,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
             MetadataClient client, InstantSource clock, Supplier<RandomGenerator> random, Duration deadline) {
         this.client = client;
         this.idClock = () -> Instant.ofEpochMilli(client.birthMillis(clock.millis()));
+        this.dateClock = () -> Instant.ofEpochMilli(TrustedTime.date(idClock.millis(), clock.millis()));
         this.random = random;
         this.deadline = deadline;
         this.allowances = new Allowances(this, clock);
@@ -243,15 +244,13 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
 
     /** Reads the system group's lock clock, which stands at the time of its last command. It writes nothing. */
     public LockTime lastLockTime() throws RequestException {
-        // Every page of recovery windows carries the clocks, including the empty one after the last.
-        return read(new WindowQuery.ListWindows(Long.MAX_VALUE)).time();
+        return read(WindowQuery.ListWindows.CLOCKS).time();
     }
 
     /** Advances the system group's lock clock to the present, and reads it. That costs a command, which changes nothing else. */
     public LockTime advanceLockClock() throws RequestException {
         try {
-            // No value ever has this revision.
-            NamedValue.ofText(this, ValueNames.APPROVALS).replace(Long.MAX_VALUE, "");
+            TrustedTime.advanceLockClock(this);
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
@@ -288,6 +287,11 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     /** The clock for the creation time in new ids: see {@link MetadataClient#birthMillis}. */
     public InstantSource idClock() {
         return idClock;
+    }
+
+    /** The clock for dates and locks. It is the {@link #idClock}, unless that stands still after a clock that was ahead has been corrected. */
+    public InstantSource dateClock() {
+        return dateClock;
     }
 
     /** Commits a command in one group, without routing. */

@@ -238,7 +238,7 @@ public final class MultipartUploads {
         boolean holds = current.deleteMarker()
                 ? condition.ifMatch().isEmpty()
                 : condition.ifMatch().contains(current.etag());
-        if (holds && current.writtenMillis() > upload.initiatedMillis()) {
+        if (holds && current.sequenceMillis() > upload.id().birthMillis()) {
             throw conflict(completion);
         }
     }

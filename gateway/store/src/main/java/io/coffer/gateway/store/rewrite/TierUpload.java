@@ -68,7 +68,7 @@ final class TierUpload {
     /** Returns false if the remote has lost the object, which must not hold up other keys. */
     private boolean lock(RunSource source, ExtentSlice remote) throws JobException, RequestException {
         try {
-            tier.lock(TierObject.of(remote), source.lock(metadata.idClock().millis()));
+            tier.lock(TierObject.of(remote), source.lock(metadata.dateClock().millis()));
             return true;
         } catch (RemoteException e) {
             if (!e.code().equals("NoSuchKey")) {
@@ -88,7 +88,7 @@ final class TierUpload {
                     new TierObject(id, source.length()),
                     (position, into) -> copier.read(from, position, into),
                     notes(source.runs().getFirst()),
-                    source.lock(metadata.idClock().millis()),
+                    source.lock(metadata.dateClock().millis()),
                     () -> batch.commit(replacements));
             batch.finish(taken, source.length(), replacements);
         } catch (ChunkException e) {

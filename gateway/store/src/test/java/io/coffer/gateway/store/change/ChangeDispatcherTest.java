@@ -63,6 +63,7 @@ final class ChangeDispatcherTest {
     private final List<AutoCloseable> started = new ArrayList<>();
     private final Consumer events = new Consumer(JobKind.EVENT_DELIVERY);
     private final Consumer replication = new Consumer(JobKind.REPLICATION);
+    private final Bucket bucket = groups.given().bucket("secret-plans", new AccountId("111122223333"));
     private volatile boolean isOwn = true;
     private long startedNanos;
 
@@ -130,8 +131,7 @@ final class ChangeDispatcherTest {
 
     @BeforeEach
     void start() throws RequestException {
-        Bucket bucket = groups.given().bucket("secret-plans", new AccountId("111122223333"));
-        bucket = subscriptions.change(bucket, _ -> List.of(events.subscription(), replication.subscription()));
+        subscriptions.change(bucket, _ -> List.of(events.subscription(), replication.subscription()));
         groups.given().object(bucket, "key", 1);
         started.add(scheduler.connect(groups, SELF));
         startedNanos = System.nanoTime();
@@ -147,6 +147,22 @@ final class ChangeDispatcherTest {
             one.close();
         }
         groups.close();
+    }
+
+    @Test
+    void aLeaseAndAPauseFromAClockThatWasAheadHoldUpNoTurn() {
+        GroupId group = bucket.partitions().getFirst().group();
+        groups.changeLeader(group);
+        ahead = Duration.ofDays(365);
+        groups.tell(
+                group,
+                new ChangeCommand.AdvanceCursor(
+                        bucket.id(), events.kind.label(), 99, 0, "the target is away", 3_600_000));
+        ahead = Duration.ZERO;
+        AtomicInteger delivered = new AtomicInteger();
+        events.work = turn ->
+                delivered.set(turn.isEarly() ? 0 : (int) turn.advance(1, "").position());
+        until(() -> delivered.get() == 1);
     }
 
     @Test

@@ -332,7 +332,7 @@ public final class TierRoutes {
                 remotes.client(place.remote()),
                 place,
                 tiers.mayHoldLocked(place),
-                Instant.ofEpochMilli(metadata.idClock().millis()));
+                Instant.ofEpochMilli(metadata.dateClock().millis()));
         if (trial.isRefused()) {
             throw new AdminException(
                     502,

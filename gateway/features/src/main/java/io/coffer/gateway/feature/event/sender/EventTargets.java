@@ -103,7 +103,7 @@ public final class EventTargets {
     private long expiryOf(TargetSecrets secrets) {
         try {
             Instant expires = secrets.identity().expires();
-            if (expires.isBefore(metadata.idClock().instant())) {
+            if (expires.isBefore(metadata.dateClock().instant())) {
                 throw new IllegalArgumentException("the client certificate has expired at " + expires);
             }
             return expires.toEpochMilli();

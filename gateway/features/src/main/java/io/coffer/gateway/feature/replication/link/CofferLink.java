@@ -344,7 +344,7 @@ public record CofferLink(OwnSite site, Bucket bucket, ReplicationDestination des
             lock = lock.withRetention(lock.mode(), ours.lock().untilMillis(), hold);
         }
         return Comparison.ofChanges(
-                ours, theirs.tags(), lock, site.metadata().idClock().millis());
+                ours, theirs.tags(), lock, site.metadata().dateClock().millis());
     }
 
     /** The replica of an unencrypted version gets its bucket's default, so a replica here does not bind its own original. */

@@ -67,7 +67,7 @@ public record DestinationTrial(OwnSite site, Bucket bucket, ReplicationDestinati
 
     private void tryStore(Trial trial, @Nullable ObjectVersion sample, WriteTrial.Needs needs) throws RequestException {
         WriteTrial writes = new WriteTrial(trial);
-        if (writes.run(needs, Instant.ofEpochMilli(site.metadata().idClock().millis())) && sample != null) {
+        if (writes.run(needs, Instant.ofEpochMilli(site.metadata().dateClock().millis())) && sample != null) {
             ForeignBucket there = new ForeignBucket(trial.client(), trial.bucket());
             if (writes.isDenied(
                     sample.key(),

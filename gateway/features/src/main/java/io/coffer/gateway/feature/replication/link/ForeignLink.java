@@ -305,7 +305,7 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
                     .call(s3 -> s3.putObjectTagging(
                             b -> b.bucket(there.name()).key(key).versionId(id).tagging(all -> all.tagSet(tags))));
         }
-        long now = site.metadata().idClock().millis();
+        long now = site.metadata().dateClock().millis();
         VersionLock ours = version.attributes().lock();
         VersionLock theirs = ForeignBucket.lockOf(head);
         Optional<ObjectLockRetention> retention = ForeignLocks.update(ours, theirs, now);
@@ -413,6 +413,6 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
                 version.attributes(),
                 destination.trial().tagless() ? version.attributes().tags() : there.tags(version.key(), copy),
                 ForeignBucket.lockOf(head),
-                site.metadata().idClock().millis());
+                site.metadata().dateClock().millis());
     }
 }

@@ -108,7 +108,7 @@ record ForeignUpload(
                                     UriEncoding.component(tag.getKey()) + "=" + UriEncoding.component(tag.getValue()))
                             .collect(Collectors.joining("&")));
         }
-        long now = site.metadata().idClock().millis();
+        long now = site.metadata().dateClock().millis();
         VersionLock lock = attributes.lock().at(now);
         if (lock.eventHold() != null && lock.isUnderEventHold()) {
             headers.putAll(LockHeaders.of(lock.eventHold()));
