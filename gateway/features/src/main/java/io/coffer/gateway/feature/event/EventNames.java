@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.event;
 
 import io.coffer.common.metadata.change.ObjectChange;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -13,7 +14,7 @@ final class EventNames {
     static final String PREFIX = "s3:";
     static final String RETENTION_PUT = "ObjectRetention:Put";
 
-    /** Rules may name these. Those of features that Coffer lacks, and MinIO's events of reads, never occur. */
+    /** The names that Amazon or MinIO accept. Some of them {@linkplain #whyNeverSent never occur} here. */
     private static final Pattern KNOWN = Pattern.compile(PREFIX + "("
             + String.join(
                     "|",
@@ -37,6 +38,31 @@ final class EventNames {
 
     static boolean isKnown(String pattern) {
         return KNOWN.matcher(pattern).matches() || isOfMinio(pattern);
+    }
+
+    /**
+     * The reason why a known name of a rule selects no event, with the remedy; empty if it selects some.
+     * {@code mc event add} asks for all reads by default, so that wildcard passes beside other names.
+     */
+    static Optional<String> whyNeverSent(String pattern, List<String> ofRule) {
+        String name = pattern.substring(PREFIX.length());
+        if (name.startsWith("Replication:")) {
+            return Optional.of("'coffer admin replication status' and the metrics show failed and late replicas.");
+        }
+        if (name.startsWith("ObjectAccessed:")) {
+            return name.endsWith("*") && !ofRule.stream().allMatch(pattern::equals)
+                    ? Optional.empty()
+                    : Optional.of("Reads have no events, but the bucket's access log records them.");
+        }
+        return Optional.ofNullable(
+                switch (name) {
+                    case "ObjectRestore:Delete" ->
+                        "The event s3:ObjectRestore:Completed tells when the restored copy expires.";
+                    case "ObjectTransition:Failed" -> "'coffer admin tier list' shows why transitions fail.";
+                    case "IntelligentTiering" -> "Objects do not move between tiers by their use.";
+                    case "ReducedRedundancyLostObject" -> "Lost data raise an alarm instead.";
+                    default -> null;
+                });
     }
 
     static boolean isOfMinio(String pattern) {

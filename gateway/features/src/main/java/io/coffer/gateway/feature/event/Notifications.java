@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -110,16 +111,12 @@ public final class Notifications {
             Bucket bucket, NotificationConfiguration configuration, List<String> known) throws RequestException {
         List<EventTarget> usable = targets.usableBy(bucket.owner().value());
         Map<EventTarget, List<EventRules.Placed>> byTarget = new LinkedHashMap<>();
+        List<NotificationConfiguration.Rule> stored = of(bucket).rules();
         Set<String> ids = new HashSet<>();
         for (NotificationConfiguration.Rule given : configuration.rules()) {
             NotificationConfiguration.Rule rule =
                     given.id().isEmpty() ? given.withId(UUID.randomUUID().toString()) : given;
-            for (String event : rule.events()) {
-                if (!EventNames.isKnown(event)) {
-                    throw RequestException.invalidArgument(
-                            "The event is not supported for notifications", "Event", event);
-                }
-            }
+            requireSent(rule, stored);
             if (!ids.add(rule.id())) {
                 throw RequestException.invalidArgument("Two notification rules have the same id.", "Id", rule.id());
             }
@@ -144,6 +141,25 @@ public final class Notifications {
                     "A bucket can send its events to at most " + Subscription.MAX_PER_BUCKET + " targets.");
         }
         return byTarget;
+    }
+
+    /** A stored rule passes, because clients such as {@code mc} send all rules back to add or remove one. */
+    private static void requireSent(NotificationConfiguration.Rule rule, List<NotificationConfiguration.Rule> stored)
+            throws RequestException {
+        boolean isStored = stored.stream()
+                .anyMatch(old -> old.id().equals(rule.id()) && old.events().equals(rule.events()));
+        for (String event : rule.events()) {
+            if (!EventNames.isKnown(event)) {
+                throw RequestException.invalidArgument("The event is not supported for notifications", "Event", event);
+            }
+            Optional<String> reason = EventNames.whyNeverSent(event, rule.events());
+            if (reason.isPresent() && !isStored) {
+                throw RequestException.invalidArgument(
+                        "The event " + event + " is never sent, so remove it from the rule. " + reason.get(),
+                        "Event",
+                        event);
+            }
+        }
     }
 
     private void test(EventTarget target, Bucket bucket, Request request, String arn) throws RequestException {

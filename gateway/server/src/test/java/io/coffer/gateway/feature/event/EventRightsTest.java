@@ -1,10 +1,12 @@
 package io.coffer.gateway.feature.event;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.gateway.MemoryGateways;
@@ -76,6 +78,57 @@ class EventRightsTest {
                         TARGET,
                         owner.account.id().value(),
                         null);
+    }
+
+    private FakeExchange configure(String events) {
+        String rule = "<Id>a</Id><Event>s3:" + events.replace(" ", "</Event><Event>s3:") + "</Event>";
+        return owner.send(
+                "PUT",
+                "/data?notification",
+                RULES.replace("<Event>s3:ObjectCreated:*</Event>", rule),
+                "x-amz-skip-destination-validation",
+                "true");
+    }
+
+    @Test
+    void aRuleForAnEventThatIsNeverSentIsRefused() {
+        String ofMc = "ObjectCreated:* ObjectRemoved:* ObjectAccessed:*";
+        for (String events : List.of("ObjectRestore:*", "ObjectTransition:*", ofMc)) {
+            assertThat(configure(events).status()).as(events).isEqualTo(200);
+        }
+        for (String events : List.of(
+                "Replication:OperationFailedReplication",
+                "ObjectCreated:* Replication:*",
+                "ObjectAccessed:*",
+                "ObjectCreated:* ObjectAccessed:Get",
+                "ObjectRestore:Delete",
+                "ObjectTransition:Failed",
+                "IntelligentTiering",
+                "ReducedRedundancyLostObject")) {
+            assertThat(configure(events).text()).as(events).contains("InvalidArgument", "is never sent");
+        }
+        assertThat(owner.ok("GET", "/data?notification", "").text()).contains("ObjectAccessed:*", "ObjectRemoved:*");
+    }
+
+    @Test
+    void aStoredRuleForSuchAnEventCanBeSentBack() throws Exception {
+        configure("ObjectCreated:* ObjectRemoved:*");
+        Wiring.find(store.gateway, Replications.class)
+                .site()
+                .subscriptions()
+                .change(
+                        store.metadata.bucket("data"),
+                        all -> all.stream()
+                                .map(one -> new Subscription(one.consumer(), renamed(one.definition())))
+                                .toList());
+
+        String stored = owner.ok("GET", "/data?notification", "").text();
+        assertThat(stored).contains("s3:Replication:*");
+        owner.ok("PUT", "/data?notification", stored);
+    }
+
+    private static ByteBuffer renamed(ByteBuffer rules) {
+        return UTF_8.encode(UTF_8.decode(rules.duplicate()).toString().replace("ObjectRemoved", "Replication"));
     }
 
     @Test
