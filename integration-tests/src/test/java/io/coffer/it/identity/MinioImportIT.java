@@ -239,6 +239,39 @@ class MinioImportIT {
     }
 
     @Test
+    void namesakesStopTheImportBeforeItsFirstChange() throws IOException {
+        try (Store account = root.newAccount()) {
+            for (String call : List.of(
+                    "POST accounts/-/users {'name':'~app'}",
+                    "POST accounts/-/users {'name':'~keeper'}",
+                    "POST keys {'account':'-','user':'~keeper','accessKey':'~keeper','secretKey':'another-secret'}",
+                    "POST accounts/-/users {'name':'~old'}",
+                    "POST keys {'account':'-','user':'~old','accessKey':'~old','secretKey':'another-secret'}",
+                    "POST accounts/-/policies {'name':'photos','document':" + READ + "}",
+                    "PUT accounts/-/users/~old/policies/photos ",
+                    "POST accounts/-/users/~old/disable ",
+                    "POST accounts/-/groups {'name':'team'}",
+                    "PUT accounts/-/groups/team/policies/AmazonS3FullAccess ",
+                    "POST accounts/-/groups {'name':'paused'}")) {
+                String[] parts = call.replace("~", prefix).replace('\'', '"').split(" ", 3);
+                RawResponse answer = account.admin(parts[0], "/v1/" + parts[1])
+                        .body(parts[2])
+                        .send();
+                assertThat(answer.status()).as("%s: %s", call, answer.text()).isIn(200, 204);
+            }
+
+            assertThat(run(account, zip("buckets.zip", BUCKETS), zip("iam.zip", IDENTITIES)))
+                    .isEqualTo(2);
+
+            assertThat(err.toString().replace(prefix, "~"))
+                    .contains(": the user ~app, the user ~keeper, the user ~old, the group team, the policy photos. ");
+            assertThat(account.s3().listBuckets().buckets()).isEmpty();
+            assertThat(account.admin("GET", "/v1/accounts/-/users").send().text())
+                    .doesNotContain("reader");
+        }
+    }
+
+    @Test
     void aFileThatIsNoWholeExportChangesNothing() throws IOException {
         try (Store account = root.newAccount()) {
             String good = zip("buckets.zip", BUCKETS);

@@ -56,18 +56,24 @@ final class PolicyImport {
             String name = policy.getKey();
             // MinIO lets people change its built-in policies. Here they are fixed, so one that differs gets another
             // name.
-            if (BuiltInPolicies.all().stream()
-                    .noneMatch(builtIn -> builtIn.name().equals(name))) {
+            if (nameIfChanged(name).equals(name)) {
                 create(name, name);
             } else if (isSameHere(name, policy.getValue())) {
                 names.put(name, name);
                 noteLosses(name, policy.getValue());
                 report.took(POLICY);
-            } else if (create(name, name + CHANGED_SUFFIX)) {
+            } else if (create(name, nameIfChanged(name))) {
                 report.changed(
                         POLICY, name, "It differs from the built-in policy and is named " + names.get(name) + ".");
             }
         }
+    }
+
+    /** The name under which a policy of the export is created. */
+    static String nameIfChanged(String name) {
+        return BuiltInPolicies.all().stream().anyMatch(builtIn -> builtIn.name().equals(name))
+                ? name + CHANGED_SUFFIX
+                : name;
     }
 
     /** A built-in policy is read by Amazon's rules. Its differences are reported once somebody gets it. */
@@ -174,7 +180,7 @@ final class PolicyImport {
                         .anyMatch(effect -> !effect.asString("").equals("Allow"));
     }
 
-    private static List<String> named(JsonNode mapping) {
+    static List<String> named(JsonNode mapping) {
         return Arrays.stream(mapping.path("policy").asString("").split(",", -1))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())

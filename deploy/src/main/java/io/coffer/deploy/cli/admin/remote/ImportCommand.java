@@ -8,6 +8,7 @@ import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.minio.ImportReport;
 import io.coffer.deploy.cli.minio.MinioExport;
 import io.coffer.deploy.cli.minio.MinioImport;
+import io.coffer.deploy.cli.minio.Namesakes;
 import io.coffer.deploy.client.StoreClient;
 import java.io.IOException;
 import java.net.URI;
@@ -72,6 +73,7 @@ public final class ImportCommand extends Noun {
                 .orElseThrow(() -> new AdminFailure("give the store's S3 address with --s3"));
         ImportReport report = new ImportReport(admin::progress);
         try (AdminClient client = admin.client()) {
+            requireNoNamesakes(Namesakes.find(exports, client, admin.target(region), account));
             deleteOwnKeys(client, account);
             StoreClient.Target target = keyFor(client, account, region).at(address);
             String failure = run(exports, target, minioRoot, report);
@@ -86,6 +88,16 @@ public final class ImportCommand extends Noun {
             }
         }
         return report.notTaken().isEmpty() ? 0 : 1;
+    }
+
+    private static void requireNoNamesakes(List<String> conflicts) throws AdminFailure {
+        if (!conflicts.isEmpty()) {
+            throw new AdminFailure(
+                    "nothing was imported, because these have the names of different items in the export, and would share their rights: "
+                            + String.join(", ", conflicts).replaceAll("\\p{Cc}", "?")
+                            + ". Rename or delete them, or import into a new account with --account."
+                            + " If a user is the same one, enable it and give it the exported secret with 'mc admin user add'");
+        }
     }
 
     /** Under the safeguards, a new key of the root would raise an alarm, wait for approval, or only read. So the root uses its own. */

@@ -1,0 +1,191 @@
+package io.coffer.deploy.cli.minio;
+
+import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.deploy.cli.admin.client.AdminClient;
+import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.client.StoreClient;
+import io.coffer.gateway.core.policy.MinioDialect;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/**
+ * Finds the users, groups and policies of an account that have the name of an exported one, but do not stem from an earlier import of it.
+ * An import would merge the two, and each side would gain the rights of the other. It changes nothing.
+ */
+public final class Namesakes {
+    private final AdminClient client;
+    private final StoreClient.Target admin;
+    private final String account;
+    private final Map<String, String> secrets = new HashMap<>();
+    private final List<String> found = new ArrayList<>();
+
+    private Namesakes(AdminClient client, StoreClient.Target admin, String account) {
+        this.client = client;
+        this.admin = admin;
+        this.account = account;
+    }
+
+    /**
+     * Returns the conflicts, such as "the user ann".
+     *
+     * @param admin the address of the admin API
+     */
+    public static List<String> find(
+            List<MinioExport> exports, AdminClient client, StoreClient.Target admin, String account)
+            throws AdminFailure {
+        Namesakes search = new Namesakes(
+                client, admin, client.get("accounts", account).path("accountId").asString());
+        for (MinioExport export : exports) {
+            search.compare(export);
+        }
+        return search.found.stream().distinct().toList();
+    }
+
+    private void compare(MinioExport export) throws AdminFailure {
+        NavigableMap<String, JsonNode> users = export.entries(MinioExport.USERS);
+        Side exported = new Side(export);
+        users.forEach((name, user) -> {
+            String secret = user.path("secretKey").asString("");
+            if (!secrets.computeIfAbsent(name, _ -> secret).equals(secret)) {
+                found.add("the user " + name + " of another file");
+            }
+        });
+        Set<String> importedGroups = new HashSet<>();
+        for (Map.Entry<String, JsonNode> entry : existing("users", users).entrySet()) {
+            String name = entry.getKey();
+            JsonNode user = client.get("accounts", account, "users", name);
+            if (isImported(user, entry.getValue().path("secretKey").asString(""), exported)) {
+                texts(user.path("groups")).stream()
+                        .filter(exported.groupsOf(name)::contains)
+                        .forEach(importedGroups::add);
+            } else {
+                found.add("the user " + name);
+            }
+        }
+        for (String name : existing("groups", exported.groups).keySet()) {
+            JsonNode group = client.get("accounts", account, "groups", name);
+            if (!importedGroups.contains(name)
+                    && (group.path("members").asLong() > 0 || !hasOnly(group, exported.policiesOf("group", name)))) {
+                found.add("the group " + name);
+            }
+        }
+        NavigableMap<String, JsonNode> policies = export.entries(MinioExport.POLICIES);
+        Map<String, JsonNode> documents = new HashMap<>();
+        policies.forEach((name, document) -> documents.put(PolicyImport.nameIfChanged(name), document));
+        for (Map.Entry<String, JsonNode> policy :
+                existing("policies", documents).entrySet()) {
+            if (isOfOthers(client.get("accounts", account, "policies", policy.getKey()), policy.getValue(), exported)) {
+                found.add("the policy " + policy.getKey());
+            }
+        }
+    }
+
+    /** Those of the exported entries whose names the account has. */
+    private Map<String, JsonNode> existing(String kind, Map<String, JsonNode> entries) throws AdminFailure {
+        Map<String, JsonNode> both = new TreeMap<>(entries);
+        if (!both.isEmpty()) {
+            both.keySet()
+                    .retainAll(client.list(Map.of(), "accounts", account, kind)
+                            .valueStream()
+                            .map(item -> item.path("name").asString())
+                            .collect(Collectors.toSet()));
+        }
+        return both;
+    }
+
+    /** The secret proves it. That of a disabled user cannot be tried, so such a user must have nothing that the export lacks. */
+    private boolean isImported(JsonNode user, String secret, Side exported) throws AdminFailure {
+        String name = user.path("name").asString();
+        if (!hasKeyOfItsName(name)) {
+            return false;
+        }
+        if (user.path("enabled").asBoolean()) {
+            return signs(name, secret);
+        }
+        return hasOnly(user, exported.policiesOf("user", name))
+                && exported.groupsOf(name).containsAll(texts(user.path("groups")))
+                && user.path("operator").asString().equals(OperatorRole.NONE.name())
+                && !user.path("hasPassword").asBoolean();
+    }
+
+    private boolean hasKeyOfItsName(String user) throws AdminFailure {
+        return client.list(Map.of("account", account, "user", user), "keys")
+                .valueStream()
+                .anyMatch(key -> key.path("accessKey").asString().equals(user));
+    }
+
+    private boolean signs(String key, String secret) throws AdminFailure {
+        try (StoreClient asUser = new StoreClient(admin.withKey(key, secret))) {
+            StoreClient.Answer answer = asUser.whoAmI();
+            if (answer.status() >= 500) {
+                throw new IOException(answer.reason());
+            }
+            return answer.isOk();
+        } catch (IOException e) {
+            throw new AdminFailure("could not compare the user " + key + " with the export: " + e.getMessage());
+        }
+    }
+
+    private static boolean hasOnly(JsonNode holder, Set<String> policies) {
+        return holder.path("inlinePolicies").isEmpty() && policies.containsAll(texts(holder.path("policies")));
+    }
+
+    /** Whether the export would change a policy that is in use, but by none of the holders that it has in the export. */
+    private static boolean isOfOthers(JsonNode policy, JsonNode document, Side exported) {
+        String name = policy.path("name").asString();
+        return policy.path("attachments").asLong() > 0
+                && !MinioDialect.asWritten(policy.path("document"))
+                        .equals(ExportedPolicy.ofIdentity(document).document())
+                && policy.path("attachedTo")
+                        .valueStream()
+                        .noneMatch(use -> exported.policiesOf(
+                                        use.path("kind").asString(),
+                                        use.path("name").asString())
+                                .contains(name));
+    }
+
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(item -> item.asString("")).toList();
+    }
+
+    /** The memberships and attachments of an export. */
+    private static final class Side {
+        final NavigableMap<String, JsonNode> groups;
+        private final Map<String, Set<String>> groupsOfUsers = new HashMap<>();
+        private final Map<String, Map<String, JsonNode>> mappings;
+
+        Side(MinioExport export) {
+            groups = export.entries(MinioExport.GROUPS);
+            groups.forEach((group, entry) -> texts(entry.path("members"))
+                    .forEach(member -> groupsOfUsers
+                            .computeIfAbsent(member, _ -> new HashSet<>())
+                            .add(group)));
+            mappings = Map.of(
+                    "user", export.entries(MinioExport.USER_POLICIES),
+                    "group", export.entries(MinioExport.GROUP_POLICIES));
+        }
+
+        Set<String> groupsOf(String user) {
+            return groupsOfUsers.getOrDefault(user, Set.of());
+        }
+
+        /** The names that the policies of a user or group may have here. */
+        Set<String> policiesOf(String kind, String name) {
+            JsonNode mapping = mappings.getOrDefault(kind, Map.of()).getOrDefault(name, MissingNode.getInstance());
+            return PolicyImport.named(mapping).stream()
+                    .flatMap(policy -> Stream.of(policy, PolicyImport.nameIfChanged(policy)))
+                    .collect(Collectors.toSet());
+        }
+    }
+}
