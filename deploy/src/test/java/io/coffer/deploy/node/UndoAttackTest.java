@@ -200,6 +200,38 @@ final class UndoAttackTest {
     }
 
     @Test
+    void aLeakedKeyEndsWithAllThatItCouldCreate() throws Exception {
+        json(
+                ROOT,
+                "account create lab",
+                "user create bob --account lab",
+                "policy attach AdministratorAccess --user bob --account lab");
+        Key leaked = Key.of(json(ROOT, "key create --account lab --user bob"));
+        Key older = Key.of(json(ROOT, "key create --account lab --user bob"));
+        await().until(() -> Instant.now().isAfter(created(older).plusMillis(5)));
+        Instant began = Instant.now();
+        Key spare = Key.of(json(leaked, "key create --own"));
+        Key ofHelper = Key.of(json(leaked, "user create support", "key create --user support"));
+        Path ssh = Files.writeString(
+                directory.resolve("thief.pub"),
+                "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl");
+        json(leaked, "ssh-key add bob " + ssh);
+        Key elsewhere = Key.of(json(ROOT, "account create shop", "key create --account shop"));
+
+        assertThat(run(host, "undo-attack --yes --key " + leaked.id()).err()).contains("give --since");
+        Outcome done = run(host, "undo-attack --yes --key " + leaked.id() + " --since " + began);
+
+        assertThat(done.code()).as("%s", done).isZero();
+        assertThat(List.of(leaked, spare, ofHelper, older, elsewhere))
+                .map(key -> json(ROOT, "key show " + key.id()).path("enabled").asBoolean())
+                .containsExactly(false, false, false, true, true);
+        assertThat(json(ROOT, "user show support --account lab").path("enabled").asBoolean())
+                .isFalse();
+        assertThat(json(ROOT, "ssh-key list bob --account lab").findValues("id"))
+                .isEmpty();
+    }
+
+    @Test
     void theKeyOfAHostNeedsNoApprovalOnlyToDefendTheStore() {
         assertThat(run(ROOT, "key disable " + ann.id()).err()).contains("Approval is needed");
         assertThat(run(ROOT, "recovery-key create").err()).contains("Approval is needed");

@@ -44,10 +44,18 @@ public final class UndoAttackCommand extends Noun {
     private List<String> operators = new ArrayList<>();
 
     @Option(
+            names = "--key",
+            paramLabel = "ID",
+            description =
+                    "A key that has leaked. Disables it, and the users and keys that it could have created since --since.")
+    private List<String> keys = new ArrayList<>();
+
+    @Option(
             names = "--since",
             paramLabel = "TIME",
             converter = MomentOption.Resolved.class,
-            description = "Disable all accounts, users and keys that are newer than this time.")
+            description =
+                    "Disable all accounts, users and keys that are newer than this time. With --key, only those within its reach.")
     private @Nullable String since;
 
     @Option(names = "--dry-run", description = "Only show the plan.")
@@ -128,6 +136,10 @@ public final class UndoAttackCommand extends Noun {
                 steps.fail("end all credentials", remaining + next);
             }
         }
+        credentials
+                .withPassword()
+                .forEach(user ->
+                        admin.warn("the thief may have set the password of " + user + ", so replace or remove it"));
         if (steps.lacksCode()) {
             admin.warn(
                     "a one-time code from --code or COFFER_CODE is sent only after the plan, so it can expire first. Run the command at a terminal, where it asks for the code in time, or give a recovery code");
@@ -139,7 +151,7 @@ public final class UndoAttackCommand extends Noun {
                     .forEach(bucket -> admin.warn(
                             "the alarm of %s is acknowledged, so the same command may skip that bucket. Finish it with 'coffer admin undo-attack %1$s --to %s' and the other options of this run"
                                     .formatted(bucket.name(), bucket.moment())));
-        } else if (!operators.isEmpty() || since != null) {
+        } else if (!operators.isEmpty() || !keys.isEmpty() || since != null) {
             steps.tell(
                     "\nThe thief's buckets, and its changes to policies, passwords, roles and quotas, remain. Find them in the audit log.");
         }
@@ -189,13 +201,28 @@ public final class UndoAttackCommand extends Noun {
         for (String operator : operators) {
             credentials.addOperator(operator);
         }
-        buckets.forEach(bucket -> bucket.keys().forEach(credentials::addKey));
-        if (!operators.isEmpty() || since != null) {
-            credentials.addNewerThan(Optional.ofNullable(since != null ? since : to)
-                    .map(Instant::parse)
-                    .or(() -> buckets.stream().map(AttackedBucket::moment).min(Instant::compareTo))
-                    .orElseThrow(() -> misuse("No alarm tells when the attack began, so give --since TIME")));
+        for (String key : keys) {
+            if (credentials.spares(key)) {
+                throw misuse("The key " + key
+                        + " signs this command or belongs to a host. Replace it, and give --since without --key");
+            }
+            credentials.addStolen(key, beginning(buckets));
+        }
+        for (AttackedBucket bucket : buckets) {
+            for (String key : bucket.keys()) {
+                credentials.addStolen(key, beginning(List.of(bucket)));
+            }
+        }
+        if (!operators.isEmpty() || (since != null && keys.isEmpty())) {
+            credentials.addNewerThan(beginning(buckets));
         }
         return credentials;
+    }
+
+    private Instant beginning(List<AttackedBucket> buckets) {
+        return Optional.ofNullable(since != null ? since : to)
+                .map(Instant::parse)
+                .or(() -> buckets.stream().map(AttackedBucket::moment).min(Instant::compareTo))
+                .orElseThrow(() -> misuse("No alarm tells when the attack began, so give --since TIME"));
     }
 }

@@ -174,6 +174,9 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
         answers.put(ROLLBACK, "{\"state\":\"done\"}");
         answers.put("GET /v1/buckets/b/window", "{}");
         answers.put(ACKNOWLEDGEMENT, "{}");
+        for (String key : List.of("STOLEN", "FRESH")) {
+            answers.put("GET /v1/keys/" + key, "{\"reach\":\"write\",\"buckets\":[\"b\"]}");
+        }
         requests.clear();
     }
 
@@ -266,6 +269,16 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
                 .map(key -> "{'accessKey':'%s','enabled':true,'created':'%s'}".formatted(key, THEN))
                 .toList();
         answers.put("GET /v1/keys?users=true&" + limit, ("{'items':" + items + "}").replace('\'', '"'));
+    }
+
+    @Test
+    void undoAttackEndsTheKeysThatAStolenKeyOfAnOperatorCouldCreate() {
+        attacked("'enabledKeys':['STOLEN']");
+        answers.put("GET /v1/keys/STOLEN", "{\"reach\":\"operator\"}");
+        listNewKeys("NEW");
+        effects.put("POST /v1/keys/NEW/disable", this::listNewKeys);
+        assertThat(run("undo-attack", "--yes")).as("%s", err).isZero();
+        assertThat(disabledKeys()).containsExactly("STOLEN", "NEW");
     }
 
     @Test
