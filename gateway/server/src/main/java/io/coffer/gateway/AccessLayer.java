@@ -17,6 +17,7 @@ import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.grants.KnownAccounts;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.identity.NamedPrincipals;
 import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.access.settings.ProfileChanges;
@@ -76,7 +77,15 @@ final class AccessLayer {
         credentials = new ClusterCredentials(metadata, parts.sealer(), clock);
         signers = new FlatRights(credentials, profiles);
         identities = Identities.of(
-                metadata, credentials, parts.sealer(), profiles, clock, parts.secrets(), shares, safeguards);
+                metadata,
+                credentials,
+                parts.sealer(),
+                profiles,
+                clock,
+                parts.secrets(),
+                shares,
+                safeguards,
+                new NamedPrincipals(metadata, store.bucketService, store.documents));
         metadata.metrics()
                 .counter(
                         "coffer.second.factor.wrong.codes",

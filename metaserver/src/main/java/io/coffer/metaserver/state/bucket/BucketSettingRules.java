@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.bucket;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -17,6 +18,7 @@ import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.store.Transaction;
 import java.util.Locale;
 
@@ -101,7 +103,12 @@ final class BucketSettingRules {
     }
 
     static Reply setDocument(Transaction tx, Stamp stamp, SetBucketDocument c) throws RefusedException {
-        StoredBucket stored = BucketRules.require(tx, c.bucket());
+        // A deleted bucket may return, so its policy must follow the deletion of a user that it names.
+        boolean evenDeleted = c.kind() == DocumentKind.POLICY
+                && c.ifRevision() != null
+                && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_6);
+        StoredBucket stored =
+                evenDeleted ? BucketRules.requireEvenDeleted(tx, c.bucket()) : BucketRules.require(tx, c.bucket());
         BucketSettings settings = stored.bucket().settings();
         if (c.ifRevision() != null && c.ifRevision() != settings.revisionOf(c.kind())) {
             throw new RefusedException(Refusal.STALE_EPOCH, "the document was changed meanwhile");

@@ -1,8 +1,12 @@
 package io.coffer.deploy.cli.admin.host;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.identity.Entity;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.gateway.core.policy.Pinning;
+import io.coffer.gateway.core.policy.PrincipalName;
+import io.coffer.gateway.core.policy.TrustPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +39,7 @@ final class ChangedBehaviour {
         ChangedBehaviour changes = new ChangedBehaviour(client);
         changes.ofDelivery();
         changes.ofViews();
+        changes.ofTrustPolicies();
         return changes.notes;
     }
 
@@ -85,6 +90,50 @@ final class ChangedBehaviour {
                 names("name", _ -> true, "views"),
                 "the views %s are no longer public, and need the permissions for former versions."
                         + " Give other readers a key from 'coffer admin key create --own --purpose read --bucket VIEW'");
+    }
+
+    private void ofTrustPolicies() throws AdminFailure {
+        List<String> roles = new ArrayList<>();
+        for (String account : names("name", _ -> true, "accounts")) {
+            for (String role : names("name", _ -> true, "accounts", account, "roles")) {
+                String trust = client.get("accounts", account, "roles", role)
+                        .path("trustPolicy")
+                        .toString();
+                if (namesNobody(TrustPolicy.parseStored(trust))) {
+                    roles.add(role + '@' + account);
+                }
+            }
+        }
+        addNamed(
+                roles,
+                "the trust policies of the roles %s name a user or role that does not exist. 'upgrade finish' ends those grants,"
+                        + " so that no newcomer inherits them. If one is meant for a future user, store that policy again afterwards");
+    }
+
+    private boolean namesNobody(TrustPolicy trust) throws AdminFailure {
+        for (PrincipalName name : trust.principals()) {
+            Entity named = Pinning.toNobody(name).map(Pinning::named).orElse(null);
+            if (named != null && !name.isPinned() && !exists(named)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** An account's root counts as the user with the account's name. */
+    private boolean exists(Entity named) throws AdminFailure {
+        String account = named.account().value();
+        try {
+            if (!client.get("accounts", account).path("name").asString("").equals(named.name())) {
+                client.get("accounts", account, named.kind().word() + 's', named.name());
+            }
+            return true;
+        } catch (AdminFailure e) {
+            if (!e.code().startsWith("NoSuch")) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /** Returns one member of each affected item of a list route. */

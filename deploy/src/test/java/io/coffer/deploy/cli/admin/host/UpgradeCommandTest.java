@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.deploy.cli.admin.AdminCommandFixture;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         answers.put("GET /v1/upgrade", "{\"version\":" + KnownVersions.SERVED + "}");
         answers.put("GET /v1/buckets?limit=1000", items());
         answers.put("GET /v1/views", items());
+        answers.put("GET /v1/accounts", items());
     }
 
     @ParameterizedTest
@@ -71,6 +73,27 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         out.getBuffer().setLength(0);
         assertThat(run("upgrade", "check")).isZero();
         assertThat(out.toString()).isEqualTo("nothing stands in the way of an upgrade\n");
+    }
+
+    @Test
+    void theCheckNamesTheRolesThatTrustAMissingUser() {
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true}");
+        answers.put("GET /v1/accounts", items("lab"));
+        answers.put("GET /v1/accounts/lab/roles", items("ann", "gone", "lab"));
+        String trust =
+                "{'trustPolicy':{'Statement':{'Effect':'Allow','Action':'sts:AssumeRole','Principal':{'AWS':'arn:aws:iam::000000000002:user/%s'}}}}";
+        for (String name : List.of("ann", "gone", "lab")) {
+            answers.put(
+                    "GET /v1/accounts/lab/roles/" + name, trust.formatted(name).replace('\'', '"'));
+        }
+        answers.put("GET /v1/accounts/000000000002", "{\"name\":\"lab\"}");
+        answers.put("GET /v1/accounts/000000000002/users/ann", "{}");
+        answers.put(
+                "GET /v1/accounts/000000000002/users/gone",
+                "!{\"error\":{\"code\":\"NoSuchEntity\",\"message\":\"m\"}}");
+
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString()).contains("the roles gone@lab name a user or role that does not exist");
     }
 
     private static String items(String... names) {

@@ -6,6 +6,9 @@ import java.util.regex.Pattern;
 
 /** A principal as a policy names it. */
 public sealed interface PrincipalName {
+    /** Stands between the name and the id of a {@linkplain Pinning pinned} user or role. No name has this character. */
+    char BEFORE_ID = '#';
+
     /** Everybody, anonymous requests too. */
     record Everyone() implements PrincipalName {}
 
@@ -100,20 +103,20 @@ public sealed interface PrincipalName {
                         account.equals(who.account())
                                 && (who instanceof Principal.Root root && name.equals(root.name())
                                         || who instanceof Principal.User user
-                                                && spells(name, user.path(), user.name())),
+                                                && means(name, user.path(), user.name(), user.id())),
                         Naming.IDENTITY);
             case Role(AccountId account, String name) ->
                 when(
                         account.equals(who.account())
                                 && who instanceof Principal.RoleSession session
-                                && spells(name, session.path(), session.roleName()),
+                                && means(name, session.path(), session.roleName(), session.roleId()),
                         Naming.IDENTITY);
             case Session(AccountId account, String role, String name) ->
                 when(
                         account.equals(who.account())
                                 && who instanceof Principal.RoleSession session
-                                && role.equals(session.roleName())
-                                && name.equals(session.sessionName()),
+                                && name.equals(session.sessionName())
+                                && role.equals(isPinned() ? session.roleId() : session.roleName()),
                         Naming.SESSION);
             case Federated(String provider) ->
                 when(
@@ -126,6 +129,28 @@ public sealed interface PrincipalName {
 
     private static Naming when(boolean named, Naming naming) {
         return named ? naming : Naming.NONE;
+    }
+
+    /** Whether it names a user or role by an id, whose holder need not exist any more. */
+    default boolean isPinned() {
+        return switch (this) {
+            case User(AccountId _, String name) -> hasId(name);
+            case Role(AccountId _, String name) -> hasId(name);
+            case Session(AccountId _, String role, String _) ->
+                Forms.ROLE_ID.matcher(role).matches();
+            default -> false;
+        };
+    }
+
+    private static boolean hasId(String text) {
+        return Forms.PINNED.matcher(text).matches();
+    }
+
+    private static boolean means(String text, String path, String name, String id) {
+        return spells(text, path, name)
+                || (text.endsWith(id)
+                        && text.length() > id.length()
+                        && text.charAt(text.length() - id.length() - 1) == BEFORE_ID);
     }
 
     /** Whether the text is the path without its first slash, followed by the name. */
@@ -156,6 +181,8 @@ public sealed interface PrincipalName {
                 Pattern.compile("arn:aws:iam::([0-9]{12}):(?:root|(user|role)/([\\x21-\\x7e&&[^*?]]{1,576}))");
         private static final Pattern SESSION =
                 Pattern.compile("arn:aws:sts::([0-9]{12}):assumed-role/([\\w+=,.@-]{1,64})/([\\w+=,.@-]{1,64})");
+        private static final Pattern PINNED = Pattern.compile("#|[^/#]+#(?:AIDA|AROA)[0-9A-F]{32}");
+        private static final Pattern ROLE_ID = Pattern.compile("AROA[0-9A-F]{32}");
         private static final Pattern PROVIDER = Pattern.compile("[\\x21-\\x7e&&[^*?]]{1,512}");
         private static final Pattern CANONICAL = Pattern.compile("[0-9a-f]{64}");
         private static final Pattern SERVICE = Pattern.compile("[a-z0-9][a-z0-9.-]{0,127}\\.amazonaws\\.com");

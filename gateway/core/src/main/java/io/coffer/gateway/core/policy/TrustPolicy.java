@@ -1,6 +1,7 @@
 package io.coffer.gateway.core.policy;
 
 import io.coffer.gateway.core.error.RequestException;
+import java.util.Set;
 
 /** The policy that says who may assume a role. {@link Evaluator#assume} asks it. Immutable, thread-safe. */
 public final class TrustPolicy {
@@ -30,6 +31,11 @@ public final class TrustPolicy {
         } catch (RequestException e) {
             return new TrustPolicy(Statements.unreadable());
         }
+    }
+
+    /** All that it names as principals. */
+    public Set<PrincipalName> principals() {
+        return statements.principals();
     }
 
     Statements statements() {

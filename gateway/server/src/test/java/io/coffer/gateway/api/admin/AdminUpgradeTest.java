@@ -94,6 +94,27 @@ final class AdminUpgradeTest extends AdminFixture {
     }
 
     @Test
+    void finishingEndsTheGrantsToNamesThatNobodyHas() {
+        String arn = "arn:aws:iam::000000000001:";
+        String trust =
+                "{'Statement':{'Effect':'Allow','Action':'sts:AssumeRole','Principal':{'AWS':['%suser/ann','%1$suser/root','%1$suser/staff/gone','%1$srole/gone']}}}"
+                        .formatted(arn);
+        ok("POST", "/v1/accounts/root/users", "{\"name\":\"ann\"}");
+        ok("POST", "/v1/accounts/root/roles", ("{'name':'robot','trustPolicy':" + trust + "}").replace('\'', '"'));
+        cluster(node(4, Node.Role.DATASERVER, Node.State.UP), KnownVersions.OWN);
+
+        ok("POST", "/v1/upgrade/finish", "");
+
+        String nobody = "0".repeat(32);
+        assertThat(texts(ok("GET", "/v1/accounts/root/roles/robot", "").at("/trustPolicy/Statement/Principal/AWS")))
+                .containsExactly(
+                        arn + "user/ann",
+                        arn + "user/root",
+                        arn + "user/gone#AIDA" + nobody,
+                        arn + "role/gone#AROA" + nobody);
+    }
+
+    @Test
     void disksOfADataserverThatNeverReturnsAreAdoptedAfterFinishingWithoutIt() {
         withSilent(node(4, Node.Role.DATASERVER, Node.State.DOWN));
         DiskId disk = new DiskId(new UUID(1, 1));

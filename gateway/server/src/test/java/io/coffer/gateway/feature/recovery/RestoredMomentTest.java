@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.metadata.quota.QuotaCommand;
+import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.MemoryGateways.Client;
 import io.coffer.metaserver.memory.Interceptor;
 import java.time.Duration;
@@ -28,6 +29,28 @@ final class RestoredMomentTest extends RecoveryFixture {
                 "PUT",
                 "/data?versioning",
                 "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
+    }
+
+    @Test
+    void anUndeletedBucketGrantsNothingToTheNamesakeOfAUserWhoWasDeletedMeanwhile() throws Exception {
+        call(lab, "POST accounts/-/users {'name':'ann'}");
+        lab.ok(
+                "PUT",
+                "/data?policy",
+                MemoryGateways.policy(
+                        "{'Effect':'Allow','Principal':{'AWS':'arn:aws:iam::%s:user/ann'},'Action':'s3:ListBucket','Resource':'arn:aws:s3:::data'}"
+                                .formatted(lab.account.id())));
+        moment();
+        purge();
+        call(lab, "DELETE accounts/-/users/ann");
+        MemoryGateways.Client newcomer = lab.newUser("ann");
+        lab.permit("users/ann", "{'Effect':'Allow','Action':'s3:ListAllMyBuckets','Resource':'*'}");
+
+        complete(lab, "POST buckets/data/undelete");
+        moment();
+
+        assertThat(lab.ok("GET", "/data?policy", "").text()).contains("user/ann#AIDA");
+        assertThat(newcomer.send("GET", "/data", "").status()).isEqualTo(403);
     }
 
     @Test

@@ -80,26 +80,27 @@ public final class KnownAccounts {
             return account;
         }
 
-        /** Whether there is somebody whom a policy names. */
+        /** Whether there is somebody whom a policy names. A pinned name passes, so that a policy that was read can be stored again. */
         public boolean knows(PrincipalName name) throws RequestException {
-            return switch (name) {
-                case PrincipalName.Everyone(), PrincipalName.Service _ -> true;
-                case PrincipalName.Federated _ -> false;
-                case PrincipalName.Role(AccountId id, String role) -> has(id, EntityKind.ROLE, role);
-                case PrincipalName.Session(AccountId id, String role, String _) ->
-                    find(id, EntityKind.ROLE, role)
-                            .filter(found -> found.name().equals(role))
-                            .isPresent();
-                case PrincipalName.OfAccount(AccountId id) ->
-                    one(new AccountQuery.GetAccount(id)).isPresent();
-                case PrincipalName.User(AccountId id, String user) ->
-                    one(new AccountQuery.GetAccount(id))
-                                    .filter(account -> account.name().equals(user))
-                                    .isPresent()
-                            || has(id, EntityKind.USER, user);
-                case PrincipalName.CanonicalUser(String id) ->
-                    !withCanonicalId(id).isEmpty();
-            };
+            return name.isPinned()
+                    || switch (name) {
+                        case PrincipalName.Everyone(), PrincipalName.Service _ -> true;
+                        case PrincipalName.Federated _ -> false;
+                        case PrincipalName.Role(AccountId id, String role) -> has(id, EntityKind.ROLE, role);
+                        case PrincipalName.Session(AccountId id, String role, String _) ->
+                            find(id, EntityKind.ROLE, role)
+                                    .filter(found -> found.name().equals(role))
+                                    .isPresent();
+                        case PrincipalName.OfAccount(AccountId id) ->
+                            one(new AccountQuery.GetAccount(id)).isPresent();
+                        case PrincipalName.User(AccountId id, String user) ->
+                            one(new AccountQuery.GetAccount(id))
+                                            .filter(account -> account.name().equals(user))
+                                            .isPresent()
+                                    || has(id, EntityKind.USER, user);
+                        case PrincipalName.CanonicalUser(String id) ->
+                            !withCanonicalId(id).isEmpty();
+                    };
         }
 
         /** Path and letter case have to be the entity's own, because a policy that spells it otherwise would name nobody. */

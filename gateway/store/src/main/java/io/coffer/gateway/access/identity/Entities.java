@@ -50,15 +50,22 @@ public final class Entities {
 
     private final IdentityStore store;
     private final IdentityAccess access;
+    private final NamedPrincipals principals;
     private final SwitchSource switches;
     private final InstantSource clock;
     private final RandomTexts texts;
 
     Entities(
-            IdentityStore store, IdentityAccess access, SwitchSource switches, InstantSource clock, RandomTexts texts) {
+            IdentityStore store,
+            IdentityAccess access,
+            NamedPrincipals principals,
+            SwitchSource switches,
+            InstantSource clock,
+            RandomTexts texts) {
         this.switches = switches;
         this.store = store;
         this.access = access;
+        this.principals = principals;
         this.clock = clock;
         this.texts = texts;
     }
@@ -223,8 +230,25 @@ public final class Entities {
             requireFree(after);
         }
         access.acts().ofEntity(caller, before, after);
+        if (before == null || !before.arn().equals(after.arn())) {
+            handOverName(before, after);
+        }
         store.tell(new IdentityCommand.PutEntity(after));
         return same(after, after.withInfo(after.info().withRevision(after.info().revision() + 1)));
+    }
+
+    /** A change that is refused because the name is taken leaves all policies as they are. */
+    private void handOverName(@Nullable Entity before, Entity after) throws RefusedException, RequestException {
+        if (before != null
+                && find(after.getClass(), after.account(), after.name())
+                        .filter(other -> !other.id().equals(after.id()))
+                        .isPresent()) {
+            throw new RefusedException(Refusal.ENTITY_EXISTS, after.kind().word() + " with the name " + after.name());
+        }
+        principals.beforeTaking(after);
+        if (before != null) {
+            principals.beforeRelease(before, true);
+        }
     }
 
     /** Policies may name an account's root as the user that has the account's name, so no other user can have that name. */
@@ -238,15 +262,20 @@ public final class Entities {
 
     /** Deletes an entity that nothing belongs to, as IAM does: DeleteConflict while it has keys, a password, groups or policies. */
     public void delete(Caller caller, Entity entity) throws RequestException {
-        delete(caller, entity, false);
+        delete(caller, entity, false, false);
     }
 
     /** Deletes an entity with its keys, password and policies. DeleteConflict only while others link to it, as members do to a group. */
     public void deleteWithAll(Caller caller, Entity entity) throws RequestException {
-        delete(caller, entity, true);
+        delete(caller, entity, true, false);
     }
 
-    private void delete(Caller caller, Entity entity, boolean withAll) throws RequestException {
+    /** The same during the deletion of its account. No newcomer gets its ARN, because the id of an account is not given again. */
+    public void deleteWithAccount(Caller caller, Entity entity) throws RequestException {
+        delete(caller, entity, true, true);
+    }
+
+    private void delete(Caller caller, Entity entity, boolean withAll, boolean withAccount) throws RequestException {
         store.change(() -> {
             Entity stored = current(entity);
             access.requireMayChange(caller, stored, null);
@@ -254,11 +283,24 @@ public final class Entities {
             if (left != null) {
                 throw new RefusedException(Refusal.ENTITY_IN_USE, "it still has " + left);
             }
+            if (!withAll && hasKeys(stored)) {
+                throw new RefusedException(Refusal.ENTITY_IN_USE, "it has access keys");
+            }
             access.acts().ofEntity(caller, stored, null);
+            if (!withAccount) {
+                principals.beforeRelease(stored, false);
+            }
             store.tell(
                     new IdentityCommand.DeleteEntity(stored.id(), stored.info().revision(), withAll));
             return stored;
         });
+    }
+
+    private boolean hasKeys(Entity entity) throws RequestException {
+        return entity instanceof User
+                && !store.ask(new IdentityQuery.ListKeys(entity.account(), entity.id(), "", 1))
+                        .keys()
+                        .isEmpty();
     }
 
     private static @Nullable String whatIsLeft(Entity entity) {

@@ -23,6 +23,7 @@ import java.util.List;
 public record Identities(
         IdentityAccess access,
         Entities entities,
+        NamedPrincipals principals,
         ManagedPolicies policies,
         AccessKeys keys,
         Passwords passwords,
@@ -42,16 +43,18 @@ public record Identities(
             InstantSource clock,
             SecureRandom random,
             FairShares shares,
-            Safeguards safeguards) {
+            Safeguards safeguards,
+            NamedPrincipals principals) {
         IdentityStore store = new IdentityStore(metadata, credentials);
         RandomTexts texts = new RandomTexts(random);
         Devices devices = new Devices(metadata, sealer.sealer(), safeguards::notePause, clock, random);
         RootPasswords roots = new RootPasswords(metadata, clock);
         IdentityAccess access = new IdentityAccess(store, safeguards, devices, roots);
-        Entities entities = new Entities(store, access, switches, clock, texts);
+        Entities entities = new Entities(store, access, principals, switches, clock, texts);
         return new Identities(
                 access,
                 entities,
+                principals,
                 new ManagedPolicies(entities),
                 new AccessKeys(store, entities, access, sealer, switches, clock, texts),
                 new Passwords(entities, roots, devices, access, shares.passwords(), clock, random),

@@ -6,6 +6,9 @@ import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.access.share.FairShares;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.store.bucket.BucketService;
+import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -24,6 +27,9 @@ public final class TestIdentities {
             FairShares shares) {
         Safeguards safeguards =
                 new Safeguards(new Safeguards.Parts(metadata, sealer.sealer(), AuditLog.NONE, "", clock, random));
-        return Identities.of(metadata, credentials, sealer, switches, clock, random, shares, safeguards);
+        BucketCache buckets = new BucketCache(metadata, clock);
+        NamedPrincipals principals = new NamedPrincipals(
+                metadata, new BucketService(metadata, buckets), new BucketDocuments(metadata, buckets));
+        return Identities.of(metadata, credentials, sealer, switches, clock, random, shares, safeguards, principals);
     }
 }

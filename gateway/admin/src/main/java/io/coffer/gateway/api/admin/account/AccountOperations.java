@@ -216,7 +216,7 @@ final class AccountOperations {
     private void deleteAll(Caller caller, Account account, Class<? extends Entity> type) throws RequestException {
         Pages.forEach(
                 after -> identities.entities().list(type, account.id(), after, IdentityQuery.MAX_PAGE),
-                entity -> identities.entities().deleteWithAll(caller, entity));
+                entity -> identities.entities().deleteWithAccount(caller, entity));
     }
 
     /** A deleted bucket whose window keeps no version has nothing to recover, and need not hold its account up. Nothing changes if another bucket does. */

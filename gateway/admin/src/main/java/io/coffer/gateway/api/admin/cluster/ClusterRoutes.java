@@ -60,7 +60,8 @@ public final class ClusterRoutes {
                         BackupRoutes.of(parts, backupJobs, peers),
                         jobs(new JobOperations(parts)),
                         new RestartOperations(parts).routes(),
-                        upgrades(new UpgradeOperations(parts.metadata(), own.copied(), health)))
+                        upgrades(new UpgradeOperations(
+                                parts.metadata(), parts.identities().principals(), own.copied(), health)))
                 .flatMap(List::stream)
                 .toList();
     }

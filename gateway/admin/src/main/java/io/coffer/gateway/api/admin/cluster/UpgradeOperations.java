@@ -9,6 +9,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.gateway.access.identity.NamedPrincipals;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -25,12 +26,15 @@ import java.util.function.BooleanSupplier;
 final class UpgradeOperations {
 
     private final MetadataService metadata;
+    private final NamedPrincipals principals;
     private final BooleanSupplier copied;
     private final ClusterHealth health;
 
     /** @param copied whether every directory of a store of one process has a copy of the metadata */
-    UpgradeOperations(MetadataService metadata, BooleanSupplier copied, ClusterHealth health) {
+    UpgradeOperations(
+            MetadataService metadata, NamedPrincipals principals, BooleanSupplier copied, ClusterHealth health) {
         this.metadata = metadata;
+        this.principals = principals;
         this.copied = copied;
         this.health = health;
     }
@@ -117,6 +121,11 @@ final class UpgradeOperations {
                     409,
                     "UpgradeUnfinished",
                     "the cluster stays at version " + before.version() + ": " + String.join(", ", obstacles) + remedy);
+        }
+        if (before.version() < KnownVersions.RELEASE_0_6) {
+            // No gateway of an earlier release is left to add such grants, and a failure leaves the call to be
+            // repeated.
+            principals.endUnheldGrants();
         }
         // The leader looks once more: only it knows who was heard until now.
         metadata.submit(new ClusterCommand.RaiseClusterVersion(before.newest()));
