@@ -55,7 +55,7 @@ export async function copyFile(from: Place, source: Head, to: Place, options: Op
     if (source.size <= MAX_SINGLE_COPY || !isRefusal(error, "InvalidRequest", "EntityTooLarge")) throw error;
     const tags = source.headers.has("x-amz-tagging-count") && !options.replaces ? await tagsOf(from) : [];
     const tagging = tags.map((tag) => tag.map(encodeURIComponent).join("=")).join("&");
-    const protection = options.replaces && targetCondition(options);
+    const protection = options.replaces ? targetCondition(options) : {};
     const properties = { ...kept, ...(options.attributes ?? source.attributes), ...protection };
     await copyInParts(
       origin,
