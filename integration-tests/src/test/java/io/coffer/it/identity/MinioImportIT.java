@@ -127,7 +127,9 @@ class MinioImportIT {
                             "readwrite to user uid=lea,dc=example",
                             "~ended",
                             "~of-root");
-            assertThat(out.toString()).contains("readonly-minio").doesNotContain("the-secret");
+            assertThat(out.toString())
+                    .contains("readonly-minio", "abort-stale-uploads")
+                    .doesNotContain("the-secret");
             assertThat(status("of-root", "GET", "photos/k")).isEqualTo(403);
             checkRights();
 
@@ -155,7 +157,11 @@ class MinioImportIT {
             assertThat(account.request("GET", "/" + prefix + "photos?lifecycle")
                             .send()
                             .elements("ID"))
-                    .containsExactly("logs", "five");
+                    .containsExactly("logs", "five", "abort-stale-uploads");
+            assertThat(account.request("GET", "/" + prefix + "vault?lifecycle")
+                            .send()
+                            .elements("DaysAfterInitiation"))
+                    .containsExactly("1");
             assertThat(account.request("GET", "/" + prefix + "photos?versioning")
                             .send()
                             .element("Status"))

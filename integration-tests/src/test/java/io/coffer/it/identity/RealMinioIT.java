@@ -83,7 +83,8 @@ class RealMinioIT {
                     .isEqualTo("kept");
             assertThat(versions(here)).hasSize(5).containsSubsequence(versions);
             assertThat(here.request("GET", "/photos?lifecycle").send().elements("ID"))
-                    .hasSize(3);
+                    .hasSize(4)
+                    .endsWith("abort-stale-uploads");
             for (String user : POLICIES.keySet()) {
                 assertThat(rights(here, user)).as(user).isEqualTo(rights(there, user));
             }

@@ -21,6 +21,7 @@ final class BucketImport {
     private static final String BUCKET = "bucket";
     static final String SETTING = "bucket setting";
     private static final String POLICY = "policy.json";
+    private static final String LIFECYCLE = "lifecycle.xml";
     private static final String QUOTA = "quota.json";
 
     private record Setting(String file, String subresource) {}
@@ -30,7 +31,7 @@ final class BucketImport {
             new Setting("versioning.xml", "versioning"),
             new Setting("object-lock.xml", "object-lock"),
             new Setting("bucket-encryption.xml", "encryption"),
-            new Setting("lifecycle.xml", "lifecycle"),
+            new Setting(LIFECYCLE, "lifecycle"),
             new Setting("tagging.xml", "tagging"),
             new Setting("cors.xml", "cors"),
             new Setting(POLICY, "policy"));
@@ -88,6 +89,9 @@ final class BucketImport {
             if (content != null) {
                 take(bucket, setting, content);
             }
+            if (setting.file.equals(LIFECYCLE)) {
+                new LifecycleImport(store, report, bucket, bucket + '/' + LIFECYCLE).addUploadCleanup();
+            }
         }
         byte[] quota = files.get(QUOTA);
         if (quota != null) {
@@ -112,7 +116,7 @@ final class BucketImport {
             return;
         }
         Element document = parsed.get();
-        if (setting.subresource.equals("lifecycle")) {
+        if (setting.file.equals(LIFECYCLE)) {
             new LifecycleImport(store, report, bucket, name).run(document);
             return;
         }

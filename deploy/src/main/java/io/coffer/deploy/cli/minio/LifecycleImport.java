@@ -3,8 +3,10 @@ package io.coffer.deploy.cli.minio;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.client.XmlDocuments;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
@@ -18,6 +20,12 @@ final class LifecycleImport {
 
     private static final List<String> ACTIONS =
             List.of("Expiration", "NoncurrentVersionExpiration", "AbortIncompleteMultipartUpload");
+
+    private static final String CLEANUP_ID = "abort-stale-uploads";
+
+    private static final String CLEANUP = """
+            <Rule><ID>%s</ID><Status>Enabled</Status><Filter/>\
+            <AbortIncompleteMultipartUpload><DaysAfterInitiation>1</DaysAfterInitiation></AbortIncompleteMultipartUpload></Rule>""".formatted(CLEANUP_ID);
 
     private final StoreClient store;
     private final ImportReport report;
@@ -61,6 +69,54 @@ final class LifecycleImport {
         if (!accepted.isEmpty()) {
             report.note(BucketImport.SETTING, name, put(document, accepted));
         }
+    }
+
+    /** MinIO aborts uploads after a day without any rule. This adds that rule to the present ones, unless one of them covers all uploads. */
+    void addUploadCleanup() throws IOException {
+        StoreClient.Answer present = store.bucket("GET", bucket, "lifecycle", new byte[0]);
+        Optional<Element> found = present.code().equals("NoSuchLifecycleConfiguration")
+                ? Optional.of(parse("<LifecycleConfiguration/>"))
+                : XmlDocuments.parse(present.body()).filter(_ -> present.isOk());
+        if (found.isEmpty()) {
+            reportUploadsStay(present);
+            return;
+        }
+        Element document = found.get();
+        List<Element> rules = new ArrayList<>(XmlDocuments.all(document, "Rule"));
+        rules.forEach(LifecycleImport::normaliseFilter);
+        if (rules.stream().anyMatch(LifecycleImport::isUploadCleanup)) {
+            return;
+        }
+        rules.add((Element) document.getOwnerDocument().importNode(parse(CLEANUP), true));
+        StoreClient.Answer answer = put(document, rules);
+        if (answer.isOk()) {
+            report.changed(
+                    BucketImport.SETTING,
+                    name,
+                    "The added rule " + CLEANUP_ID
+                            + " aborts incomplete uploads after a day, as MinIO does by itself.");
+        } else {
+            reportUploadsStay(answer);
+        }
+    }
+
+    private static Element parse(String xml) {
+        return XmlDocuments.parse(xml.getBytes(StandardCharsets.UTF_8)).orElseThrow();
+    }
+
+    /** The added rule counts even if its owner has changed or disabled it. */
+    private static boolean isUploadCleanup(Element rule) {
+        return XmlDocuments.text(rule, "ID").equals(CLEANUP_ID)
+                || !XmlDocuments.text(rule, "AbortIncompleteMultipartUpload").isBlank()
+                        && XmlDocuments.text(rule, FILTER).isBlank()
+                        && XmlDocuments.text(rule, "Status").equals("Enabled");
+    }
+
+    private void reportUploadsStay(StoreClient.Answer answer) {
+        report.left(
+                BucketImport.SETTING,
+                name,
+                "Incomplete uploads stay until you add a rule that aborts them. " + answer.reason());
     }
 
     private StoreClient.Answer put(Element document, List<Element> rules) throws IOException {
