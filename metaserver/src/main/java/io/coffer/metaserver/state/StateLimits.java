@@ -11,7 +11,7 @@ public final class StateLimits {
     /** How often remembered requests are expired, in the group's time. */
     public static final Duration REQUEST_EXPIRY_PERIOD = Duration.ofSeconds(30);
 
-    /** How long the bytes of a removed version stay, so that downloads in progress finish. */
+    /** How long the bytes of a removed version stay after its removal, and after a reader has last reported its progress. */
     public static final Duration RETIRE_GRACE = Duration.ofMinutes(15);
 
     /** The age from which an extent can't be committed: orphans are looked for among older ones only. */

@@ -350,6 +350,7 @@ class LockedVersionsSeededTest {
         all.put(
                 ReclaimCommand.PostponeExtents.class,
                 () -> new ReclaimCommand.PostponeExtents(List.of(new ExtentId(1, 2))));
+        all.put(ReclaimCommand.ProlongGrace.class, () -> new ReclaimCommand.ProlongGrace(PARTITION, key(), 1));
         all.put(ReclaimCommand.FenceVolumes.class, () -> new ReclaimCommand.FenceVolumes(List.of(new VolumeId(99))));
         all.put(ReclaimCommand.ReleaseParts.class, () -> new ReclaimCommand.ReleaseParts(StateLimits.MAX_RELEASED));
         all.put(

@@ -49,7 +49,7 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
     }
 
     /**
-     * Further runs of a version that {@link GetObject} answered. It works for a while after the version was deleted, so that a
+     * Further runs of a version that {@link GetObject} answered. It works during the grace period of a deleted version, so that a
      * download in progress finishes. NO_SUCH_KEY once it is gone.
      *
      * @param skipCopies as in {@link GetObject}

@@ -4,6 +4,8 @@ import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Reader;
 import io.coffer.proto.metadata.RowMessages;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,10 +18,21 @@ import org.jspecify.annotations.Nullable;
  * @param bucket null for a part
  * @param key empty for a part
  * @param replaced whether the bytes live on in other content
+ * @param keptUntilMillis the time of the {@link QueueClock} until which a reader has prolonged it; 0 if none has
  */
-public record Retired(@Nullable BucketId bucket, String key, Content content, boolean replaced) {
+public record Retired(@Nullable BucketId bucket, String key, Content content, boolean replaced, long keptUntilMillis) {
     public Retired(@Nullable BucketId bucket, String key, Content content) {
-        this(bucket, key, content, false);
+        this(bucket, key, content, false, 0);
+    }
+
+    /** The content of a removed version; null if the version exists, or its content has been released. */
+    public static @Nullable Retired find(Reader reader, BucketId bucket, String key, long sequence) {
+        Retired retired = reader.get(ContentRows.RETIRED, Keys.number(sequence));
+        return retired != null && bucket.equals(retired.bucket) && retired.key.equals(key) ? retired : null;
+    }
+
+    public Retired keptUntil(long millis) {
+        return new Retired(bucket, key, content, replaced, millis);
     }
 
     /** The stored bytes of the replaced copies in each volume. Those of a chain are counted when its runs move. */
@@ -36,8 +49,10 @@ public record Retired(@Nullable BucketId bucket, String key, Content content, bo
     }
 
     RowMessages.RetiredRow toRow() {
-        RowMessages.RetiredRow.Builder row =
-                RowMessages.RetiredRow.newBuilder().setKey(key).setReplaced(replaced);
+        RowMessages.RetiredRow.Builder row = RowMessages.RetiredRow.newBuilder()
+                .setKey(key)
+                .setReplaced(replaced)
+                .setKeptUntilMillis(keptUntilMillis);
         if (bucket != null) {
             row.setBucket(bucket.value());
         }
@@ -58,6 +73,7 @@ public record Retired(@Nullable BucketId bucket, String key, Content content, bo
                         : row.hasAssembly()
                                 ? new Content.Assembly(IdCodec.upload(row.getAssembly()))
                                 : new Content.Runs(StoredRun.fromRows(row.getRunsList())),
-                row.getReplaced());
+                row.getReplaced(),
+                row.getKeptUntilMillis());
     }
 }

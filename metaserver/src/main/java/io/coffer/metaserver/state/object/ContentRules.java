@@ -284,7 +284,7 @@ public final class ContentRules {
         retire(
                 tx,
                 stamp.tick(),
-                new Retired(null, "", content, StoredExtent.tellsReplaced(tx)),
+                new Retired(null, "", content, StoredExtent.tellsReplaced(tx), 0),
                 stamp.nowMillis() + StateLimits.RETIRE_GRACE.toMillis());
     }
 

@@ -18,7 +18,6 @@ import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
-import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.PartLayout;
 import io.coffer.metaserver.state.content.RestoredCopies;
 import io.coffer.metaserver.state.content.Retired;
@@ -172,11 +171,7 @@ public final class ObjectQueries {
                 return kept.getLast().content();
             }
         }
-        Retired retired = reader.get(ContentRows.RETIRED, Keys.number(sequence));
-        return retired != null
-                        && partition.bucket().equals(retired.bucket())
-                        && retired.key().equals(q.key())
-                ? retired.content()
-                : null;
+        Retired retired = Retired.find(reader, partition.bucket(), q.key(), sequence);
+        return retired != null ? retired.content() : null;
     }
 }

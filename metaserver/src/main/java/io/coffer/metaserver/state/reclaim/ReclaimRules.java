@@ -15,9 +15,11 @@ import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.QueueClock;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReclaimRows;
 import io.coffer.metaserver.state.content.ReleaseTask;
@@ -57,12 +59,23 @@ public final class ReclaimRules {
             case ReclaimCommand.ForgetExtents c -> forget(tx, stamp, c);
             case ReclaimCommand.PostponeExtents c ->
                 dequeue(tx, stamp, c.extents(), (id, extent) -> ReclaimQueue.postpone(tx, id, extent));
+            case ReclaimCommand.ProlongGrace c -> prolong(tx, stamp, c);
             case ReclaimCommand.ReleaseParts c -> release(tx, stamp, c);
             case ReclaimCommand.FenceVolumes c -> {
                 c.volumes().forEach(volume -> VolumeFences.add(tx, volume));
                 yield Reply.DONE;
             }
         };
+    }
+
+    /** The release stays queued for its former time, and is queued again then. The partition may be closed, because a download outlasts its bucket. */
+    private static Reply prolong(Transaction tx, Stamp stamp, ReclaimCommand.ProlongGrace c) throws RefusedException {
+        Retired retired = Retired.find(tx, Partitions.find(tx, c.partition()).bucket(), c.key(), c.sequence());
+        if (retired != null) {
+            long until = QueueClock.at(tx, stamp.nowMillis() + StateLimits.RETIRE_GRACE.toMillis());
+            tx.put(ContentRows.RETIRED, Keys.number(c.sequence()), retired.keptUntil(until));
+        }
+        return Reply.DONE;
     }
 
     static Reply forget(Transaction tx, Stamp stamp, ForgetExtents c) throws RefusedException {
@@ -157,6 +170,12 @@ public final class ReclaimRules {
             Retired retired = tx.get(ContentRows.RETIRED, Keys.number(id));
             if (retired == null) {
                 throw new InvariantViolation("retired content " + id + " is missing");
+            }
+            long remaining = retired.keptUntilMillis() - QueueClock.at(tx, stamp.nowMillis());
+            if (remaining > 0) {
+                ReclaimQueue.add(tx, new ReleaseTask.RetiredContent(id), stamp.nowMillis() + remaining);
+                left--;
+                return true;
             }
             tx.delete(ContentRows.RETIRED, Keys.number(id));
             ReclaimQueue.countReplaced(tx, retired, -1);

@@ -101,11 +101,19 @@ class TierRowsFormatTest {
     @Test
     void theRowsOfReplacedBytes() {
         StoredExtent pack = new StoredExtent(new VolumeId(5), 9, 0, 8, BUCKET, 0, 6, true);
-        Retired content = new Retired(null, "", Content.EMPTY, true);
+        Retired content = new Retired(null, "", Content.EMPTY, true, 0);
 
         assertThat(HEX.formatHex(pack.toRow().toByteArray())).isEqualTo("080510092008c00207d00206d80201");
         assertThat(HEX.formatHex(content.toRow().toByteArray())).isEqualTo("c00201");
         assertThat(StoredExtent.fromRow(pack.toRow())).isEqualTo(pack);
+        assertThat(Retired.fromRow(content.toRow())).isEqualTo(content);
+    }
+
+    @Test
+    void aProlongedGracePeriodHasItsBytes() {
+        Retired content = new Retired(null, "", Content.EMPTY).keptUntil(5);
+
+        assertThat(HEX.formatHex(content.toRow().toByteArray())).isEqualTo("c80205");
         assertThat(Retired.fromRow(content.toRow())).isEqualTo(content);
     }
 }

@@ -29,6 +29,7 @@ final class ObjectPieces implements AutoCloseable {
 
     private final long length;
     private final MoreRuns more;
+    private final ReadLease lease;
     private final ReadAhead ahead;
     private final @Nullable SealedReads sealed;
     private final CompressedReads compressed = new CompressedReads();
@@ -60,12 +61,14 @@ final class ObjectPieces implements AutoCloseable {
             long length,
             List<DataRun> runs,
             MoreRuns more,
+            ReadLease lease,
             ReadAhead ahead,
             @Nullable DataKeys keys,
             @Nullable DownloadBuffers lending) {
         this.length = length;
         this.runs = runs;
         this.more = more;
+        this.lease = lease;
         this.ahead = ahead;
         this.sealed = keys == null ? null : new SealedReads(keys);
         this.lending = lending;
@@ -81,6 +84,7 @@ final class ObjectPieces implements AutoCloseable {
         if (atEnd()) {
             return null;
         }
+        lease.noteProgress();
         if (nextRun == runs.size()) {
             askForRuns(false);
         }

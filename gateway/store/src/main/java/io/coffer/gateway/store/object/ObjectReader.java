@@ -10,6 +10,7 @@ import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadQuery;
@@ -40,6 +41,7 @@ public final class ObjectReader {
     private final ExtentReader extents;
     private final DownloadBuffers buffers;
     private final ReadAheadBudget share;
+    private final Ticker ticker;
 
     public ObjectReader(MetadataService metadata, ChunkPlaces places, BufferPool buffers) {
         this(metadata, places, buffers, Ticker.SYSTEM);
@@ -48,6 +50,7 @@ public final class ObjectReader {
     ObjectReader(MetadataService metadata, ChunkPlaces places, BufferPool buffers, Ticker ticker) {
         this.share = new ReadAheadBudget(buffers, ticker);
         this.metadata = metadata;
+        this.ticker = ticker;
         this.extents = new ExtentReader(places, buffers);
         this.buffers = new DownloadBuffers(buffers);
     }
@@ -130,7 +133,14 @@ public final class ObjectReader {
             return List.of();
         };
         return new SourceBody(
-                new ObjectPieces(runs.length(), runs.runs(), none, new ReadAhead(extents, share), null, null),
+                new ObjectPieces(
+                        runs.length(),
+                        runs.runs(),
+                        none,
+                        lease(bucket, List.of(runs.version())),
+                        new ReadAhead(extents, share),
+                        null,
+                        null),
                 runs.length());
     }
 
@@ -154,8 +164,20 @@ public final class ObjectReader {
                                 partition, upload.key(), upload.id(), number, offset + done, length - done))
                 .runs();
         return new SourceBody(
-                new ObjectPieces(length, more.after(0, false), more, new ReadAhead(extents, share), keys, null),
+                new ObjectPieces(
+                        length,
+                        more.after(0, false),
+                        more,
+                        lease(bucket, List.of()),
+                        new ReadAhead(extents, share),
+                        keys,
+                        null),
                 length);
+    }
+
+    /** Every body that this class opens has its own lease. Work that opens several in turn needs another one. */
+    ReadLease lease(Bucket bucket, List<ObjectVersion> versions) {
+        return new ReadLease(metadata, ticker, bucket, versions);
     }
 
     private ObjectPieces pieces(
@@ -184,6 +206,13 @@ public final class ObjectReader {
                 }
             }
         };
-        return new ObjectPieces(found.length(), found.runs(), more, new ReadAhead(extents, share), keys, lending);
+        return new ObjectPieces(
+                found.length(),
+                found.runs(),
+                more,
+                lease(bucket, List.of(found.version())),
+                new ReadAhead(extents, share),
+                keys,
+                lending);
     }
 }
