@@ -94,7 +94,7 @@ import java.util.stream.Stream;
 public final class OperationCatalog {
     private static final String WRITE_LIMITS = "no dual-layer encryption (aws:kms:dsse)";
     private static final String APPENDS =
-            "`x-amz-write-offset-bytes` appends in every bucket, up to 10,000 parts, with the object's encryption and never with SSE-C; so"
+            "`x-amz-write-offset-bytes` appends in every bucket, with the object's encryption and never with SSE-C; so"
                     + " does Dell ECS's `Range: bytes=-1-`; other ranges and a partial `Content-Range` are refused";
 
     private final List<Offered> offered = new ArrayList<>();
@@ -204,11 +204,9 @@ public final class OperationCatalog {
         offer(
                 new CreateMultipartUpload(objects, buckets, described, expiry),
                 WRITE_LIMITS
-                        + "; an object whose upload names no algorithm gets CRC64NVME, unless a part is a copied range");
+                        + "; an object whose upload names no algorithm gets CRC64NVME, unless a part is copied from an object without it, or under a KMS key or SSE-C");
         offer(new UploadPart(objects, buckets, encryption), "");
-        offer(
-                new UploadPartCopy(objects, buckets, sources, encryption),
-                "a part made of a range has an ETag that is the MD5 of no bytes, unless a checksum has to be computed");
+        offer(new UploadPartCopy(objects, buckets, sources, encryption), "");
         offer(new CompleteMultipartUpload(objects, buckets, described, expiry), "");
         offer(new AbortMultipartUpload(objects, buckets), "");
         offer(new ListParts(metadata, objects, buckets, expiry), "");

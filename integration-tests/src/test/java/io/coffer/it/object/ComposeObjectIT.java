@@ -169,8 +169,8 @@ class ComposeObjectIT {
         assertThat(compose("k", component("a", "").repeat(1000)).header("x-amz-object-size"))
                 .isEqualTo("1000");
         assertRefused(400, "MalformedXML", compose("k", component("a", "").repeat(1001)));
-        RawResponse tooMany = compose("l", component("k", "").repeat(11));
-        assertRefused(400, "TooManyParts", tooMany);
+        assertThat(compose("l", component("k", "").repeat(11)).status()).isEqualTo(200);
+        assertThat(read("l")).asString().isEqualTo("1".repeat(11_000));
     }
 
     @Test

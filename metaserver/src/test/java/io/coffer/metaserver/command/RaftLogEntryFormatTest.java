@@ -517,6 +517,38 @@ class RaftLogEntryFormatTest {
     }
 
     @Test
+    void aProlongedGracePeriodHasItsBytes() {
+        Command<?> command = new ReclaimCommand.ProlongGrace(PARTITION, "k", 9);
+
+        assertThat(HEX.formatHex(MetadataCodec.encode(command).toByteArray()))
+                .startsWith("ba1d")
+                .endsWith("12016b1809");
+        assertThat(MetadataCodec.decode(MetadataCodec.encode(command))).isEqualTo(command);
+    }
+
+    @Test
+    void theGatheredBytesOfAnAppendHaveTheirField() {
+        Payload one = new Payload.Inline(ByteBuffer.wrap(new byte[] {1}));
+        Command<?> command = new ObjectCommand.AppendObject(
+                        PARTITION,
+                        "k",
+                        OWNER,
+                        "e",
+                        1,
+                        List.of(),
+                        false,
+                        ObjectAttributes.EMPTY,
+                        one,
+                        WriteCondition.NONE,
+                        Versioning.UNVERSIONED,
+                        -1)
+                .after(new ObjectCommand.AppendObject.Gathered(9, one));
+
+        assertThat(HEX.formatHex(MetadataCodec.encode(command).toByteArray())).endsWith("6a07080912030a0101");
+        assertThat(MetadataCodec.decode(MetadataCodec.encode(command))).isEqualTo(command);
+    }
+
+    @Test
     void commandsKeepTheirNumbers() {
         assertThat(CommandMessages.Command.getDescriptor().getFields().stream()
                         .map(field -> field.getNumber() + " " + field.getName())
@@ -534,7 +566,7 @@ class RaftLogEntryFormatTest {
                                 + "310 set_disk_draining, 311 set_node_maintenance, 312 set_departure, "
                                 + "101 open_partition, 102 close_partition, 10"
                                 + "3 reopen_partition, 104 put_object, 105 delete_object, 106 delete_objects, 107 create_upload, 108 "
-                                + "put_part, 109 complete_upload, 110 abort_upload, 111 forget_extents, 112 release_parts, 113 apply_settings, 114 change_version, 120 append_object, 121 compose_object, 122 rename_object, 123 purge_partition, 124 renew_seals, 140 raise_group_version, 150 replace_stand_in, 231 fence_volumes, 470 postpone_extents"
+                                + "put_part, 109 complete_upload, 110 abort_upload, 111 forget_extents, 112 release_parts, 113 apply_settings, 114 change_version, 120 append_object, 121 compose_object, 122 rename_object, 123 purge_partition, 124 renew_seals, 140 raise_group_version, 150 replace_stand_in, 231 fence_volumes, 470 postpone_extents, 471 prolong_grace"
                                 + ", 342 replace_runs, 343 queue_revisit, 344 finish_revisit, 550 set_classes, 551 queue_moves, 552 finish_moves, 553 begin_restore, 554 finish_restore, 555 keep_copy, 360 set_quota, 361 charge_bucket, 362 note_charged, 363 request_grant, 364 set_allowance, 380 record_traffic, 381 record_sizes, 382 expire_usage, 450 set_rates"
                                 + ", 520 set_subscriptions, 521 advance_cursor, 522 watch_changes, 523 trim_change_log, 524 limit_change_logs, 525 set_change_aside, 526 delete_set_aside"
                                 + ", 530 note_progress, 531 put_replica, 532 note_receipts, 533 forget_seen, 534 drop_absent"

@@ -31,6 +31,13 @@ public sealed interface DataRun {
             this(bytes, 0, bytes.remaining(), Seal.NONE);
         }
 
+        /** A range of the run. Encrypted bytes stay whole, because they are decrypted together. */
+        public InlineRun cut(int skip, int length) {
+            return seal.isNone()
+                    ? new InlineRun(bytes.slice(bytes.position() + skip, length))
+                    : new InlineRun(bytes, offset + skip, length, seal);
+        }
+
         @Override
         public long length() {
             return size;

@@ -92,7 +92,7 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
     /**
      * Appends bytes to the current version. The new version shares the existing bytes without copying them. Creates the
      * object if there is none. NO_SUCH_KEY, PRECONDITION_FAILED, WRONG_OFFSET (detail: the size), INVALID_APPEND,
-     * TOO_MANY_PARTS, ENTITY_TOO_LARGE.
+     * TOO_MANY_PARTS, ENTITY_TOO_LARGE, SOURCE_CHANGED.
      *
      * @param etag the ETag of the appended bytes, without quotes
      * @param size the number of appended bytes, at least 1
@@ -101,6 +101,7 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
      * @param attributes the attributes of a new object. An existing one keeps its own, takes the lock, and refuses user
      *     metadata
      * @param offset the required size of the current version; -1 for any
+     * @param gathered the bytes that the new version has instead of the existing ones; null to share those. It needs version 9 of the cluster
      */
     record AppendObject(
             PartitionRef partition,
@@ -114,10 +115,60 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
             Payload payload,
             WriteCondition condition,
             Versioning versioning,
-            long offset)
+            long offset,
+            @Nullable Gathered gathered)
             implements ObjectCommand<CompleteReply> {
+        /** A new copy of all bytes of a version, which counts as one part. The append is refused with SOURCE_CHANGED unless that version is current. */
+        public record Gathered(long sequence, Payload payload) {}
+
         public AppendObject {
             checksums = List.copyOf(checksums);
+        }
+
+        public AppendObject(
+                PartitionRef partition,
+                String key,
+                AccountId owner,
+                String etag,
+                long size,
+                List<StoredChecksum> checksums,
+                boolean strict,
+                ObjectAttributes attributes,
+                Payload payload,
+                WriteCondition condition,
+                Versioning versioning,
+                long offset) {
+            this(
+                    partition,
+                    key,
+                    owner,
+                    etag,
+                    size,
+                    checksums,
+                    strict,
+                    attributes,
+                    payload,
+                    condition,
+                    versioning,
+                    offset,
+                    null);
+        }
+
+        public AppendObject after(Gathered bytes) {
+            return new AppendObject(
+                    partition,
+                    key,
+                    owner,
+                    etag,
+                    size,
+                    checksums,
+                    strict,
+                    attributes,
+                    payload,
+                    condition,
+                    versioning,
+                    offset,
+                    bytes);
         }
 
         @Override
@@ -137,6 +188,11 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
             if (offset >= 0) {
                 m.setOffset(offset);
             }
+            if (gathered != null) {
+                m.getGatheredBuilder()
+                        .setSequence(gathered.sequence())
+                        .setPayload(gathered.payload().toMessage());
+            }
             envelope.setAppendObject(m);
         }
 
@@ -153,7 +209,12 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     Payload.fromMessage(m.getPayload()),
                     WriteCondition.fromMessage(m.getCondition()),
                     Versioning.fromMessage(m.getVersioning()),
-                    m.hasOffset() ? m.getOffset() : -1);
+                    m.hasOffset() ? m.getOffset() : -1,
+                    m.hasGathered()
+                            ? new Gathered(
+                                    m.getGathered().getSequence(),
+                                    Payload.fromMessage(m.getGathered().getPayload()))
+                            : null);
         }
     }
 

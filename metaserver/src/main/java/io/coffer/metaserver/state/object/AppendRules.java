@@ -52,6 +52,10 @@ final class AppendRules {
         if (c.offset() >= 0 && c.offset() != size) {
             throw new RefusedException(Refusal.WRONG_OFFSET, Long.toString(size));
         }
+        AppendObject.Gathered gathered = c.gathered();
+        if (gathered != null && (current == null || current.sequence() != gathered.sequence())) {
+            throw new RefusedException(Refusal.SOURCE_CHANGED);
+        }
         // A command's own payload always becomes runs.
         Content.Runs added = (Content.Runs) contents.take(scope, c.payload(), c.size(), false);
         Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
@@ -83,12 +87,20 @@ final class AppendRules {
                 added);
     }
 
-    private static StoredVersion longer(
+    private StoredVersion longer(
             PartitionScope scope, KeyVersions versions, AppendObject c, StoredVersion current, Content.Runs added)
             throws RefusedException {
         requireFitting(c, current);
-        versions.handOn(current.sequence());
-        int parts = ChainRules.parts(current) + 1;
+        AppendObject.Gathered gathered = c.gathered();
+        Content copy = null;
+        if (gathered == null) {
+            versions.handOn(current.sequence());
+        } else {
+            versions.noteCopy(current.sequence());
+            copy = contents.take(scope, gathered.payload(), current.size(), false);
+            Revisits.noteWrite(scope, c.partition(), c.key(), gathered.payload());
+        }
+        int parts = (copy == null ? ChainRules.parts(current) : 1) + 1;
         if (parts > StateLimits.MAX_PARTS) {
             throw new RefusedException(Refusal.TOO_MANY_PARTS);
         }
@@ -106,7 +118,9 @@ final class AppendRules {
                 joined(current.checksum(), c.checksums(), c.size()),
                 LockRules.ofNew(
                         scope, current.attributes().withLock(c.attributes().lock())),
-                ChainRules.append(scope, current, added, parts));
+                copy == null
+                        ? ChainRules.append(scope, current, added, parts)
+                        : ChainRules.join(scope, copy, added, parts));
     }
 
     private static void requireFitting(AppendObject c, StoredVersion current) throws RefusedException {

@@ -42,6 +42,14 @@ public final class ChainRules {
         return from(scope, version.sharedContent()).add(added, added.length()).build(parts);
     }
 
+    /** A new chain of two pieces that have just arrived. */
+    static Content.Chain join(PartitionScope scope, Content first, Content.Runs added, int parts) {
+        return new Builder(scope, scope.stamp().tick(), 0)
+                .add(first, ContentReader.length(scope.tx(), first))
+                .add(added, added.length())
+                .build(parts);
+    }
+
     /** The bytes of several versions, in order; of one version the same one may follow. */
     static Content compose(PartitionScope scope, List<StoredVersion> sources, int parts) throws RefusedException {
         Builder builder = from(scope, sources.getFirst().sharedContent());

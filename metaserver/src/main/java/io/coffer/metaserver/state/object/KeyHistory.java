@@ -35,6 +35,9 @@ final class KeyHistory {
     /** The sequence of the version whose bytes another one takes over; 0 for none. */
     private long handedOn;
 
+    /** The sequence of the version whose bytes another one has as a copy; 0 for none. */
+    private long copied;
+
     /** Null until that version is kept. */
     private @Nullable VersionPlace handedOnPlace;
 
@@ -59,6 +62,10 @@ final class KeyHistory {
 
     void handOn(long sequence) {
         handedOn = sequence;
+    }
+
+    void noteCopy(long sequence) {
+        copied = sequence;
     }
 
     /** Links the version that was handed on to its heir, unless it has stayed live. */
@@ -105,7 +112,11 @@ final class KeyHistory {
 
     /** Counts a version that is removed or hidden. */
     void countLoss(StoredVersion version) {
-        if (!version.deleteMarker() && version.sequence() != handedOn && !isAnnounced && !isLockFile(version)) {
+        if (!version.deleteMarker()
+                && version.sequence() != handedOn
+                && version.sequence() != copied
+                && !isAnnounced
+                && !isLockFile(version)) {
             addLoss(version);
         }
     }

@@ -61,7 +61,14 @@ public final class KeyVersions {
         }
     }
 
-    /** The same for the source of a rename, whose key loses it. */
+    /** The same for a new version that has a copy of the bytes. The removed version keeps its own, and they count as kept. */
+    void noteCopy(long sequence) {
+        if (history != null) {
+            history.noteCopy(sequence);
+        }
+    }
+
+    /** Like {@link #handOn} for the source of a rename, whose key loses it. */
     void handOnByRename(StoredVersion source) {
         handOn(source.sequence());
         if (history != null) {

@@ -145,7 +145,10 @@ abstract class SplitFixture extends RewriteFixture {
         if (version == null) {
             throw new RequestException(RequestError.NO_SUCH_KEY);
         }
-        return new SourceVersion(bucket, new CopySource(bucket.name(), key, null), version);
+        return SourceVersion.of(
+                bucket,
+                new CopySource(bucket.name(), key, null),
+                objects.lookup().requireSource(bucket, key, new VersionSelector.Exact(version.version())));
     }
 
     String copy(Bucket bucket, String from, String to) throws Exception {

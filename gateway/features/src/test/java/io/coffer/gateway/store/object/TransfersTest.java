@@ -18,6 +18,7 @@ import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.ObjectCondition;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.object.VersionSelector;
@@ -409,8 +410,10 @@ final class TransfersTest extends SplitFixture {
                 () -> appendTo(bucket, "z", 1));
         join(bucket, "z", plain, "z", "a");
         assertThat(source(bucket, "z").version().size()).isEqualTo(8001);
-        assertThat(group.calls(ObjectQuery.ReadRuns.class))
-                .allMatch(read -> read.key().equals("a"));
+        assertThat(group.calls(UploadCommand.PutPart.class))
+                .filteredOn(part -> part.number() == 1)
+                .isNotEmpty()
+                .allMatch(part -> part.payload() instanceof Payload.Shared);
     }
 
     @ParameterizedTest

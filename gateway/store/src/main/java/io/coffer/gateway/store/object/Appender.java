@@ -1,11 +1,15 @@
 package io.coffer.gateway.store.object;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectCommand.AppendObject.Gathered;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionSelector;
@@ -14,19 +18,27 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.AppendableObjects;
 import io.coffer.gateway.core.header.ContentHeaders;
+import io.coffer.gateway.core.header.CopySource;
+import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.BodyDigests;
+import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.payload.ExpectedDigests;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Appends a body to an object. The bytes become durable first, and then one command makes a version of the old bytes and the new ones. The old
- * bytes are not read, so a short append costs about as much as a short object. Thread-safe; blocks.
+ * Appends a body to an object. The bytes become durable first, and then one command makes a version of the old bytes and the new ones. It shares
+ * the old bytes, unless they are {@linkplain SourceRuns scattered}: then they are rewritten first. Thread-safe; blocks.
  */
 final class Appender {
+    private static final Logger LOG = LoggerFactory.getLogger(Appender.class);
+
     /** An object's checksum in one of these can be combined with the body's. All three together cost less than the MD5. */
     private static final List<ChecksumAlgorithm> COMBINED =
             List.of(ChecksumAlgorithm.CRC32, ChecksumAlgorithm.CRC32C, ChecksumAlgorithm.CRC64NVME);
@@ -34,14 +46,21 @@ final class Appender {
     /** From this length on, in bytes, the offset is checked before the body is read. The commit checks it again and decides. */
     private static final long LONG_BODY = 1 << 20;
 
+    /** How often scattered bytes are rewritten while other writes come first. After that they are shared. */
+    private static final int MAX_GATHERINGS = 3;
+
     private final MetadataService metadata;
     private final ObjectLookup lookup;
     private final BodyIngest ingest;
+    private final ObjectCopier copier;
+    private final KeyStore keys;
 
-    Appender(MetadataService metadata, ObjectLookup lookup, BodyIngest ingest) {
+    Appender(MetadataService metadata, ObjectLookup lookup, BodyIngest ingest, ObjectCopier copier, KeyStore keys) {
         this.metadata = metadata;
         this.lookup = lookup;
         this.ingest = ingest;
+        this.copier = copier;
+        this.keys = keys;
     }
 
     Committed<CompleteReply> append(NewObject object, IncomingBody body, AppendRules rules)
@@ -61,7 +80,7 @@ final class Appender {
                     ingest.admitAppend(object, BodyIngest.Addition.of(body)),
                     body,
                     object.encryption(),
-                    (stored, digests) -> commit(object, condition, rules, body.expected(), stored, digests),
+                    (stored, digests) -> commit(object, current, condition, rules, body.expected(), stored, digests),
                     COMBINED.toArray(ChecksumAlgorithm[]::new));
         } catch (RefusedException e) {
             if (!condition.equals(object.condition())
@@ -78,6 +97,7 @@ final class Appender {
 
     private Committed<CompleteReply> commit(
             NewObject object,
+            @Nullable ObjectVersion found,
             WriteCondition condition,
             AppendRules rules,
             ExpectedDigests expected,
@@ -87,23 +107,79 @@ final class Appender {
         List<StoredChecksum> checksums = checksums(expected, digests);
         String etag = object.encryption().etag(digests);
         boolean strict = rules.strictChecksum() && expected.algorithm().isPresent();
-        CompleteReply reply = stored.commit(() -> metadata.submit(
-                object.bucket(),
+        Function<PartitionRef, ObjectCommand.AppendObject> command = partition -> new ObjectCommand.AppendObject(
+                partition,
                 object.key(),
-                partition -> new ObjectCommand.AppendObject(
-                        partition,
+                object.owner(),
+                etag,
+                stored.size(),
+                checksums,
+                strict,
+                object.attributes(),
+                stored.payload(),
+                condition,
+                object.bucket().versioning(),
+                rules.offset());
+        for (int attempt = 0; attempt < MAX_GATHERINGS; attempt++) {
+            ObjectVersion current = attempt == 0 ? found : current(object);
+            if (current == null || rules.offset() != AppendRules.ANYWHERE && rules.offset() != current.size()) {
+                break;
+            }
+            try (StoredBody copy = gather(object, current)) {
+                if (copy == null) {
+                    break;
+                }
+                CompleteReply reply = stored.commit(() -> copy.commit(() -> metadata.submit(
+                        object.bucket(),
                         object.key(),
-                        object.owner(),
-                        etag,
-                        stored.size(),
-                        checksums,
-                        strict,
-                        object.attributes(),
-                        stored.payload(),
-                        condition,
-                        object.bucket().versioning(),
-                        rules.offset())));
+                        partition -> command.apply(partition)
+                                .after(new Gathered(current.version().sequence(), copy.payload())))));
+                return new Committed<>(reply, etag, stored.size(), checksums.getFirst());
+            } catch (RefusedException e) {
+                // A quota may have no room for the copy. The command without it repeats any refusal of the append
+                // itself.
+                if (e.refusal() != Refusal.SOURCE_CHANGED) {
+                    break;
+                }
+            }
+        }
+        CompleteReply reply = stored.commit(() -> metadata.submit(object.bucket(), object.key(), command));
         return new Committed<>(reply, etag, stored.size(), checksums.getFirst());
+    }
+
+    /** A new copy of the version's bytes if they are scattered. The result is null otherwise, and if they cannot be rewritten now. */
+    private @Nullable StoredBody gather(NewObject object, ObjectVersion version) throws RefusedException {
+        Encryption encryption = version.attributes().encryption();
+        SourceVersion source = new SourceVersion(
+                object.bucket(), new CopySource(object.bucket().name(), object.key(), null), version);
+        try {
+            // Each append adds one piece, so the runs are only counted at the first append to a multipart object.
+            boolean scattered = version.parts() > 0
+                    ? copier.isScattered(source, copier.find(SourceRange.whole(source)))
+                    : SourceRuns.isScattered(version.size(), version.pieces());
+            if (!scattered
+                    || !Encryption.mayShare(encryption, object.attributes().encryption())
+                    || !metadata.hasReached(KnownVersions.RELEASE_0_6)) {
+                return null;
+            }
+            DataKeys opening =
+                    encryption == null ? null : new DataKeys(name -> keys.wrapping(name, encryption.context()));
+            BodyIngest.Target target = ingest.admitAppend(object, BodyIngest.Addition.copied(0, false));
+            return copier.take(
+                    source,
+                    copier.find(SourceRange.whole(source)),
+                    target,
+                    false,
+                    new CopyEncryption(object.encryption(), opening),
+                    null);
+        } catch (RequestException | IOException e) {
+            LOG.info(
+                    "cannot rewrite the scattered bytes of {}/{}: {}",
+                    object.bucket().qualifiedName(),
+                    object.key(),
+                    e.getMessage());
+            return null;
+        }
     }
 
     /** The first is the one that a new object gets: in the client's algorithm, or the default. */

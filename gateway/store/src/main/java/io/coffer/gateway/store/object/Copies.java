@@ -8,6 +8,7 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.PutReply;
@@ -29,13 +30,17 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits copies of objects and parts, and starts again if the source is replaced or its partition is split meanwhile. Thread-safe; blocks.
+ * Commits copies of objects and parts, and starts again if the source is replaced or its partition is split meanwhile. Only an existing version can
+ * be shared, so a source that is replaced again and again is read and rewritten, as by a GET and a PUT. Thread-safe; blocks.
  *
- * <p>A copy keeps its source's ETag, even that of a multipart object, unless the bytes are read for a checksum; then the ETag is their MD5. Under
+ * <p>A copy keeps its source's ETag, even that of a multipart object, unless the bytes are scattered or are read for a checksum; then the ETag is their MD5. Under
  * an encryption whose ETags are not MD5s, a copy that does not share its bytes gets a random ETag.
  */
 final class Copies {
     private static final int MAX_ATTEMPTS = 4;
+
+    /** The first attempts share the bytes if they can, and the others rewrite them. */
+    private static final int SHARING_ATTEMPTS = 2;
 
     /** Each further attempt needs another split between the lookup of the source and the commit. */
     private static final int MAX_SPLITS = 16;
@@ -53,9 +58,8 @@ final class Copies {
     }
 
     private boolean shares(ObjectCopy copy) {
-        return !copy.isScattered()
-                && copier.shares(
-                        copy.source(), copy.target().bucket(), copy.target().key(), copy.encryption());
+        return copier.shares(
+                copy.source(), copy.target().bucket(), copy.target().key(), copy.encryption());
     }
 
     private boolean shares(PartCopy copy) {
@@ -68,17 +72,24 @@ final class Copies {
     Optional<Copied<ObjectCopy, PutReply>> copy(ObjectCopy first, Replan<ObjectCopy> replan, boolean quick)
             throws RequestException, IOException {
         try {
-            return repeat(first, replan, plan -> {
-                boolean shared = shares(plan);
+            return repeat(first, replan, (plan, mayShare) -> {
+                // Bytes that are too long for one write are never rewritten.
+                boolean shared =
+                        shares(plan) && (mayShare || plan.source().version().size() > ObjectLimits.MAX_PUT_BYTES);
                 boolean isHashed = ingest.names.applyTo(
                         plan.target().bucket(), plan.target().key());
                 if (quick && (plan.mustRead() || !shared || isHashed)) {
                     return null;
                 }
+                ObjectReply found = copier.find(SourceRange.whole(plan.source()));
+                boolean gathers = copier.isScattered(plan.source(), found);
+                if (quick && gathers) {
+                    return null;
+                }
                 if (isHashed) {
                     verifyName(plan);
                 }
-                return commitObject(plan, shared);
+                return commitObject(plan, found, shared && !gathers, gathers);
             });
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, first.target().key(), first.target().condition());
@@ -88,10 +99,7 @@ final class Copies {
     Optional<Copied<PartCopy, PartReply>> copy(PartCopy first, Replan<PartCopy> replan, boolean quick)
             throws RequestException, IOException {
         try {
-            return repeat(first, replan, plan -> {
-                boolean shared = shares(plan);
-                return quick && (plan.mustRead() || !shared) ? null : commitPart(plan, shared);
-            });
+            return repeat(first, replan, (plan, mayShare) -> commitPart(plan, mayShare && shares(plan), quick));
         } catch (RefusedException e) {
             Upload upload = first.target().upload();
             throw ObjectErrors.refused(e, upload.key(), upload.id().toString());
@@ -102,7 +110,7 @@ final class Copies {
     private interface Attempt<P, R> {
         /** Returns null to give up. */
         @Nullable
-        Committed<R> run(P plan) throws RefusedException, RequestException, IOException;
+        Committed<R> run(P plan, boolean mayShare) throws RefusedException, RequestException, IOException;
     }
 
     private static <P, R> Optional<Copied<P, R>> repeat(P first, Replan<P> replan, Attempt<P, R> attempt)
@@ -112,7 +120,7 @@ final class Copies {
         int splits = 0;
         while (true) {
             try {
-                Committed<R> written = attempt.run(plan);
+                Committed<R> written = attempt.run(plan, changes < SHARING_ATTEMPTS);
                 return written == null ? Optional.empty() : Optional.of(new Copied<>(plan, written));
             } catch (RefusedException e) {
                 // After a split, the lookup of the next attempt finds the source's new partition.
@@ -134,7 +142,7 @@ final class Copies {
         }
     }
 
-    private Committed<PutReply> commitObject(ObjectCopy copy, boolean shared)
+    private Committed<PutReply> commitObject(ObjectCopy copy, ObjectReply found, boolean shared, boolean gathers)
             throws RefusedException, RequestException, IOException {
         ObjectVersion version = copy.source().version();
         CopyEncryption encryption = copy.encryption();
@@ -148,12 +156,12 @@ final class Copies {
         }
 
         BodyIngest.Target target = ingest.admit(copy.target(), BodyIngest.Addition.copied(size, shared));
-        try (BodyDigests digests = digests(copy);
-                StoredBody stored = copy.isScattered() && digests != null
-                        ? copier.gather(copy.source(), target, encryption, digests)
-                        : copier.take(copy.source(), 0, size, target, shared, encryption, digests)) {
+        ChecksumAlgorithm wanted = copy.checksumAlgorithm();
+        ChecksumAlgorithm algorithm = wanted == null && gathers ? ChecksumAlgorithm.DEFAULT : wanted;
+        try (BodyDigests digests = gathers ? digests(size, encryption.chosen(), algorithm) : digests(copy);
+                StoredBody stored = copier.take(copy.source(), found, target, shared, encryption, digests)) {
             return ingest.commitObject(
-                    copy.target(), stored, etag(copy, digests, shared), size, checksum(copy, digests));
+                    copy.target(), stored, etag(copy, digests, shared), size, checksum(copy, algorithm, digests));
         }
     }
 
@@ -167,7 +175,7 @@ final class Copies {
                 copier.digest(copy.source(), copy.encryption(), digests);
             }
             String etag = etag(copy, digests, true);
-            StoredChecksum checksum = checksum(copy, digests);
+            StoredChecksum checksum = checksum(copy, copy.checksumAlgorithm(), digests);
 
             Shipments.Recipient to = new Shipments.Recipient(
                     copy.source().bucket(),
@@ -245,31 +253,41 @@ final class Copies {
         return shared ? copy.source().version().etag() : chosen.randomTag();
     }
 
-    private static @Nullable StoredChecksum checksum(ObjectCopy copy, @Nullable BodyDigests digests) {
-        ChecksumAlgorithm wanted = copy.checksumAlgorithm();
+    private static @Nullable StoredChecksum checksum(
+            ObjectCopy copy, @Nullable ChecksumAlgorithm wanted, @Nullable BodyDigests digests) {
         return digests == null || wanted == null ? copy.source().version().checksum() : digests.stored(wanted);
     }
 
-    private Committed<PartReply> commitPart(PartCopy copy, boolean shared)
+    /** Returns null if the copy is to be quick, and has to read bytes. */
+    private @Nullable Committed<PartReply> commitPart(PartCopy copy, boolean mayShare, boolean quick)
             throws RefusedException, RequestException, IOException {
+        if (quick && !mayShare) {
+            return null;
+        }
         SourceRange range = copy.range();
+        KnownDigests known = KnownDigests.of(metadata, range);
+        if (quick && copy.mustRead(known)) {
+            return null;
+        }
+        BodyIngest.Target target = ingest.admit(copy.target(), BodyIngest.Addition.copied(range.length(), mayShare));
+        ObjectReply found = copier.find(range);
+        boolean shared = mayShare && !copier.isScattered(range.source(), found);
+        if (quick && !shared) {
+            return null;
+        }
         CopyEncryption encryption = copy.encryption();
         WriteEncryption chosen = encryption.chosen();
-        BodyIngest.Target target = ingest.admit(copy.target(), BodyIngest.Addition.copied(range.length(), shared));
-        ChecksumAlgorithm wanted = copy.target().upload().checksumAlgorithm();
-        boolean reads = copy.mustRead() || encryption.needsMd5(range.source().version());
-        try (BodyDigests digests = reads ? digests(range.length(), chosen, wanted) : null;
-                StoredBody stored = copier.take(
-                        range.source(), range.offset(), range.length(), target, shared, encryption, digests)) {
+        ChecksumAlgorithm wanted =
+                Objects.requireNonNullElse(copy.target().upload().checksumAlgorithm(), ChecksumAlgorithm.DEFAULT);
+        try (BodyDigests digests = copy.mustRead(known) ? digests(range.length(), chosen, wanted) : null;
+                StoredBody stored = copier.take(range.source(), found, target, shared, encryption, digests)) {
             String etag;
             if (chosen.hasMd5Tags()) {
-                etag = digests == null ? range.etag() : digests.md5Hex();
+                etag = digests == null ? Objects.requireNonNull(known.etag()) : digests.md5Hex();
             } else {
                 etag = chosen.randomTag();
             }
-            StoredChecksum checksum = digests == null || wanted == null
-                    ? range.knownChecksum(wanted == null ? ChecksumAlgorithm.DEFAULT : wanted)
-                    : digests.stored(wanted);
+            StoredChecksum checksum = digests == null ? known.checksum(wanted) : digests.stored(wanted);
             return ingest.commitPart(copy.target(), stored, etag, range.length(), checksum);
         }
     }

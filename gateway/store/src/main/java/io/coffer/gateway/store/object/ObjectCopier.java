@@ -6,6 +6,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.object.ByteSelection;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.StoredChecksum;
@@ -17,6 +19,7 @@ import io.coffer.gateway.store.object.BodyIngest.Target;
 import io.coffer.gateway.store.payload.BodyDigests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,13 +34,13 @@ final class ObjectCopier {
     private static final Logger LOG = LoggerFactory.getLogger(ObjectCopier.class);
 
     private final MetadataService metadata;
-    private final ObjectLookup lookup;
+    private final SourceRuns runs;
     private final ObjectReader reader;
     private final ObjectWriter writer;
 
-    ObjectCopier(MetadataService metadata, ObjectLookup lookup, ObjectReader reader, ObjectWriter writer) {
+    ObjectCopier(MetadataService metadata, ObjectReader reader, ObjectWriter writer) {
         this.metadata = metadata;
-        this.lookup = lookup;
+        this.runs = new SourceRuns(metadata);
         this.reader = reader;
         this.writer = writer;
     }
@@ -62,46 +65,57 @@ final class ObjectCopier {
                 && (!source.policyChange().converting() || source.id().equals(target.id()));
     }
 
-    /** The whole source, written anew also where it could be shared: what lies in very many pieces lies in few then. */
-    StoredBody gather(SourceVersion source, Target target, CopyEncryption encryption, BodyDigests digests)
-            throws RefusedException, RequestException, IOException {
-        return copy(source, find(source, 0, source.version().size()), target, encryption, digests);
+    /** Locates a range. SOURCE_CHANGED if its bytes are gone; they outlast a version that is replaced or deleted. */
+    ObjectReply find(SourceRange range) throws RefusedException, RequestException {
+        SourceVersion source = range.source();
+        DataRun.InlineRun inline = source.inline();
+        ObjectReply found = inline == null
+                ? runs.find(source.bucket(), source.version(), range.offset(), range.length())
+                : new ObjectReply(
+                        source.version(), range.offset(), range.length(), List.of(inline.cut((int) range.offset(), (int)
+                                range.length())));
+        reader.requireNotLost(found);
+        return found;
+    }
+
+    /** See {@link SourceRuns}. */
+    boolean isScattered(SourceVersion source, ObjectReply found) throws RefusedException, RequestException {
+        return runs.isScattered(source.bucket(), found);
     }
 
     /**
      * The source's bytes, or a range of them, ready to be committed under a key.
      *
-     * @param shared the result of {@link #shares}. If a split has outdated it, the commit is refused with WRONG_PARTITION
+     * @param found the result of {@link #find}
+     * @param shared at most the result of {@link #shares}. If a split has outdated it, the commit is refused with WRONG_PARTITION
      * @param digests is shown every byte, in order; null when nobody asks for them
-     * @throws RefusedException SOURCE_CHANGED when the version is gone
+     * @throws RefusedException SOURCE_CHANGED when the bytes are gone
      * @throws RequestException SlowDown when no volume takes the bytes; like every failure, it leaves nothing behind
      */
     StoredBody take(
             SourceVersion source,
-            long offset,
-            long length,
+            ObjectReply found,
             Target target,
             boolean shared,
             CopyEncryption encryption,
             @Nullable BodyDigests digests)
             throws RefusedException, RequestException, IOException {
-        if (length == 0) {
+        if (found.length() == 0) {
             return new StoredBody(0, new Payload.Inline(ByteBuffer.allocate(0)), () -> {});
         }
-        ObjectReply found = find(source, offset, length);
         if (!shared) {
             return copy(source, found, target, encryption, digests);
         }
         if (digests != null) {
             read(source, found, encryption, digests);
         }
-        return new StoredBody(length, shared(source, offset, length), () -> {});
+        return new StoredBody(found.length(), shared(source, found.offset(), found.length()), () -> {});
     }
 
     /** Shows all bytes of the source to the digests. */
     void digest(SourceVersion source, CopyEncryption encryption, BodyDigests digests)
             throws RefusedException, RequestException, IOException {
-        read(source, find(source, 0, source.version().size()), encryption, digests);
+        read(source, find(SourceRange.whole(source)), encryption, digests);
     }
 
     private Payload shared(SourceVersion source, long offset, long length) {
@@ -199,37 +213,19 @@ final class ObjectCopier {
         }
     }
 
-    /** Where the bytes are, as long as the source is what it was. */
-    private ObjectReply find(SourceVersion source, long offset, long length) throws RefusedException, RequestException {
-        ObjectReply found = ask(source, new ByteSelection.Range(offset, length));
-        if (found.length() != length) {
-            throw new RefusedException(Refusal.SOURCE_CHANGED);
-        }
-        reader.requireNotLost(found);
-        return found;
-    }
-
-    private ObjectReply ask(SourceVersion source, ByteSelection selection) throws RefusedException, RequestException {
-        VersionSelector version = source.version().nullVersion()
-                ? VersionSelector.NULL
-                : new VersionSelector.Exact(source.version().version());
-        String key = source.name().key();
-        ObjectReply found;
-        try {
-            found = lookup.locate(source.bucket(), key, version, selection);
-        } catch (RefusedException e) {
-            throw new RefusedException(Refusal.SOURCE_CHANGED);
-        }
-        if (!found.version().version().equals(source.version().version())) {
-            throw new RefusedException(Refusal.SOURCE_CHANGED);
-        }
-        return found;
-    }
-
     /** Why bytes can't be read: a version that was deleted long enough ago has none any more. */
     private IOException lost(SourceVersion source, ObjectReply found, IOException failure)
             throws RefusedException, RequestException {
-        ask(source, ByteSelection.NONE);
+        String key = source.name().key();
+        VersionSelector exact = new VersionSelector.Exact(source.version().version());
+        try {
+            metadata.query(
+                    source.bucket(),
+                    key,
+                    partition -> new ObjectQuery.GetObject(partition, key, exact, ByteSelection.NONE));
+        } catch (RefusedException e) {
+            throw new RefusedException(Refusal.SOURCE_CHANGED);
+        }
         return new IOException(
                 "can't copy " + found.length() + " bytes of " + source.bucket().qualifiedName() + "/"
                         + source.name().key(),

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds versions and uploads. This part of {@link ObjectService} needs nothing but the metadata. Thread-safe; blocks. */
 public final class ObjectLookup {
+    /** Covers the longest version whose bytes are stored in its metadata. */
+    private static final ByteSelection INLINE_BYTES = new ByteSelection.Range(0, 1 << 20);
+
     private final MetadataService metadata;
 
     private final AdoptedVersions adopted;
@@ -129,8 +132,18 @@ public final class ObjectLookup {
 
     /** A version or delete marker. NoSuchKey or NoSuchVersion if there is none. */
     public ObjectVersion require(Bucket bucket, String key, VersionSelector version) throws RequestException {
+        return require(bucket, key, version, ByteSelection.NONE).version();
+    }
+
+    /** The same for the source of a copy, with the bytes that {@link SourceVersion} keeps. */
+    public ObjectReply requireSource(Bucket bucket, String key, VersionSelector version) throws RequestException {
+        return require(bucket, key, version, INLINE_BYTES);
+    }
+
+    private ObjectReply require(Bucket bucket, String key, VersionSelector version, ByteSelection selection)
+            throws RequestException {
         try {
-            return locate(bucket, key, version, ByteSelection.NONE).version();
+            return locate(bucket, key, version, selection);
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, version);
         }

@@ -85,10 +85,11 @@ public final class ObjectService {
         HashedNames names = new HashedNames(rules.documents(), rules.keys(), lookup, reader);
         LockBounds locks = new LockBounds(metadata, rules.documents(), rules.locks());
         this.ingest = new BodyIngest(metadata, lookup, writer, classes, locks, names);
-        this.appender = new Appender(metadata, lookup, ingest);
+        ObjectCopier copier = new ObjectCopier(metadata, reader, writer);
+        this.appender = new Appender(metadata, lookup, ingest, copier, rules.keys());
         this.versions = new StoredVersions(metadata, reader);
         Shipments shipments = new Shipments(metadata, reader, writer, versions, random);
-        this.copies = new Copies(metadata, new ObjectCopier(metadata, lookup, reader, writer), ingest, shipments);
+        this.copies = new Copies(metadata, copier, ingest, shipments);
         this.uploads = new MultipartUploads(metadata, lookup, ingest, copies, random);
         this.replicas = new Replicas(metadata, ingest, uploads);
         this.replacements = new Replacements(metadata, lister, random);
@@ -301,7 +302,7 @@ public final class ObjectService {
     /**
      * Concatenates objects of the bucket into a new one, atomically and without copying their bytes.
      *
-     * @return empty if the keys are in several partitions, so that {@link #transfers} has to do it
+     * @return empty if the keys are in several partitions or the bytes are scattered, so that {@link #transfers} has to do it
      */
     public Optional<CompleteReply> compose(NewObject object, List<ComposeSource> sources) throws RequestException {
         return rearrangements.compose(object, sources);

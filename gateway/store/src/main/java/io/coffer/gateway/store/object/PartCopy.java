@@ -14,9 +14,11 @@ public record PartCopy(SourceRange range, @Nullable DataKeys sourceKeys, NewPart
         return new CopyEncryption(target.encryption(), sourceKeys);
     }
 
-    /** If the upload names no algorithm, a checksum is not worth reading the bytes. */
-    boolean mustRead() {
+    /** If the upload names no algorithm, a checksum alone is not worth reading the bytes. */
+    boolean mustRead(KnownDigests known) {
         ChecksumAlgorithm wanted = target.upload().checksumAlgorithm();
-        return wanted != null && range.knownChecksum(wanted) == null;
+        return wanted != null && known.checksum(wanted) == null
+                || target.encryption().hasMd5Tags() && known.etag() == null
+                || encryption().needsMd5(range.source().version());
     }
 }

@@ -11,6 +11,7 @@ import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.VersionSelector;
@@ -25,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Composes and renames objects within one partition, by one command and without copying bytes. {@link Transfers} does it between partitions. Thread-safe. */
+/** Composes and renames objects within one partition, by one command and without copying bytes. {@link Transfers} does it between partitions, and for scattered bytes. Thread-safe. */
 record Rearrangements(
         MetadataService metadata,
         ObjectLookup lookup,
@@ -47,13 +48,35 @@ record Rearrangements(
                         .toList());
         try {
             requireReadable(bucket, sources);
+            if (beginsScattered(bucket, sources)) {
+                return Optional.empty();
+            }
             return inOnePartition(
                     bucket,
                     object.key(),
                     sources.stream().map(ComposeSource::key).toList(),
                     partition -> object.composedOf(partition, sources));
         } catch (RefusedException e) {
+            if (e.refusal() == Refusal.TOO_MANY_PARTS) {
+                return Optional.empty();
+            }
             throw ObjectErrors.refusedComposition(e, object);
+        }
+    }
+
+    /** The first source is the one that grows if a client appends by composing.  */
+    private boolean beginsScattered(Bucket bucket, List<ComposeSource> sources) throws RequestException {
+        if (sources.isEmpty()) {
+            return false;
+        }
+        ComposeSource first = sources.getFirst();
+        try {
+            ObjectReply found = lookup.locate(
+                    bucket, first.key(), first.version(), new ByteSelection.Range(0, ObjectLimits.MAX_PUT_BYTES + 1));
+            return Shipments.mayGather(found.version()) && new SourceRuns(metadata).isScattered(bucket, found);
+        } catch (RefusedException e) {
+            // The command reports a missing source.
+            return false;
         }
     }
 

@@ -11,7 +11,6 @@ import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
-import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
@@ -49,6 +48,7 @@ final class Shipments {
     private final ObjectReader reader;
     private final ObjectWriter writer;
     private final StoredVersions versions;
+    private final SourceRuns sourceRuns;
     private final Supplier<RandomGenerator> random;
 
     Shipments(
@@ -61,6 +61,7 @@ final class Shipments {
         this.reader = reader;
         this.writer = writer;
         this.versions = versions;
+        this.sourceRuns = new SourceRuns(metadata);
         this.random = random;
     }
 
@@ -141,17 +142,22 @@ final class Shipments {
         };
     }
 
-    /** Encrypted runs cannot be joined on their way, and an object of pieces may have more of them than a part can. */
+    /** Encrypted runs cannot be joined on their way, and an object of parts or pieces may have more of them than a part can. */
     private long lengthOfPart(Bucket bucket, ObjectVersion source, long offset)
             throws RefusedException, RequestException {
         long length = Math.min(source.size() - offset, ObjectLimits.MAX_PUT_BYTES);
-        if (source.pieces() == 0 || source.attributes().encryption() == null) {
+        if (!isAssembled(source) || source.attributes().encryption() == null) {
             return length;
         }
-        return runs(bucket, source, offset, length).stream()
+        return sourceRuns.all(bucket, source, offset, length).stream()
                 .limit(RUNS_PER_PART)
                 .mapToLong(DataRun::length)
                 .sum();
+    }
+
+    /** Any other version was written at once, and so has few runs. */
+    private static boolean isAssembled(ObjectVersion version) {
+        return version.pieces() > 0 || version.parts() > 0;
     }
 
     private static Payload nothing() {
@@ -171,8 +177,11 @@ final class Shipments {
                 partition -> new UploadCommand.CreateUpload(
                         partition, to.key(), id, to.owner(), to.owner(), attributes, null, null));
         boolean committed = false;
+        ReadLease lease = reader.lease(
+                to.from(), ranges.stream().map(Range::source).distinct().toList());
         try {
             for (Range range : ranges) {
+                lease.noteProgress();
                 ObjectPart part = range.part();
                 send(
                         range,
@@ -222,7 +231,10 @@ final class Shipments {
             return commit.run(nothing());
         }
         Partition partition = MetadataService.partitionOf(metadata.newest(to.bucket()), to.key());
-        if (!to.from().isView() && to.from().id().equals(to.bucket().id()) && partition.contains(source.key())) {
+        if (!to.from().isView()
+                && to.from().id().equals(to.bucket().id())
+                && partition.contains(source.key())
+                && !gathers(to.from(), range)) {
             try {
                 return commit.run(new Payload.Shared(
                         MetadataService.ref(to.bucket(), partition),
@@ -240,6 +252,22 @@ final class Shipments {
         try (StoredBody stored = write(range, to)) {
             return stored.commit(() -> commitRenewing(stored.payload(), to, commit));
         }
+    }
+
+    /** Whether a shipment joins the runs of a version. Encrypted runs cannot be joined on their way. */
+    static boolean mayGather(ObjectVersion source) {
+        return isAssembled(source) && source.attributes().encryption() == null;
+    }
+
+    private boolean gathers(Bucket bucket, Range range) throws RefusedException, RequestException {
+        return mayGather(range.source())
+                && sourceRuns.isScattered(
+                        bucket,
+                        sourceRuns.find(
+                                bucket,
+                                range.source(),
+                                range.offset(),
+                                range.part().size()));
     }
 
     private StoredBody write(Range range, Recipient to) throws RefusedException, RequestException, IOException {
@@ -272,33 +300,8 @@ final class Shipments {
     }
 
     private List<DataRun> runs(Bucket bucket, Range range) throws RefusedException, RequestException {
-        return runs(bucket, range.source(), range.offset(), range.part().size());
-    }
-
-    private List<DataRun> runs(Bucket bucket, ObjectVersion source, long offset, long length)
-            throws RefusedException, RequestException {
-        String key = source.key();
-        List<DataRun> runs = new ArrayList<>();
-        long end = offset + length;
-        for (long at = offset; at < end; ) {
-            long from = at;
-            try {
-                List<DataRun> more = metadata.query(
-                                bucket,
-                                key,
-                                partition ->
-                                        new ObjectQuery.ReadRuns(partition, key, source.version(), from, end - from))
-                        .runs();
-                if (more.isEmpty()) {
-                    throw new RefusedException(Refusal.SOURCE_CHANGED);
-                }
-                runs.addAll(more);
-                at += more.stream().mapToLong(DataRun::length).sum();
-            } catch (RefusedException e) {
-                throw e.refusal() == Refusal.NO_SUCH_KEY ? new RefusedException(Refusal.SOURCE_CHANGED) : e;
-            }
-        }
-        return runs;
+        return sourceRuns.all(
+                bucket, range.source(), range.offset(), range.part().size());
     }
 
     /** A rewrap may have reached the recipient's group before the source's. */

@@ -30,8 +30,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of {@link ObjectService} that renames and composes objects whose keys are in several partitions. It moves their bytes, so it may take long.
- * Thread-safe; blocks.
+ * The part of {@link ObjectService} that renames and composes objects whose keys are in several partitions, and composes scattered ones.
+ * It moves their bytes, so it may take long. Thread-safe; blocks.
  *
  * <p>A rename commits the new key before it deletes the old one, and deletes only the version that it has moved. So a failure at any point leaves the
  * object under at least one key. The source is reserved for both steps, so that only one of several renames gets it. A rename that outlasts its
@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 public final class Transfers {
     /** How often the work starts while its sources are being replaced. */
     private static final int MAX_ATTEMPTS = 8;
+
+    /** The most parts that the metadata accept in one object. */
+    private static final int MAX_PARTS = 10_000;
 
     private final MetadataService metadata;
     private final ObjectLookup lookup;
@@ -59,7 +62,7 @@ public final class Transfers {
     public PutReply rename(Rename asked, SealRenewals seals) throws RequestException, IOException {
         Rename rename = names.verified(asked);
         try {
-            RenamedReply reply = repeat(() -> receive(rename, seals));
+            RenamedReply reply = repeat(rename.version() == null, () -> receive(rename, seals));
             VersionId moved = reply.source();
             if (moved != null) {
                 new RenameHold<>(metadata).awaitEnd(RenameHold.ABANDONED);
@@ -167,7 +170,7 @@ public final class Transfers {
     public CompleteReply compose(NewObject object, List<ComposeSource> sources, SealRenewals seals)
             throws RequestException, IOException {
         try {
-            return repeat(() -> receive(object, sources, seals));
+            return repeat(true, () -> receive(object, sources, seals));
         } catch (RefusedException e) {
             throw ObjectErrors.refusedComposition(e, object);
         }
@@ -179,7 +182,7 @@ public final class Transfers {
         for (ComposeSource source : sources) {
             found.add(find(object.bucket(), source));
         }
-        List<ObjectVersion> described = found.stream().map(Transfers::brief).toList();
+        List<ObjectVersion> described = describe(found);
         try {
             return submit(object, sources, described, null);
         } catch (RefusedException e) {
@@ -225,8 +228,23 @@ public final class Transfers {
                 source.key());
     }
 
+    /** A source counts as one part if it has too many pieces, or if the object would have too many parts otherwise. */
+    private static List<ObjectVersion> describe(List<ObjectVersion> sources) {
+        boolean tooMany = sources.stream()
+                        .mapToLong(source -> Math.max(1, Math.max(source.pieces(), source.parts())))
+                        .sum()
+                > MAX_PARTS;
+        return sources.stream()
+                .map(source -> brief(
+                        source,
+                        tooMany
+                                || Shipments.mayGather(source)
+                                        && SourceRuns.isScattered(source.size(), source.pieces())))
+                .toList();
+    }
+
     /** Keeps a command with 1,000 sources short. */
-    private static ObjectVersion brief(ObjectVersion version) {
+    private static ObjectVersion brief(ObjectVersion version, boolean asOnePart) {
         return new ObjectVersion(
                 "",
                 new VersionId(version.version().sequence()),
@@ -237,10 +255,10 @@ public final class Transfers {
                 version.etag(),
                 version.size(),
                 0,
-                version.parts(),
+                asOnePart ? 0 : version.parts(),
                 version.checksum(),
                 ObjectAttributes.EMPTY.withEncryption(version.attributes().encryption()),
-                version.pieces(),
+                asOnePart ? 0 : version.pieces(),
                 Provenance.NONE);
     }
 
@@ -249,13 +267,20 @@ public final class Transfers {
         R run() throws RefusedException, RequestException, IOException;
     }
 
-    private static <R> R repeat(Attempt<R> attempt) throws RefusedException, RequestException, IOException {
+    /** @param mayChange whether the request accepts any version of its sources, so that it can succeed when the client repeats it */
+    private static <R> R repeat(boolean mayChange, Attempt<R> attempt)
+            throws RefusedException, RequestException, IOException {
         for (int number = 1; ; number++) {
             try {
                 return attempt.run();
             } catch (RefusedException e) {
-                if (e.refusal() != Refusal.SOURCE_CHANGED || number == MAX_ATTEMPTS) {
+                if (e.refusal() != Refusal.SOURCE_CHANGED || !mayChange && number == MAX_ATTEMPTS) {
                     throw e;
+                }
+                if (number == MAX_ATTEMPTS) {
+                    throw new RequestException(
+                            RequestError.SERVICE_UNAVAILABLE,
+                            "The source was replaced again and again. Repeat the request.");
                 }
             }
         }

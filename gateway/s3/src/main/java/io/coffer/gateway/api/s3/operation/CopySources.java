@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.s3.operation;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionSelector;
@@ -64,7 +65,8 @@ public final class CopySources {
         ofSource.requireTransport(request.secure());
         requireAsClosed(request, bucket, ofSource);
         request.notes().chargeSource(bucket);
-        ObjectVersion version = findOrDeny(request, bucket, name, asked);
+        SourceVersion source = findOrDeny(request, bucket, name, asked);
+        ObjectVersion version = source.version();
         request.notes().copies(new RequestNotes.Source(bucket, name, version.size()));
         request.notes().hasSize(version.size());
         permit.check(version);
@@ -74,7 +76,7 @@ public final class CopySources {
             case ReadConditions.Outcome.Failed(String condition) -> throw WriteConditions.failed(condition);
         }
         lookup.restores().requireReadable(bucket, version);
-        return new SourceVersion(bucket, name, version);
+        return source;
     }
 
     /** A bucket that is named in another tenant looks missing to a sender who may not read the source. */
@@ -143,7 +145,7 @@ public final class CopySources {
     }
 
     /** A sender that lacks s3:ListBucket gets AccessDenied for a missing source. */
-    private ObjectVersion findOrDeny(Request request, Bucket bucket, CopySource name, VersionSelector asked)
+    private SourceVersion findOrDeny(Request request, Bucket bucket, CopySource name, VersionSelector asked)
             throws RequestException {
         try {
             return find(bucket, name, asked);
@@ -157,8 +159,9 @@ public final class CopySources {
         }
     }
 
-    private ObjectVersion find(Bucket bucket, CopySource name, VersionSelector asked) throws RequestException {
-        ObjectVersion version = lookup.require(bucket, name.key(), asked);
+    private SourceVersion find(Bucket bucket, CopySource name, VersionSelector asked) throws RequestException {
+        ObjectReply found = lookup.requireSource(bucket, name.key(), asked);
+        ObjectVersion version = found.version();
         if (version.deleteMarker()) {
             throw asked instanceof VersionSelector.Latest
                     ? new RequestException(RequestError.NO_SUCH_KEY).with("Key", name.key())
@@ -166,6 +169,8 @@ public final class CopySources {
                             RequestError.INVALID_REQUEST,
                             "The source of a copy request may not specifically refer to a delete marker by version id.");
         }
-        return lookup.withBytes(bucket, version);
+        return version.provenance().absent()
+                ? new SourceVersion(bucket, name, lookup.withBytes(bucket, version))
+                : SourceVersion.of(bucket, name, found);
     }
 }

@@ -36,10 +36,7 @@ import io.coffer.gateway.store.object.SourceVersion;
 import java.io.IOException;
 import java.util.Set;
 
-/**
- * Makes a part of an existing object or a range of it. A copy of a whole single-part object keeps its ETag. Other parts get a digest of the
- * source's ETag and the range, unless their bytes are read for a checksum; Amazon does not promise an MD5 for copied parts either.
- */
+/** Makes a part of an existing object or a range of it, with the ETag and the checksum that an upload of the same bytes has. */
 public final class UploadPartCopy implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "UploadPartCopy",
