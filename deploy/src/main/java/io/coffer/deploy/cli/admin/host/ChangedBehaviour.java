@@ -7,6 +7,8 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.gateway.core.policy.Pinning;
 import io.coffer.gateway.core.policy.PrincipalName;
 import io.coffer.gateway.core.policy.TrustPolicy;
+import io.coffer.gateway.access.browser.ConsoleSettings;
+import io.coffer.gateway.core.policy.IpRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,12 @@ final class ChangedBehaviour {
     /** Each bucket takes requests of its own. */
     private static final int MAX_BUCKETS = 1000;
 
+    private static final String METRICS_FROM = "admin.console.metrics-from";
+
+    /** The settings that list trusted addresses. */
+    private static final List<String> TRUSTING = List.of(
+            "node.trusted-networks", "s3.proxies", "s3.forwarded.from", "outbound.allowed-for-tenants", METRICS_FROM);
+
     private final AdminClient client;
     private final List<String> notes = new ArrayList<>();
 
@@ -40,6 +48,7 @@ final class ChangedBehaviour {
         changes.ofDelivery();
         changes.ofViews();
         changes.ofTrustPolicies();
+        changes.ofTrustedRanges();
         return changes.notes;
     }
 
@@ -134,6 +143,24 @@ final class ChangedBehaviour {
             }
             return false;
         }
+    }
+
+    private void ofTrustedRanges() throws AdminFailure {
+        List<String> refused = new ArrayList<>();
+        for (JsonNode setting : client.get("config").path("items")) {
+            String key = setting.path("key").asString("");
+            for (String range : setting.path("value").asString("").split(", ", -1)) {
+                boolean isPublished = key.equals(METRICS_FROM) && ConsoleSettings.EVERYBODY.contains(range);
+                if (TRUSTING.contains(key)
+                        && !isPublished
+                        && IpRange.parse(range).filter(wide -> !wide.isNarrow()).isPresent()) {
+                    refused.add(key + "=" + range);
+                }
+            }
+        }
+        addNamed(
+                refused,
+                "a host does not start with a trusted range that is wider than /8, or /32 for IPv6. Name your own networks in place of %s");
     }
 
     /** Returns one member of each affected item of a list route. */

@@ -23,6 +23,7 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         answers.put("GET /v1/buckets?limit=1000", items());
         answers.put("GET /v1/views", items());
         answers.put("GET /v1/accounts", items());
+        answers.put("GET /v1/config", items());
     }
 
     @ParameterizedTest
@@ -94,6 +95,17 @@ final class UpgradeCommandTest extends AdminCommandFixture {
 
         assertThat(run("upgrade", "check")).isZero();
         assertThat(out.toString()).contains("the roles gone@lab name a user or role that does not exist");
+    }
+
+    @Test
+    void theCheckNamesTheTrustedRangesThatWouldStopAStart() {
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true}");
+        answers.put("GET /v1/config", """
+                {"items":[{"key":"s3.proxies","value":"10.0.0.0/8, 10.1.0.0/2"},{"key":"outbound.forbidden","value":"0.0.0.0/1"},
+                 {"key":"admin.console.metrics-from","value":"0.0.0.0/0, ::/0"},{"key":"node.trusted-networks","value":"0.0.0.0/0"}]}""");
+
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString()).contains("in place of s3.proxies=10.1.0.0/2, node.trusted-networks=0.0.0.0/0\n");
     }
 
     private static String items(String... names) {

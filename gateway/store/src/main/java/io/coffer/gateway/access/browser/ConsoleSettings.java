@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record ConsoleSettings(String s3Url, Duration sessionLife, Duration sessionLimit, List<String> metricsFrom) {
     /** These publish the metrics on purpose. Any other range of such a width is a mistake. */
-    private static final List<String> EVERYBODY = List.of("0.0.0.0/0", "::/0");
+    public static final List<String> EVERYBODY = List.of("0.0.0.0/0", "::/0");
 
     public ConsoleSettings() {
         this("", Duration.ofMinutes(30), Duration.ofHours(12), List.of());
