@@ -200,4 +200,14 @@ final class PipelineFixture implements AutoCloseable {
     static FakeExchange anonymous(String method, String target, String... headers) {
         return new FakeExchange(method, target, host(Headers.of(headers)), new byte[0]);
     }
+
+    /** Sets the interval at which a slow answer gets white space. */
+    void keepAliveEvery(Duration interval) {
+        settings = new S3Settings(
+                settings.baseDomains(),
+                settings.maxInFlight(),
+                settings.maxConnections(),
+                interval,
+                settings.corsOrigins());
+    }
 }

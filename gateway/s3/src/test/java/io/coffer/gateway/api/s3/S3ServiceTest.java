@@ -521,13 +521,7 @@ final class S3ServiceTest {
 
     @Test
     void anAnswerThatTakesLongIsKeptAliveWithWhiteSpace() {
-        S3Settings usual = fixture.settings;
-        fixture.settings = new S3Settings(
-                usual.baseDomains(),
-                usual.maxInFlight(),
-                usual.maxConnections(),
-                Duration.ofMillis(5),
-                usual.corsOrigins());
+        fixture.keepAliveEvery(Duration.ofMillis(5));
         FakeExchange exchange = signed(mine(), "PUT", "/mine/k");
         put.script = request -> slow(() -> {
             Awaitility.await().until(() -> exchange.flushes() > 3);
