@@ -177,6 +177,22 @@ abstract sealed class CloudStandIn implements AutoCloseable {
         }
     }
 
+    /** A store that is no Coffer, and may lack further features. */
+    static final class Plain extends CloudStandIn {
+        /** False plays a store that has no versioning at all, as Garage answers. */
+        volatile boolean listsVersions = true;
+
+        Plain(Store backend) throws IOException {
+            super(backend);
+        }
+
+        @Override
+        @Nullable
+        Refusal refusal(Call call) {
+            return call.has("coffer-replica") || (!listsVersions && call.has("versions")) ? Refusal.MISSING : null;
+        }
+    }
+
     /** Starts to serve, and returns the port. */
     int start() {
         Thread.ofVirtual().start(() -> {

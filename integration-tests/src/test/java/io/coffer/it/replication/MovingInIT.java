@@ -317,22 +317,19 @@ class MovingInIT {
         try (Minio minio = new Minio(directory)) {
             Store other = minio.store();
             String remote = remote(store, other);
-            for (String replica : List.of(versioned(other), other.newBucket())) {
-                String bucket = versioned(store);
-                put(store, bucket, "key", "first");
-                put(store, bucket, "key", "second");
-                replicate(store, bucket, remote + "/" + replica);
-                awaitState(store, bucket, "current");
-                command(store, 0, "replication stop " + bucket);
-                wipe(store, bucket);
+            String replica = versioned(other);
+            String bucket = versioned(store);
+            put(store, bucket, "key", "first");
+            put(store, bucket, "key", "second");
+            replicate(store, bucket, remote + "/" + replica);
+            awaitState(store, bucket, "current");
+            command(store, 0, "replication stop " + bucket);
+            wipe(store, bucket);
 
-                command(store, 0, "adopt start --one-way " + remote + "/" + replica + " " + bucket);
-                command(store, 0, "adopt finish " + bucket);
+            command(store, 0, "adopt start --one-way " + remote + "/" + replica + " " + bucket);
+            command(store, 0, "adopt finish " + bucket);
 
-                assertThat(texts(store, bucket))
-                        .isEqualTo(texts(other, replica))
-                        .startsWith("key second");
-            }
+            assertThat(texts(store, bucket)).isEqualTo(texts(other, replica)).startsWith("key second");
         }
     }
 

@@ -10,9 +10,11 @@ import static io.coffer.it.replication.ReplicationSetup.multipart;
 import static io.coffer.it.replication.ReplicationSetup.ok;
 import static io.coffer.it.replication.ReplicationSetup.put;
 import static io.coffer.it.replication.ReplicationSetup.remote;
+import static io.coffer.it.replication.ReplicationSetup.replicate;
 import static io.coffer.it.replication.ReplicationSetup.status;
 import static io.coffer.it.replication.ReplicationSetup.tag;
 import static io.coffer.it.replication.ReplicationSetup.tags;
+import static io.coffer.it.replication.ReplicationSetup.text;
 import static io.coffer.it.replication.ReplicationSetup.texts;
 import static io.coffer.it.replication.ReplicationSetup.user;
 import static io.coffer.it.replication.ReplicationSetup.versioned;
@@ -47,6 +49,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -223,6 +226,36 @@ class OtherStoresIT {
             assertThat(command(store, 1, "tier add NONE --at " + direct(garage.key(tier, "--read")) + "/" + tier))
                     .contains("The key lacks s3:PutObject, s3:DeleteObject.");
             tiers(direct(garage.key(tier, flags)), root, tier);
+        }
+    }
+
+    @Test
+    void aGarageLosesNoCopyAndNoVersionWithoutAWholeCopyCounts() throws Exception {
+        try (Garage garage = new Garage(folder())) {
+            Store root = garage.store();
+            String copy = garage.newBucket();
+            String source = lockable(store);
+            replicate(store, source, direct(root) + "/" + copy);
+            put(store, source, "deleted", "good");
+            put(store, source, "overwritten", "good");
+            awaitState(store, source, "current");
+
+            store.s3().deleteObject(delete -> delete.bucket(source).key("deleted"));
+            put(store, source, "overwritten", "ransom");
+            store.s3()
+                    .putObject(
+                            put -> put.bucket(source).key("held").objectLockLegalHoldStatus("ON"),
+                            RequestBody.fromString("1"));
+            awaitState(store, source, "failing");
+
+            assertThat(List.of(text(root, copy, "deleted"), text(root, copy, "overwritten")))
+                    .containsOnly("good");
+            assertThat(findings(store, source))
+                    .containsExactly(
+                            "different deleted it is missing",
+                            "different held its lock is weaker",
+                            "different overwritten it is missing");
+            command(store, 0, "replication stop " + source);
         }
     }
 
@@ -406,13 +439,15 @@ class OtherStoresIT {
         return replicates(remote, root, copy, hasTags, true, DOWNLOAD);
     }
 
-    /** Replicates objects of each kind and their later changes, and returns the output of the start. */
+    /** Replicates objects of each kind and their later changes, and returns the output of the start. A store without locks has no versions either. */
     private static String replicates(
             String remote, Store root, String copy, boolean hasTags, boolean hasLocks, String download) {
         String source = hasLocks ? lockable(store) : versioned(store);
         String output = command(store, 0, "replication start " + source + " " + remote + "/" + copy);
         String odd = put(store, source, ODD_KEY, "odd");
-        put(store, source, "gone", "1");
+        if (hasLocks) {
+            put(store, source, "gone", "1");
+        }
         String named = ok(store.request("PUT", "/" + source + "/named")
                         .header("Content-Disposition", download)
                         .header("x-amz-tagging", "t=first")
@@ -428,7 +463,9 @@ class OtherStoresIT {
         store.s3()
                 .deleteObjectTagging(
                         delete -> delete.bucket(source).key("named").versionId(named));
-        store.s3().deleteObject(delete -> delete.bucket(source).key("gone"));
+        if (hasLocks) {
+            store.s3().deleteObject(delete -> delete.bucket(source).key("gone"));
+        }
         Instant until = Instant.parse("2099-01-01T00:00:00Z");
         if (hasLocks) {
             store.s3()

@@ -101,6 +101,12 @@ public final class ReplicationDestination {
         return new ReplicationDestination(bucket, kind, generation, role, rules, author, other);
     }
 
+    /** The same destination with all its receipts outdated. */
+    public ReplicationDestination inNextGeneration(long nowMillis, boolean resynchronised) {
+        Generation next = new Generation(Math.max(nowMillis, generation.millis() + 1), resynchronised);
+        return new ReplicationDestination(bucket, kind, next, role, rules, author, trial);
+    }
+
     public String consumer() {
         return CONSUMER_PREFIX + bucket;
     }

@@ -349,23 +349,7 @@ public final class Replications implements Measured {
     /** Checks every version that the rules cover at the destination, replicas included, and sends the missing ones. */
     public void resync(Bucket bucket, RemoteBucket to) throws RequestException {
         long now = site.metadata().idClock().millis();
-        site.subscriptions()
-                .change(
-                        bucket,
-                        before -> before.stream()
-                                .map(one -> {
-                                    if (!one.consumer().equals(ReplicationDestination.CONSUMER_PREFIX + to)) {
-                                        return one;
-                                    }
-                                    ReplicationDestination old = ReplicationDestination.decode(one.definition());
-                                    ReplicationDestination.Generation next = new ReplicationDestination.Generation(
-                                            Math.max(now, old.generation().millis() + 1), true);
-                                    return new ReplicationDestination(to, old.kind(), next, old.role(), old.rules())
-                                            .withAuthor(old.author())
-                                            .with(old.trial())
-                                            .subscription(one.lane());
-                                })
-                                .toList());
+        site.redefine(bucket, to, old -> old.inNextGeneration(now, true));
         logs.dispatcher().wake();
     }
 
@@ -437,7 +421,13 @@ public final class Replications implements Measured {
 
     ChangeDispatcher.Consumers consumers(ReplicationTurn.Links links) {
         ReplicationTurn.Parts parts = new ReplicationTurn.Parts(site, links, this::lanes, counts);
+        FormerMirrors mirrors = new FormerMirrors(site);
         return new ChangeDispatcher.Consumers() {
+            @Override
+            public void tidy() {
+                mirrors.recheck();
+            }
+
             @Override
             public boolean includes(String consumer) {
                 return consumer.startsWith(ReplicationDestination.CONSUMER_PREFIX);

@@ -16,8 +16,8 @@ record AdoptionTrial(Trial trial, Versioning versioning, boolean hasLocks) {
     /** @param needsLocks whether the bucket here has yet to learn about Object Lock */
     static AdoptionTrial run(ForeignBucket old, boolean needsLocks) throws RemoteException {
         Trial trial = new Trial(old.client(), old.name(), "");
-        Versioning versioning = trial.require("s3:GetBucketVersioning", _ -> Adoptions.versioningOf(old))
-                .orElse(Versioning.ENABLED);
+        Versioning versioning =
+                trial.require("s3:GetBucketVersioning", _ -> old.versioning()).orElse(Versioning.ENABLED);
         boolean versioned = versioning != Versioning.UNVERSIONED;
         OldListing.Listed first = trial
                 .require(

@@ -158,9 +158,7 @@ final class AdoptionTurn {
     private void learnPage(Transfers transfers, int size)
             throws IOException, RefusedException, RequestException, InterruptedException {
         OldBucket old = OldBucket.of(site, bucket, adoption);
-        if (pass.key().isEmpty()
-                && !adoption.versioned()
-                && Adoptions.versioningOf(old.foreign()) != Versioning.UNVERSIONED) {
+        if (pass.key().isEmpty() && !adoption.versioned() && old.foreign().versioning() != Versioning.UNVERSIONED) {
             throw new RemoteException(
                     "the old bucket has got versioning since the adoption began; abort it and start again");
         }

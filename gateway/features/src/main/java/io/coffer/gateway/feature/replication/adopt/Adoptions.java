@@ -221,24 +221,6 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
                                 .isEmpty());
     }
 
-    /** A store that lacks versioning may lack the operation too. */
-    static Versioning versioningOf(ForeignBucket old) throws RemoteException {
-        try {
-            return switch (String.valueOf(old.client()
-                    .call(s3 -> s3.getBucketVersioning(b -> b.bucket(old.name())))
-                    .statusAsString())) {
-                case "Enabled" -> Versioning.ENABLED;
-                case "Suspended" -> Versioning.SUSPENDED;
-                default -> Versioning.UNVERSIONED;
-            };
-        } catch (RemoteException e) {
-            if (e.status() != RequestError.NOT_IMPLEMENTED.status()) {
-                throw e;
-            }
-            return Versioning.UNVERSIONED;
-        }
-    }
-
     /** Asks for a pass that begins after this call. */
     public void prove(Bucket bucket) throws RequestException {
         change(

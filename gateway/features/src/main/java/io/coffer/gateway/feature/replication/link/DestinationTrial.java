@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.replication.link;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationDestination;
@@ -18,8 +19,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Tries the bucket of a remote for the rules that lead there. It is refused only if the first of the versions that they cover cannot arrive. Blocks. */
+/** Tries the bucket of a remote for the rules that lead there. It is refused if its versioning could be enabled and is not, or if the first of the versions that they cover cannot arrive. Blocks. */
 public record DestinationTrial(OwnSite site, Bucket bucket, ReplicationDestination destination) {
+    public static final String NO_VERSIONING =
+            "The bucket there has no versioning, so it takes one version of each key. Overwrites and deletions fail, because they would destroy that copy.";
+
     private static final int SAMPLES = 16;
 
     /** It leaves room in a key for the name of the trial's object. */
@@ -46,23 +50,31 @@ public record DestinationTrial(OwnSite site, Bucket bucket, ReplicationDestinati
         } else {
             String storageClass =
                     rules.isEmpty() ? "" : rules.getFirst().replicas().storageClass();
-            tryStore(trial, sample, new WriteTrial.Needs(isVersioned(trial), markers, locks, storageClass));
+            boolean versioned = isVersioned(trial);
+            tryStore(trial, sample, new WriteTrial.Needs(versioned, markers && versioned, locks, storageClass));
         }
         return trial;
     }
 
-    /** In doubt it is, so that no delete marker stays behind. */
+    /** In doubt it is, so that no delete marker stays behind. A store that cannot list versions has no versioning that could be enabled. */
     private static boolean isVersioned(Trial trial) throws RemoteException {
-        String state = trial.require(
-                        "s3:GetBucketVersioning",
-                        s3 -> String.valueOf(s3.getBucketVersioning(b -> b.bucket(trial.bucket()))
-                                .statusAsString()))
-                .orElse("Enabled");
-        if (!state.equals("Enabled")) {
-            trial.lacks(
-                    "The bucket there has no versioning, so each write replaces its copy, and a delete marker deletes it.");
+        ForeignBucket there = new ForeignBucket(trial.client(), trial.bucket());
+        Versioning versioning =
+                trial.require("s3:GetBucketVersioning", _ -> there.versioning()).orElse(Versioning.ENABLED);
+        if (versioning == Versioning.ENABLED) {
+            return true;
         }
-        return state.equals("Enabled") || state.equals("Suspended");
+        if (versioning == Versioning.SUSPENDED
+                || trial.ask(s3 -> s3.listObjectVersions(b -> b.bucket(trial.bucket())
+                                .prefix(trial.absentKey())
+                                .maxKeys(1)))
+                        .isPresent()) {
+            trial.lacks("The bucket there must have versioning enabled, or each write would destroy a copy.");
+            trial.refuse();
+        } else {
+            trial.lacks(NO_VERSIONING);
+        }
+        return versioning == Versioning.SUSPENDED;
     }
 
     private void tryStore(Trial trial, @Nullable ObjectVersion sample, WriteTrial.Needs needs) throws RequestException {

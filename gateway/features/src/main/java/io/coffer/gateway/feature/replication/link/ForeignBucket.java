@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.replication.link;
 
 import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.gateway.core.error.RequestError;
@@ -42,6 +43,23 @@ public record ForeignBucket(RemoteClient client, String name) {
                         + one.getKey().length()
                         + one.getValue().length())
                 .sum();
+    }
+
+    /** A store that lacks versioning may lack the operation too. */
+    public Versioning versioning() throws RemoteException {
+        try {
+            return switch (String.valueOf(client.call(s3 -> s3.getBucketVersioning(b -> b.bucket(name)))
+                    .statusAsString())) {
+                case "Enabled" -> Versioning.ENABLED;
+                case "Suspended" -> Versioning.SUSPENDED;
+                default -> Versioning.UNVERSIONED;
+            };
+        } catch (RemoteException e) {
+            if (e.status() != RequestError.NOT_IMPLEMENTED.status()) {
+                throw e;
+            }
+            return Versioning.UNVERSIONED;
+        }
     }
 
     /** Null if there is no such object. */

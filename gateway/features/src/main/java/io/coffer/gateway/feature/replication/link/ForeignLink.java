@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.replication.link;
 
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.VersionLock;
@@ -31,7 +32,8 @@ import software.amazon.awssdk.services.s3.model.Tag;
 
 /**
  * Sends versions to a store that gives its own ids and dates. The versions of a key go oldest first, so that the newest ends on top. The id of each
- * copy is stored before the next one is made, and no version is ever deleted there.
+ * copy is stored before the next one is made, and no version is ever deleted there. A destination without versioning therefore takes only one version
+ * of each key. The old store of an adoption is the exception: it follows the bucket as if the clients still used it.
  */
 public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination destination, ForeignBucket there)
         implements Link {
@@ -39,18 +41,47 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
 
     @Override
     public Facts check() throws IOException {
-        there.client().call(s3 -> s3.getBucketVersioning(b -> b.bucket(there.name())));
+        var _ = requireNotSuspended();
         return new Facts(0);
+    }
+
+    private Versioning requireNotSuspended() throws RemoteException {
+        Versioning versioning = there.versioning();
+        if (versioning == Versioning.SUSPENDED && !isWriteBack()) {
+            throw refusal(
+                    "the versioning of the destination is suspended, so a write could destroy a copy; enable it there");
+        }
+        return versioning;
+    }
+
+    private static RemoteException refusal(String cause) {
+        return new RemoteException(
+                RequestError.INVALID_BUCKET_STATE.status(), RequestError.INVALID_BUCKET_STATE.code(), cause);
+    }
+
+    private boolean isWriteBack() {
+        return destination.kind() == ReplicationDestination.Kind.WRITE_BACK;
     }
 
     /** The id of a version's copy, which may be gone; null if it has never had one. */
     private @Nullable String copyOf(ObjectVersion version) {
-        if (destination.kind() == ReplicationDestination.Kind.WRITE_BACK
-                && version.provenance().source() == Provenance.Source.ADOPTION) {
+        if (isWriteBack() && version.provenance().source() == Provenance.Source.ADOPTION) {
             return SourceEntry.of(version).versionId();
         }
         Provenance.Receipt receipt = destination.receipt(version);
         return receipt == null ? null : receipt.copy();
+    }
+
+    /** The id under which that copy is found now. Garage gives each write an id that it ignores later, and versioning may have been enabled since. */
+    private @Nullable String copyOf(ObjectVersion version, Versioning versioning) {
+        String copy = copyOf(version);
+        if (copy == null) {
+            return null;
+        }
+        if (versioning == Versioning.UNVERSIONED) {
+            return "";
+        }
+        return copy.isEmpty() && !version.deleteMarker() ? VersionIds.NULL : copy;
     }
 
     @Override
@@ -63,15 +94,7 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
                 throw e;
             }
         }
-        site.subscriptions()
-                .change(
-                        bucket,
-                        before -> before.stream()
-                                .map(one -> one.consumer().equals(destination.consumer())
-                                        ? withoutTags(ReplicationDestination.decode(one.definition()))
-                                                .subscription(one.lane())
-                                        : one)
-                                .toList());
+        site.redefine(bucket, destination.bucket(), ForeignLink::withoutTags);
         ObjectVersion present =
                 site.objects().versions().find(bucket, version.key(), new VersionSelector.Exact(version.version()));
         return present == null
@@ -100,16 +123,48 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
 
     private List<ReplicaCommand.VersionReceipt> transfer(ObjectVersion version, Pace pace)
             throws IOException, RequestException {
-        String copy = copyOf(version);
+        // Whoever owns the bucket there can change its versioning at any time.
+        Versioning versioning = isWriteBack() ? null : requireNotSuspended();
+        String copy = versioning == null ? copyOf(version) : copyOf(version, versioning);
         if (copy != null && update(version, copy)) {
-            if (!note(version, copy)) {
-                throw ForeignLocks.droppedHold();
-            }
-            return List.of();
-        }
-        if (!destination.isOwed(version)) {
+            requireWhole(note(version, copy));
+        } else if (!destination.isOwed(version)) {
             return List.of(destination.receiptFor(version, copy, ""));
+        } else if (versioning == Versioning.UNVERSIONED) {
+            requireWhole(note(version, makeOnlyCopy(version, pace)));
+        } else {
+            makeInOrder(version, pace);
         }
+        return List.of();
+    }
+
+    private static void requireWhole(@Nullable RemoteException shortcoming) throws RemoteException {
+        if (shortcoming != null) {
+            throw shortcoming;
+        }
+    }
+
+    /** Only the current version takes a free key, so that no reader there finds an outdated one without a failure here. */
+    private String makeOnlyCopy(ObjectVersion version, Pace pace) throws IOException, RequestException {
+        HeadObjectResponse present = there.head(version.key(), "");
+        if (version.deleteMarker() && (present == null || !version.latest())) {
+            return "";
+        }
+        if (present == null && version.latest()) {
+            return write(version, pace);
+        }
+        if (present != null && namesAsOrigin(present, version) && update(version, "")) {
+            return "";
+        }
+        throw refusal("the destination has no versioning, so it keeps only one version of each key; "
+                + "enable versioning there, or replicate to a store that has it");
+    }
+
+    private boolean namesAsOrigin(HeadObjectResponse head, ObjectVersion version) throws RequestException {
+        return upload(version, new Pace(null)).origin().equals(head.metadata().get(ForeignBucket.ORIGIN));
+    }
+
+    private void makeInOrder(ObjectVersion version, Pace pace) throws IOException, RequestException {
         Order order = order(version);
         ObjectVersion covered = order.covered();
         if (covered != null) {
@@ -141,25 +196,21 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
                 }
                 archived = id.equals(version.version()) ? e : archived;
             }
-            if (order.covered() == null && !note(unnoted, version)) {
-                failure = ForeignLocks.droppedHold();
-            }
+            RemoteException shortcoming = covered == null ? note(unnoted, version) : null;
+            failure = shortcoming == null ? failure : shortcoming;
         }
         if (covered != null
                 && !unnoted.isEmpty()
                 && unnoted.getLast().version().version().compareTo(covered.version()) < 0) {
             unnoted.add(new Sent(covered, write(covered, pace)));
         }
-        if (!note(unnoted, version)) {
-            throw ForeignLocks.droppedHold();
-        }
+        requireWhole(note(unnoted, version));
         if (archived != null) {
             throw archived;
         }
         if (failure != null) {
             throw failure;
         }
-        return List.of();
     }
 
     private record Sent(ObjectVersion version, String copy) {}
@@ -217,8 +268,7 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
     private String make(ObjectVersion version, Pace pace) throws IOException, RequestException {
         if (!version.deleteMarker()) {
             HeadObjectResponse newest = newest(version.key());
-            if (newest != null
-                    && upload(version, pace).origin().equals(newest.metadata().get(ForeignBucket.ORIGIN))) {
+            if (newest != null && namesAsOrigin(newest, version)) {
                 String copy = Objects.requireNonNullElse(newest.versionId(), "");
                 update(version, copy);
                 return copy;
@@ -244,7 +294,7 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
             return Objects.requireNonNullElse(delete(version.key()), "");
         }
         ContentHeaders.refuseManifest(version.attributes());
-        if (destination.kind() == ReplicationDestination.Kind.WRITE_BACK) {
+        if (isWriteBack()) {
             // The notes come first, because the answer may be lost and a client may delete the version meanwhile.
             site.objects()
                     .replicas()
@@ -276,16 +326,17 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
     }
 
     /** Gives a copy the version's tags, and its lock if that is stronger. Returns false if the copy is gone. */
-    private boolean update(ObjectVersion version, String copy) throws IOException {
+    private boolean update(ObjectVersion version, String copy) throws IOException, RequestException {
         String key = version.key();
         if (version.deleteMarker()) {
             return there.hasMarker(key, copy);
         }
-        if (copy.isEmpty() && !version.latest()) {
+        if (isWriteBack() && copy.isEmpty() && !version.latest()) {
             return true;
         }
         HeadObjectResponse head = there.head(key, copy);
-        if (head == null) {
+        boolean isReplaceable = copy.isEmpty() || copy.equals(VersionIds.NULL);
+        if (head == null || (isReplaceable && !isWriteBack() && isOther(head, version))) {
             return false;
         }
         String id = ForeignBucket.orNull(copy);
@@ -324,36 +375,44 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
         return true;
     }
 
-    /** Returns false if the wanted version is among them, and has failed. The others fail again in their own transfers. */
-    private boolean note(List<Sent> sent, ObjectVersion wanted) throws IOException, RequestException {
-        boolean whole = true;
+    /** Returns the shortcoming of the wanted version, if that is among them. The others fail again in their own transfers. */
+    private @Nullable RemoteException note(List<Sent> sent, ObjectVersion wanted) throws IOException, RequestException {
+        RemoteException ofWanted = null;
         for (Sent one : sent) {
-            whole &= note(one.version(), one.copy()) || !one.version().version().equals(wanted.version());
+            RemoteException shortcoming = note(one.version(), one.copy());
+            ofWanted = one.version().version().equals(wanted.version()) ? shortcoming : ofWanted;
         }
         sent.clear();
-        return whole;
+        return ofWanted;
     }
 
-    /** Returns false, and notes a failure with the copy, if the store has ignored the version's event hold. */
-    private boolean note(ObjectVersion version, String copy) throws IOException, RequestException {
-        boolean whole = true;
-        if (version.attributes().lock().isUnderEventHold()) {
-            HeadObjectResponse head = there.head(version.key(), copy);
-            whole = head != null && ForeignBucket.lockOf(head).isUnderEventHold();
-        }
-        boolean writtenBack = destination.kind() == ReplicationDestination.Kind.WRITE_BACK
-                && !copy.isEmpty()
-                && !copy.equals(VersionIds.NULL);
+    /** Stores the receipt for a copy. It is that of a failure if the copy has a shortcoming, which is then returned. */
+    private @Nullable RemoteException note(ObjectVersion version, String copy) throws IOException, RequestException {
+        RemoteException shortcoming = shortcomingOf(version, copy);
+        boolean writtenBack = isWriteBack() && !copy.isEmpty() && !copy.equals(VersionIds.NULL);
         site.objects()
                 .replicas()
                 .note(
                         bucket,
                         List.of(
-                                whole
+                                shortcoming == null
                                         ? destination.receiptFor(version, copy, "")
                                         : destination.failureOf(version, copy)),
                         writtenBack ? List.of(new SourceEntry(version.key(), copy)) : List.of());
-        return whole;
+        return shortcoming;
+    }
+
+    /** Stores ignore the headers of protections that they lack, so the copy of a protected version is read back. */
+    private @Nullable RemoteException shortcomingOf(ObjectVersion version, String copy) throws RemoteException {
+        VersionLock ours = version.attributes().lock();
+        if (!ours.forbidsDeletion(site.metadata().idClock().millis(), false)) {
+            return null;
+        }
+        HeadObjectResponse head = there.head(version.key(), copy);
+        return ForeignLocks.dropped(
+                ours,
+                head == null ? VersionLock.NONE : ForeignBucket.lockOf(head),
+                site.metadata().idClock().millis());
     }
 
     /** Asks for the copy of each version. The other objects of the destination are not listed. */
@@ -362,12 +421,13 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
         Comparison.Position from = comparison.position();
         List<ObjectVersion> page =
                 site.objects().versions().list(bucket, "", from.key(), from.version(), Comparison.PAGE);
-        boolean keepsVersions = there.client().mayKeepVersions(there.name());
+        Versioning versioning =
+                there.client().mayKeepVersions(there.name()) ? Versioning.ENABLED : Versioning.UNVERSIONED;
         for (ObjectVersion version : page) {
-            String copy = keepsVersions || copyOf(version) == null ? copyOf(version) : "";
+            String copy = copyOf(version, versioning);
             boolean expected = copy == null
                     ? destination.isOutstanding(version, false)
-                    : destination.covers(version) && (!copy.isEmpty() || version.latest());
+                    : destination.covers(version) && (!isWriteBack() || !copy.isEmpty() || version.latest());
             if (expected
                     && !comparison.judge(
                             version,
@@ -381,15 +441,26 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
         comparison.endPage(page.size() < Comparison.PAGE ? null : Comparison.Position.of(page.getLast()));
     }
 
+    /** A copy lacks its origin only if its own metadata leave no room for it. */
+    private boolean isOther(HeadObjectResponse head, ObjectVersion version) throws RequestException {
+        boolean hasOrigin = !(isWriteBack() && version.provenance().source() == Provenance.Source.ADOPTION)
+                && (head.metadata().containsKey(ForeignBucket.ORIGIN)
+                        || upload(version, new Pace(null)).metadata().containsKey(ForeignBucket.ORIGIN));
+        return head.contentLength() != version.size() || (hasOrigin && !namesAsOrigin(head, version));
+    }
+
     private String difference(ObjectVersion version, String copy) throws IOException, RequestException {
         if (version.attributes().headers().containsKey(ContentHeaders.SWIFT_MANIFEST)) {
             return "it is a large object of Swift, and the copy has only its manifest";
         }
-        if (version.latest() && !copy.equals(VersionIds.NULL)) {
+        if (version.latest() && !(isWriteBack() && copy.equals(VersionIds.NULL))) {
             HeadObjectResponse current = there.head(version.key(), "");
             if (version.deleteMarker()
                     ? current != null
-                    : current == null || (!copy.isEmpty() && !copy.equals(current.versionId()))) {
+                    : current == null
+                            || (!copy.isEmpty()
+                                    && !copy.equals(
+                                            Objects.requireNonNullElse(current.versionId(), VersionIds.NULL)))) {
                 return version.deleteMarker() || there.head(version.key(), copy) != null
                         ? "it is not the current version"
                         : "it is missing";
@@ -402,11 +473,7 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
         if (head == null) {
             return "it is missing";
         }
-        String origin = head.metadata().get(ForeignBucket.ORIGIN);
-        boolean isOther = version.provenance().source() != Provenance.Source.ADOPTION
-                && origin != null
-                && !origin.equals(upload(version, new Pace(null)).origin());
-        if (head.contentLength() != version.size() || isOther) {
+        if (isOther(head, version)) {
             return "it is another object";
         }
         return Comparison.ofChanges(

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.model.EventHoldDuration;
 import software.amazon.awssdk.services.s3.model.ObjectLockEventHold;
 import software.amazon.awssdk.services.s3.model.ObjectLockRetention;
@@ -47,11 +48,25 @@ final class ForeignLocks {
                 .build());
     }
 
+    /** The failure of a version whose copy lacks its retention or one of its holds; null if it has them. */
+    static @Nullable RemoteException dropped(VersionLock ours, VersionLock theirs, long nowMillis) {
+        if (ours.isUnderEventHold() && !theirs.isUnderEventHold()) {
+            return droppedHold();
+        }
+        return (ours.retains(nowMillis) && theirs.mode() == null) || (ours.hold() && !theirs.hold())
+                ? storedWithout("lock; it must have Object Lock")
+                : null;
+    }
+
     /** The failure of a version whose copy has only the date of its event hold. */
     static RemoteException droppedHold() {
+        return storedWithout("event hold; it must support event holds");
+    }
+
+    private static RemoteException storedWithout(String lack) {
         return new RemoteException(
                 RequestError.INVALID_REQUEST.status(),
                 RequestError.NOT_IMPLEMENTED.code(),
-                "the destination has stored the version without its event hold; it must support event holds, and let the key read locks");
+                "the destination has stored the version without its " + lack + ", and let the key read locks");
     }
 }

@@ -87,19 +87,23 @@ record ForeignUpload(
         return Objects.requireNonNullElse(id, "");
     }
 
-    Map<String, String> headers() throws RequestException {
-        ObjectAttributes attributes = version.attributes();
-        Map<String, String> headers =
-                new HashMap<>(ClassMark.NONE.onto(attributes, "").headers());
-        headers.keySet().removeAll(Set.of("content-type", AppendableObjects.TYPE, ContentHeaders.SWIFT_MD5));
-
-        Map<String, String> metadata = new HashMap<>(attributes.userMetadata());
+    /** The encoded user metadata, with the origin if there is room for it. */
+    Map<String, String> metadata() throws RequestException {
+        Map<String, String> metadata = new HashMap<>(version.attributes().userMetadata());
         metadata.put(ForeignBucket.ORIGIN, origin());
         metadata.replaceAll((_, value) -> UserMetadata.encode(value));
         if (ForeignBucket.sizeOf(metadata) > UserMetadata.MAX_BYTES) {
             metadata.remove(ForeignBucket.ORIGIN);
         }
-        metadata.forEach((name, value) -> headers.put(UserMetadata.PREFIX + name, value));
+        return metadata;
+    }
+
+    Map<String, String> headers() throws RequestException {
+        ObjectAttributes attributes = version.attributes();
+        Map<String, String> headers =
+                new HashMap<>(ClassMark.NONE.onto(attributes, "").headers());
+        headers.keySet().removeAll(Set.of("content-type", AppendableObjects.TYPE, ContentHeaders.SWIFT_MD5));
+        metadata().forEach((name, value) -> headers.put(UserMetadata.PREFIX + name, value));
         if (!attributes.tags().isEmpty() && !destination.trial().tagless()) {
             headers.put(
                     TaggingHeader.HEADER,

@@ -1,6 +1,8 @@
 package io.coffer.gateway.feature.replication.link;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.AccessCheck;
@@ -18,6 +20,7 @@ import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.gateway.store.residency.Residency;
 import io.coffer.gateway.store.tier.ClassCatalog;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of this cluster that links and the receiver of replicas use. */
@@ -53,6 +56,19 @@ public record OwnSite(
 
     private Party partyOf(Bucket bucket) throws RequestException {
         return shares.owners().partyOf(bucket.owner());
+    }
+
+    /** Changes one destination of a bucket as it is stored by then, if it still exists. */
+    public void redefine(Bucket bucket, RemoteBucket to, UnaryOperator<ReplicationDestination> change)
+            throws RequestException {
+        subscriptions.change(
+                bucket,
+                before -> before.stream()
+                        .map(one -> one.consumer().equals(ReplicationDestination.CONSUMER_PREFIX + to)
+                                ? change.apply(ReplicationDestination.decode(one.definition()))
+                                        .subscription(one.lane())
+                                : one)
+                        .toList());
     }
 
     public DestinationOwners owners() {

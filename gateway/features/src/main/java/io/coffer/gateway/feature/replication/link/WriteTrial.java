@@ -16,8 +16,7 @@ import software.amazon.awssdk.services.s3.model.Tag;
  * Used once; blocks.
  */
 public final class WriteTrial {
-    private static final String NO_LOCKS =
-            "The bucket there has no Object Lock, so locked versions fail or arrive without their locks.";
+    private static final String NO_LOCKS = "The bucket there has no Object Lock, so locked versions fail.";
     private static final String MD5_OF_PART = "ndTkYSaMgDT1yFZOFVxnpg==";
 
     private static final Tag TAG = Tag.builder().key("coffer").value("trial").build();
