@@ -51,6 +51,10 @@ abstract sealed class CloudStandIn implements AutoCloseable {
         return false;
     }
 
+    boolean hidesHeader(String line) {
+        return false;
+    }
+
     /**
      * The permissions are those that the S3 API reference names for each operation. By its pages on HeadObject and GetObject, a missing object is 403 without
      * s3:ListBucket.
@@ -182,6 +186,9 @@ abstract sealed class CloudStandIn implements AutoCloseable {
         /** False plays a store that has no versioning at all, as Garage answers. */
         volatile boolean listsVersions = true;
 
+        /** The beginning of the headers that it ignores, and so leaves out of its answers. */
+        volatile String ignored = "x-amz-none";
+
         Plain(Store backend) throws IOException {
             super(backend);
         }
@@ -190,6 +197,11 @@ abstract sealed class CloudStandIn implements AutoCloseable {
         @Nullable
         Refusal refusal(Call call) {
             return call.has("coffer-replica") || (!listsVersions && call.has("versions")) ? Refusal.MISSING : null;
+        }
+
+        @Override
+        boolean hidesHeader(String line) {
+            return line.toLowerCase(Locale.ROOT).startsWith(ignored);
         }
     }
 
@@ -258,6 +270,7 @@ abstract sealed class CloudStandIn implements AutoCloseable {
             if (call.reads() && hidesMissingObjects() && head.getFirst().contains(" 404 ")) {
                 return Refusal.DENIED;
             }
+            head.removeIf(this::hidesHeader);
             write(client, String.join("\r\n", head) + "\r\n\r\n");
             answer.transferTo(client.getOutputStream());
             return null;

@@ -5,6 +5,7 @@ import static io.coffer.it.replication.ReplicationSetup.awaitState;
 import static io.coffer.it.replication.ReplicationSetup.command;
 import static io.coffer.it.replication.ReplicationSetup.configure;
 import static io.coffer.it.replication.ReplicationSetup.findings;
+import static io.coffer.it.replication.ReplicationSetup.lockable;
 import static io.coffer.it.replication.ReplicationSetup.markers;
 import static io.coffer.it.replication.ReplicationSetup.put;
 import static io.coffer.it.replication.ReplicationSetup.remote;
@@ -30,11 +31,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import software.amazon.awssdk.core.sync.RequestBody;
 
 /** No copy at another kind of store is destroyed, and only a whole one counts. A stand-in makes the store itself look like such a store. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.FEATURES)
 class ForeignCopiesIT {
+    private static final String ENCRYPTION = "x-amz-server-side-encryption";
+
     private Store store;
     private CloudStandIn.Plain other;
     private String remote;
@@ -153,5 +157,53 @@ class ForeignCopiesIT {
         awaitState(store, source, "current");
         assertThat(texts(store, copy)).containsExactly("key second", "key first");
         assertThat(findings(store, source)).isEmpty();
+    }
+
+    private String putEncrypted(String key, String method) {
+        return store.s3()
+                .putObject(put -> put.bucket(source).key(key).serverSideEncryption(method), RequestBody.fromString("1"))
+                .versionId();
+    }
+
+    @Test
+    @Tag(Suite.CI)
+    void anEncryptedVersionGoesOnlyToAStoreThatEncrypts() {
+        String copy = versioned(store);
+        putEncrypted("first", "AES256");
+        other.ignored = ENCRYPTION;
+        assertRefusedEitherWay(copy, "does not encrypt");
+
+        other.ignored = "x-amz-none";
+        replicate(store, source, remote + copy);
+        putEncrypted("named", "aws:kms");
+        awaitState(store, source, "current");
+        for (String key : List.of("first", "named")) {
+            assertThat(store.request("HEAD", "/" + copy + "/" + key).send().header(ENCRYPTION))
+                    .isEqualTo("AES256");
+        }
+
+        other.ignored = ENCRYPTION;
+        String withheld = putEncrypted("withheld", "AES256");
+        awaitState(store, source, "failing");
+        assertThat(statusOf("withheld", withheld)).isEqualTo("FAILED");
+        assertThat(findings(store, source))
+                .startsWith("different first it is not encrypted", "different named it is not encrypted")
+                .hasSize(3);
+    }
+
+    @Test
+    void aCopyWithoutItsLockCountsAsFailed() {
+        source = lockable(store);
+        other.ignored = "x-amz-object-lock";
+        replicate(store, source, remote + lockable(store));
+        String held = store.s3()
+                .putObject(
+                        put -> put.bucket(source).key("held").objectLockLegalHoldStatus("ON"),
+                        RequestBody.fromString("1"))
+                .versionId();
+
+        awaitState(store, source, "failing");
+        assertThat(statusOf("held", held)).isEqualTo("FAILED");
+        assertThat(command(store, 0, "replication status " + source)).contains("without its lock");
     }
 }

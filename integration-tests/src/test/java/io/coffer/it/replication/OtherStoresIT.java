@@ -186,6 +186,29 @@ class OtherStoresIT {
                 .doesNotContain("http://localhost");
     }
 
+    private static void putEncrypted(String bucket) {
+        store.s3()
+                .putObject(
+                        put -> put.bucket(bucket).key("secret").serverSideEncryption("AES256"),
+                        RequestBody.fromString("1"));
+    }
+
+    @Test
+    void aMinioIsRefusedWithoutVersioningAndGetsNoEncryptedObjectWithoutItsKms() {
+        Store root = minio.store();
+        String source = versioned(store);
+        String start = "replication start " + source + " " + direct(root) + "/";
+        assertThat(command(store, 1, start + root.newBucket())).contains("must have versioning enabled");
+
+        String copy = versioned(root);
+        command(store, 0, start + copy);
+        putEncrypted(source);
+        awaitState(store, source, "failing");
+        assertThat(versions(root, copy)).isEmpty();
+        assertThat(command(store, 1, start + versioned(root))).contains("does not encrypt");
+        command(store, 0, "replication stop " + source);
+    }
+
     @Test
     void aMinioOf2023() throws Exception {
         Path program = Path.of(
@@ -246,7 +269,10 @@ class OtherStoresIT {
                     .putObject(
                             put -> put.bucket(source).key("held").objectLockLegalHoldStatus("ON"),
                             RequestBody.fromString("1"));
+            putEncrypted(source);
             awaitState(store, source, "failing");
+            assertThat(root.request("HEAD", "/" + copy + "/secret").send().status())
+                    .isEqualTo(404);
 
             assertThat(List.of(text(root, copy, "deleted"), text(root, copy, "overwritten")))
                     .containsOnly("good");
@@ -254,7 +280,8 @@ class OtherStoresIT {
                     .containsExactly(
                             "different deleted it is missing",
                             "different held its lock is weaker",
-                            "different overwritten it is missing");
+                            "different overwritten it is missing",
+                            "different secret it is missing");
             command(store, 0, "replication stop " + source);
         }
     }

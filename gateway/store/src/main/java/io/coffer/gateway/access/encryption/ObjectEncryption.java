@@ -61,6 +61,13 @@ public final class ObjectEncryption {
                 set == null ? BucketEncryption.Blocked.NOTHING_SAID : set.blocked()));
     }
 
+    /** Whether the client, the bucket's owner or the operator has asked for an object's encryption, so that its copies need one too. */
+    public boolean isChosen(Bucket bucket, Encryption.Method method) {
+        BucketEncryption set = bucket.settings().encryption();
+        boolean byClient = method != Encryption.Method.STORE_KEY || !keys.encryptsByDefault();
+        return byClient || (set != null && set.method() != null) || keys.hasGivenKey();
+    }
+
     /** Chooses the encryption of a new object or upload. */
     public WriteEncryption ofWrite(Request request, Bucket bucket) throws RequestException {
         return ofWrite(request, bucket, null);

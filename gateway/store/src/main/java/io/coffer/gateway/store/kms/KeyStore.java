@@ -59,6 +59,11 @@ public final class KeyStore {
         return !roots.keys().isEmpty();
     }
 
+    /** Whether the operator has given the encryption key. */
+    public boolean hasGivenKey() {
+        return roots.given();
+    }
+
     /** Whether what nobody asked to be encrypted is. */
     public boolean encryptsByDefault() {
         return isOffered() && roots.given();

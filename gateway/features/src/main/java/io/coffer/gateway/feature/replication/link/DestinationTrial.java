@@ -2,6 +2,8 @@ package io.coffer.gateway.feature.replication.link;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.encryption.BucketEncryption;
+import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationDestination;
@@ -16,10 +18,12 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tries the bucket of a remote for the rules that lead there. It is refused if its versioning could be enabled and is not, or if the first of the versions that they cover cannot arrive. Blocks. */
+/** Tries the bucket of a remote for the rules that lead there. It is refused if its versioning could be enabled and is not, if it would not encrypt the copies of encrypted objects, or if the first of the versions that they cover cannot arrive. Blocks. */
 public record DestinationTrial(OwnSite site, Bucket bucket, ReplicationDestination destination) {
     public static final String NO_VERSIONING =
             "The bucket there has no versioning, so it takes one version of each key. Overwrites and deletions fail, because they would destroy that copy.";
@@ -52,6 +56,7 @@ public record DestinationTrial(OwnSite site, Bucket bucket, ReplicationDestinati
                     rules.isEmpty() ? "" : rules.getFirst().replicas().storageClass();
             boolean versioned = isVersioned(trial);
             tryStore(trial, sample, new WriteTrial.Needs(versioned, markers && versioned, locks, storageClass));
+            tryEncryption(trial, sample);
         }
         return trial;
     }
@@ -86,6 +91,24 @@ public record DestinationTrial(OwnSite site, Bucket bucket, ReplicationDestinati
                     new ForeignUpload(site, bucket, destination, there, sample, new Pace(null)).headers())) {
                 trial.refuse();
             }
+        }
+    }
+
+    /** A denial is among the other findings, and any other failure is left to the first transfer. */
+    private void tryEncryption(Trial trial, @Nullable ObjectVersion sample) {
+        Encryption ofSample = sample == null ? null : sample.attributes().encryption();
+        boolean isNeeded = Stream.concat(
+                        site.encryption().of(bucket).map(BucketEncryption::method).stream(),
+                        Stream.ofNullable(ofSample).map(Encryption::method))
+                .anyMatch(method -> method != Encryption.Method.CUSTOMER_KEY
+                        && site.encryption().isChosen(bucket, method));
+        ForeignEncryption there = new ForeignEncryption(new ForeignBucket(trial.client(), trial.bucket()));
+        if (isNeeded
+                && trial.ask(_ -> there.headers(trial.absentKey(), Map.of()).isEmpty())
+                        .orElse(false)) {
+            trial.lacks("The objects are encrypted, and the store does not encrypt them; " + ForeignEncryption.REMEDY
+                    + ".");
+            trial.refuse();
         }
     }
 

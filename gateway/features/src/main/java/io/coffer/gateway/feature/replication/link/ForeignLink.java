@@ -35,9 +35,22 @@ import software.amazon.awssdk.services.s3.model.Tag;
  * copy is stored before the next one is made, and no version is ever deleted there. A destination without versioning therefore takes only one version
  * of each key. The old store of an adoption is the exception: it follows the bucket as if the clients still used it.
  */
-public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination destination, ForeignBucket there)
-        implements Link {
+public final class ForeignLink implements Link {
     private static final int FIRST_PAGE = 4;
+
+    private final OwnSite site;
+    private final Bucket bucket;
+    private final ReplicationDestination destination;
+    private final ForeignBucket there;
+    private final ForeignEncryption encryption;
+
+    ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination destination, ForeignBucket there) {
+        this.site = site;
+        this.bucket = bucket;
+        this.destination = destination;
+        this.there = there;
+        this.encryption = new ForeignEncryption(there);
+    }
 
     @Override
     public Facts check() throws IOException {
@@ -307,7 +320,7 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
                                     SourceEntry.writtenSize(version.key(), version.size())));
         }
         ForeignUpload upload = upload(version, pace);
-        String copy = upload.run();
+        String copy = upload.run(encryption);
         if (upload.isInParts() && version.provenance().revision() > 0) {
             update(version, copy);
         }
@@ -405,14 +418,20 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
     /** Stores ignore the headers of protections that they lack, so the copy of a protected version is read back. */
     private @Nullable RemoteException shortcomingOf(ObjectVersion version, String copy) throws RemoteException {
         VersionLock ours = version.attributes().lock();
-        if (!ours.forbidsDeletion(site.metadata().idClock().millis(), false)) {
+        long now = site.metadata().idClock().millis();
+        if (!ours.forbidsDeletion(now, false)
+                && !upload(version, new Pace(null)).needsEncryption()) {
             return null;
         }
         HeadObjectResponse head = there.head(version.key(), copy);
-        return ForeignLocks.dropped(
-                ours,
-                head == null ? VersionLock.NONE : ForeignBucket.lockOf(head),
-                site.metadata().idClock().millis());
+        return head != null && lacksEncryption(head, version)
+                ? refusal("the version is encrypted, and its copy is not; delete the copy, and resynchronise")
+                : ForeignLocks.dropped(ours, head == null ? VersionLock.NONE : ForeignBucket.lockOf(head), now);
+    }
+
+    private boolean lacksEncryption(HeadObjectResponse head, ObjectVersion version) {
+        return head.serverSideEncryptionAsString() == null
+                && upload(version, new Pace(null)).needsEncryption();
     }
 
     /** Asks for the copy of each version. The other objects of the destination are not listed. */
@@ -475,6 +494,9 @@ public record ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination de
         }
         if (isOther(head, version)) {
             return "it is another object";
+        }
+        if (lacksEncryption(head, version)) {
+            return "it is not encrypted";
         }
         return Comparison.ofChanges(
                 version.attributes(),

@@ -66,9 +66,20 @@ record ForeignUpload(
         return version.parts() > 0 || version.size() > MAX_WHOLE_BYTES;
     }
 
+    /** Whether a copy without encryption counts as none. The old store of an adoption keeps objects as it did before, if it cannot do better. */
+    boolean needsEncryption() {
+        Encryption encryption = version.attributes().encryption();
+        return encryption != null
+                && destination.kind() != ReplicationDestination.Kind.WRITE_BACK
+                && site.encryption().isChosen(bucket, encryption.method());
+    }
+
     /** Returns the id of the copy. */
-    String run() throws IOException, RequestException {
+    String run(ForeignEncryption encryption) throws IOException, RequestException {
         Map<String, String> headers = headers();
+        if (version.attributes().encryption() != null && !CofferLink.isSealed(version)) {
+            headers.putAll(encryptionHeaders(encryption));
+        }
         Consumer<AwsRequestOverrideConfiguration.Builder> described = request -> headers.forEach(request::putHeader);
         String type = version.attributes().headers().getOrDefault("content-type", ContentHeaders.DEFAULT_CONTENT_TYPE);
         String id = isInParts()
@@ -85,6 +96,17 @@ record ForeignUpload(
                                         body)
                                 .versionId());
         return Objects.requireNonNullElse(id, "");
+    }
+
+    private Map<String, String> encryptionHeaders(ForeignEncryption encryption) throws RemoteException {
+        try {
+            return encryption.headers(version.key(), keyOfRule()).orElseThrow(ForeignEncryption::lacking);
+        } catch (RemoteException e) {
+            if (e.status() / 100 != 4 || needsEncryption()) {
+                throw e;
+            }
+            return Map.of();
+        }
     }
 
     /** The encoded user metadata, with the origin if there is room for it. */
@@ -124,18 +146,25 @@ record ForeignUpload(
         if (lock.hold()) {
             headers.put(LockHeaders.HOLD, "ON");
         }
-        ReplicationRule rule = destination.ruleFor(version);
-        ReplicationRule.Replicas options = rule == null ? ReplicationRule.Replicas.PLAIN : rule.replicas();
-        if (!options.storageClass().isEmpty()) {
-            headers.put(StorageClasses.HEADER, options.storageClass());
+        if (!options().storageClass().isEmpty()) {
+            headers.put(StorageClasses.HEADER, options().storageClass());
         }
-        if (!options.kmsKey().isEmpty()
-                && attributes.encryption() != null
-                && attributes.encryption().method() == Encryption.Method.MANAGED_KEY) {
-            headers.put(EncryptionHeaders.METHOD, "aws:kms");
-            headers.put(EncryptionHeaders.METHOD + "-aws-kms-key-id", options.kmsKey());
-        }
+        headers.putAll(keyOfRule());
         return headers;
+    }
+
+    private ReplicationRule.Replicas options() {
+        ReplicationRule rule = destination.ruleFor(version);
+        return rule == null ? ReplicationRule.Replicas.PLAIN : rule.replicas();
+    }
+
+    /** The headers that name the rule's KMS key; empty if that does not apply. */
+    private Map<String, String> keyOfRule() {
+        Encryption encryption = version.attributes().encryption();
+        String key = options().kmsKey();
+        return key.isEmpty() || encryption == null || encryption.method() != Encryption.Method.MANAGED_KEY
+                ? Map.of()
+                : Map.of(EncryptionHeaders.METHOD, "aws:kms", EncryptionHeaders.METHOD + "-aws-kms-key-id", key);
     }
 
     /** Some stores keep whole seconds, and the copy's retention must not be the shorter one. */

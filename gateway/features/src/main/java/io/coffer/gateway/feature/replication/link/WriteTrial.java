@@ -17,7 +17,8 @@ import software.amazon.awssdk.services.s3.model.Tag;
  */
 public final class WriteTrial {
     private static final String NO_LOCKS = "The bucket there has no Object Lock, so locked versions fail.";
-    private static final String MD5_OF_PART = "ndTkYSaMgDT1yFZOFVxnpg==";
+    static final String PART = "x";
+    static final String MD5_OF_PART = "ndTkYSaMgDT1yFZOFVxnpg==";
 
     private static final Tag TAG = Tag.builder().key("coffer").value("trial").build();
 
@@ -166,7 +167,7 @@ public final class WriteTrial {
                                     .uploadId(id)
                                     .partNumber(1)
                                     .contentMD5(MD5_OF_PART),
-                            RequestBody.fromString("x")));
+                            RequestBody.fromString(PART)));
             trial.attempt(
                     "s3:ListMultipartUploadParts",
                     s3 -> s3.listParts(b -> b.bucket(bucket).key(name).uploadId(id)));
