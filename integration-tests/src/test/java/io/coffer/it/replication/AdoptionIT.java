@@ -345,6 +345,47 @@ class AdoptionIT {
     }
 
     @Test
+    @Tag(Suite.CI)
+    void theLastPassTakesTheLaterTagsAndLocksOfTheOldStore(Store store) {
+        ChangesAtOldStore.check(store, store);
+    }
+
+    @Test
+    void aKeyThatMayNotReadLocksIsRefusedAtTheStartAndAtTheFinish(Store store) {
+        String old = lockable(store);
+        put(store, old, "key", "1");
+        String bucket = store.newBucket();
+        try (Store mover = user(store, "{'Effect':'Allow','Action':'s3:*','Resource':'*'}")) {
+            String remote = adopt(store, bucket, mover, old, 0);
+            String blind = """
+                    {"Version":"2012-10-17","Statement":[{"Effect":"Deny","Principal":"*",
+                    "Action":"s3:GetObjectLegalHold","Resource":"arn:aws:s3:::%s/*"}]}""";
+            store.s3().putBucketPolicy(put -> put.bucket(old).policy(blind.formatted(old)));
+
+            for (String line :
+                    List.of("adopt finish " + bucket, "adopt start " + remote + "/" + old + " " + store.newBucket())) {
+                assertThat(command(store, 1, line)).contains("The key lacks s3:GetObjectLegalHold");
+            }
+            command(store, 0, "adopt abort --force " + bucket);
+        }
+    }
+
+    @Test
+    void aRetentionThatCannotBeMergedHoldsTheLastPassUp(Store store) {
+        String old = lockable(store);
+        put(store, old, "key", "1");
+        String bucket = store.newBucket();
+        adopt(store, bucket, store, old, 0);
+        awaitAdoption(store, bucket, "proved");
+        Instant soon = Instant.now().plus(Duration.ofDays(1));
+        ChangesAtOldStore.retain(store, old, "key", "COMPLIANCE", soon);
+        ChangesAtOldStore.retain(store, bucket, "key", "GOVERNANCE", soon.plus(Duration.ofDays(1)));
+
+        assertThat(command(store, 1, "adopt finish " + bucket)).contains("another retention at the old store");
+        command(store, 0, "adopt abort --force " + bucket);
+    }
+
+    @Test
     void aKeyThatMayOnlyReadNeedsOneWay(Store store) {
         String old = store.newBucket();
         Store reader =

@@ -186,6 +186,13 @@ class MovingInIT {
     }
 
     @Test
+    void theLastPassTakesTheLaterTagsAndLocksOfAMinio() throws Exception {
+        try (Minio minio = new Minio(directory)) {
+            ChangesAtOldStore.check(store, minio.store());
+        }
+    }
+
+    @Test
     void aMinioReplicatesItselfIn() throws Exception {
         try (Minio minio = new Minio(directory)) {
             Store old = minio.store();

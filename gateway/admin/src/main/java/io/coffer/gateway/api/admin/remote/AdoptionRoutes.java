@@ -166,7 +166,9 @@ public final class AdoptionRoutes {
         AdoptionProgress.Pass pass =
                 answer != null ? answer : progress.current() != null ? progress.current() : progress.last();
         AdoptionProgress.Counts counts = pass == null ? AdoptionProgress.Counts.NONE : pass.counts();
-        SetAside failed = pass == null ? SetAside.NONE : pass.failed();
+        // An abort may follow a last pass that has failed, and needs none of its versions.
+        SetAside failed =
+                pass == null || status.adoption().stage() == Adoption.Stage.ABORTING ? SetAside.NONE : pass.failed();
         TrialReport trial = Objects.requireNonNullElse(status.adoption().trial(), TrialReport.NONE);
         return new ListedAdoption(
                 bucket.qualifiedName(),
@@ -243,7 +245,12 @@ public final class AdoptionRoutes {
 
     private void finish(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Bucket bucket = buckets.allowed(request);
-        adoptions.finish(bucket, status(bucket));
+        Adoptions.Status status = status(bucket);
+        try {
+            adoptions.finish(bucket, status);
+        } catch (IOException e) {
+            throw AdminException.remoteFailed(status.adoption().remote(), e);
+        }
     }
 
     private void abort(AdminRequest request) throws AdminException, RefusedException, RequestException {

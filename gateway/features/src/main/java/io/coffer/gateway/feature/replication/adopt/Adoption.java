@@ -39,7 +39,7 @@ public record Adoption(
 
     public enum Stage {
         ADOPTING,
-        /** The last absent bytes are copied. */
+        /** The last absent bytes are copied, and the old store's later tags and locks are taken. */
         FINISHING,
         /** The versions with absent bytes are removed. */
         ABORTING

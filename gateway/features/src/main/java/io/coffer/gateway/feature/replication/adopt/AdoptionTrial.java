@@ -1,7 +1,7 @@
 package io.coffer.gateway.feature.replication.adopt;
 
+import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.feature.replication.link.ForeignBucket;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
@@ -11,10 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Tries the calls by which a bucket is read from an old store. Blocks. */
-record AdoptionTrial(Trial trial, Versioning versioning, boolean hasLocks) {
-
-    /** @param needsLocks whether the bucket here has yet to learn about Object Lock */
-    static AdoptionTrial run(ForeignBucket old, boolean needsLocks) throws RemoteException {
+record AdoptionTrial(Trial trial, Versioning versioning, ObjectLock lock) {
+    static AdoptionTrial run(ForeignBucket old) throws RemoteException {
         Trial trial = new Trial(old.client(), old.name(), "");
         Versioning versioning =
                 trial.require("s3:GetBucketVersioning", _ -> old.versioning()).orElse(Versioning.ENABLED);
@@ -29,28 +27,11 @@ record AdoptionTrial(Trial trial, Versioning versioning, boolean hasLocks) {
                 .filter(one -> !one.marker())
                 .findFirst()
                 .orElse(null);
-        RemoteClient.Call<Boolean> locks = _ -> hasLocks(old);
-        boolean hasLocks = (needsLocks ? trial.require("s3:GetBucketObjectLockConfiguration", locks) : trial.ask(locks))
-                .orElse(true);
-        AdoptionTrial result = new AdoptionTrial(trial, versioning, hasLocks);
+        ObjectLock lock = trial.require("s3:GetBucketObjectLockConfiguration", _ -> old.objectLock())
+                .orElse(new ObjectLock(true, null));
+        AdoptionTrial result = new AdoptionTrial(trial, versioning, lock);
         result.tryReads(old, first);
         return result;
-    }
-
-    private static boolean hasLocks(ForeignBucket old) throws RemoteException {
-        try {
-            return old.client()
-                            .call(s3 -> s3.getObjectLockConfiguration(b -> b.bucket(old.name())))
-                            .objectLockConfiguration()
-                            .objectLockEnabled()
-                    != null;
-        } catch (RemoteException e) {
-            if (e.status() != RequestError.NOT_IMPLEMENTED.status()
-                    && e.status() != RequestError.NO_SUCH_KEY.status()) {
-                throw e;
-            }
-            return false;
-        }
     }
 
     private void tryReads(ForeignBucket old, OldListing.@Nullable Listed first) {
@@ -69,11 +50,16 @@ record AdoptionTrial(Trial trial, Versioning versioning, boolean hasLocks) {
                 first != null,
                 _ -> old.tags(key, version),
                 _ -> old.tags(trial.absentKey(), absentVersion));
-        if (hasLocks
-                && trial.readLocks("", key, version.isEmpty() ? Trial.ANY_VERSION : version)
-                        .contains(Outcome.DENIED)) {
-            trial.lacks("Versions are adopted without the locks that the key may not read.");
+        // A store hides the locks that the key may not read, so they would be lost without an error.
+        if (lock.enabled()
+                && hidesLocks(key, version.isEmpty() ? Trial.ANY_VERSION : version)
+                && (first == null || hidesLocks(trial.absentKey(), Trial.ANY_VERSION))) {
+            trial.refuse();
         }
+    }
+
+    private boolean hidesLocks(String key, String version) {
+        return trial.readLocks("", key, version).contains(Outcome.DENIED);
     }
 
     /** One object that is kept from the key does not prevent the adoption of the others. */

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.replica.SourceEntry;
 import io.coffer.gateway.access.share.MemoryLease;
 import io.coffer.gateway.access.work.Need;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.feature.replication.link.OwnSite;
 import io.coffer.gateway.feature.replication.link.ReplicaChecks;
 import io.coffer.gateway.feature.replication.transfer.Attempts;
@@ -200,9 +201,14 @@ final class AdoptionTurn {
     private boolean copyPage(Transfers transfers, int size)
             throws IOException, RefusedException, RequestException, InterruptedException {
         List<ObjectVersion> page = site.objects().versions().list(bucket, "", pass.key(), pass.version(), size);
+        // Two further calls for each version are too dear for every pass.
+        OldBucket last = adoption.stage() == Adoption.Stage.FINISHING ? OldBucket.of(site, bucket, adoption) : null;
         for (ObjectVersion version : page) {
             if (version.provenance().absent()) {
                 transfers.start(version.key(), version.size(), pace -> copy(version, pace));
+            }
+            if (last != null && new LateChanges(last, version).arePossible()) {
+                transfers.start(version.key(), 0, _ -> takeLateChanges(last, version));
             }
         }
         finish(transfers);
@@ -227,6 +233,19 @@ final class AdoptionTurn {
         return () -> pass = cause.isEmpty()
                 ? pass.plus(new AdoptionProgress.Counts(0, 0, 0, 1, version.size()))
                 : pass.plus(failure(SourceEntry.of(version), version.version().sequence(), cause));
+    }
+
+    private Runnable takeLateChanges(OldBucket old, ObjectVersion version) throws IOException, RequestException {
+        String cause = Attempts.causeOfFailure(
+                () -> {
+                    new LateChanges(old, version).take();
+                    return version;
+                },
+                old::check);
+        SourceEntry entry = new SourceEntry(version.key(), VersionIds.text(version.version(), version.nullVersion()));
+        return () -> pass = cause.isEmpty()
+                ? pass
+                : pass.plus(failure(entry, version.version().sequence(), cause));
     }
 
     private SetAside.Failure failure(SourceEntry entry, long sequence, String cause) {

@@ -123,7 +123,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
     }
 
     /**
-     * Begins to move a bucket of a remote into an empty bucket, which gets its versioning and its Object Lock. The error is InvalidRequest with the cause.
+     * Begins to move a bucket of a remote into an empty bucket, which gets its versioning, its Object Lock and its default retention. The error is InvalidRequest with the cause.
      *
      * @param writeBack whether new writes also go to the old store
      */
@@ -150,8 +150,8 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
         }
         ForeignBucket old = new ForeignBucket(site.remotes().client(source.remote()), source.bucket());
         require(!site.identityOf(bucket).equals(CofferLink.identityOf(old)), "The old bucket is this bucket itself.");
-        boolean isLockable = bucket.settings().partition().lock().enabled();
-        AdoptionTrial found = AdoptionTrial.run(old, !isLockable);
+        AdoptionTrial found = AdoptionTrial.run(old);
+        ObjectLock lock = lockWith(bucket, found.lock());
         Versioning versioning = found.versioning();
         boolean versioned = versioning != Versioning.UNVERSIONED;
         long now = site.metadata().idClock().millis();
@@ -161,9 +161,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
         Trial trial = found.trial();
         boolean mayNotWrite = writeBack
                 && new WriteTrial(trial)
-                        .run(
-                                new WriteTrial.Needs(versioned, true, isLockable || found.hasLocks(), ""),
-                                Instant.ofEpochMilli(now));
+                        .run(new WriteTrial.Needs(versioned, true, lock.enabled(), ""), Instant.ofEpochMilli(now));
         require(
                 !mayNotWrite && !trial.isRefused(),
                 (mayNotWrite
@@ -186,9 +184,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
         if (versioned && bucket.versioning() != Versioning.ENABLED) {
             buckets.set(bucket, new BucketSetting.Versions(versioning));
         }
-        if (!isLockable && found.hasLocks()) {
-            buckets.set(bucket, new BucketSetting.Locks(new ObjectLock(true, null)), true);
-        }
+        setLock(bucket, lock);
         List<Subscription> added = new ArrayList<>(List.of(adoption.subscription()));
         if (writeBack) {
             added.add(new ReplicationDestination(
@@ -204,6 +200,25 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
             require(Adoption.in(before).isEmpty(), "The bucket is already adopting a store.");
             return Subscriptions.replace(before, _ -> false, added);
         });
+    }
+
+    /** The Object Lock with which a bucket retains new versions at least as the old one does. */
+    private ObjectLock lockWith(Bucket bucket, ObjectLock old) throws RequestException {
+        ObjectLock own = bucket.settings().partition().lock();
+        if (own.enabled() && !own.isWeakerThan(old)) {
+            return own;
+        }
+        require(
+                !old.isWeakerThan(own),
+                "The old bucket has another default retention. Give this bucket one that is as long and as strict.");
+        site.objects().locks().require(bucket, old);
+        return old;
+    }
+
+    private void setLock(Bucket bucket, ObjectLock lock) throws RequestException {
+        if (!lock.equals(bucket.settings().partition().lock())) {
+            site.subscriptions().buckets().set(bucket, new BucketSetting.Locks(lock), true);
+        }
     }
 
     /**
@@ -229,8 +244,8 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
                         adoption.stage(), Math.max(site.metadata().idClock().millis(), adoption.askedMillis() + 1)));
     }
 
-    /** Ends an adoption after a proof. The old store gets no more writes, and is no longer asked. */
-    public void finish(Bucket bucket, Status status) throws RequestException {
+    /** Ends an adoption after a proof. The old store gets no more writes, and only the last pass still asks it. */
+    public void finish(Bucket bucket, Status status) throws IOException, RequestException {
         AdoptionProgress.Pass answer = status.answer();
         require(status.adoption().stage() == Adoption.Stage.ADOPTING, "The adoption is ending already.");
         require(
@@ -242,6 +257,14 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
                     RequestError.INVALID_REQUEST,
                     "The proof may be that of an earlier release, which could leave objects out. Try again after the pass that begins now.");
         }
+        // The old bucket's default retention, and the permissions of the key, may have changed since the start.
+        AdoptionTrial found =
+                AdoptionTrial.run(OldBucket.of(site, bucket, status.adoption()).foreign());
+        require(
+                !found.trial().isRefused(),
+                "The old bucket cannot be compared. " + found.trial().inWords());
+        Bucket now = site.metadata().again(bucket);
+        setLock(now, lockWith(now, found.lock()));
         change(bucket, adoption -> adoption.with(Adoption.Stage.FINISHING, adoption.askedMillis()));
     }
 

@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.replication.link;
 
 import io.coffer.common.metadata.bucket.HoldDuration;
+import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.EventHold;
@@ -18,9 +19,12 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.services.s3.model.DefaultRetention;
+import software.amazon.awssdk.services.s3.model.EventHoldDuration;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
+import software.amazon.awssdk.services.s3.model.ObjectLockConfiguration;
 import software.amazon.awssdk.services.s3.model.ObjectLockEventHold;
 import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
 import software.amazon.awssdk.services.s3.model.Tag;
@@ -59,6 +63,42 @@ public record ForeignBucket(RemoteClient client, String name) {
                 throw e;
             }
             return Versioning.UNVERSIONED;
+        }
+    }
+
+    /** Whether the bucket has Object Lock, with its default retention. */
+    public ObjectLock objectLock() throws RemoteException {
+        ObjectLockConfiguration found;
+        try {
+            found = client.call(s3 -> s3.getObjectLockConfiguration(b -> b.bucket(name)))
+                    .objectLockConfiguration();
+        } catch (RemoteException e) {
+            if (e.status() != RequestError.NOT_IMPLEMENTED.status() && e.status() != NOT_FOUND) {
+                throw e;
+            }
+            return ObjectLock.OFF;
+        }
+        if (found == null || found.objectLockEnabled() == null) {
+            return ObjectLock.OFF;
+        }
+        DefaultRetention usual = found.rule() == null ? null : found.rule().defaultRetention();
+        return new ObjectLock(true, usual == null || usual.modeAsString() == null ? null : retentionOf(usual));
+    }
+
+    private static ObjectLock.DefaultRetention retentionOf(DefaultRetention usual) throws RemoteException {
+        EventHoldDuration hold = usual.defaultEventHold();
+        try {
+            return new ObjectLock.DefaultRetention(
+                    RetentionMode.valueOf(usual.modeAsString()),
+                    Objects.requireNonNullElse(usual.days(), 0),
+                    Objects.requireNonNullElse(usual.years(), 0),
+                    hold == null
+                            ? null
+                            : new HoldDuration(
+                                    Objects.requireNonNullElse(hold.days(), 0),
+                                    Objects.requireNonNullElse(hold.years(), 0)));
+        } catch (IllegalArgumentException e) {
+            throw new RemoteException("the default retention of the bucket is invalid: " + e.getMessage());
         }
     }
 
