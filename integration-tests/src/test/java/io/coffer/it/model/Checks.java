@@ -413,7 +413,8 @@ final class Checks {
         List<JsonNode> pages = store.pages("verify", Map.of("readTiers", true));
         // A full read leaves out the objects of a remote archive. The check of their lengths must leave out none.
         if (pages.stream().anyMatch(Checks::skipsTiered)) {
-            store.pages("verify", Map.of()).stream()
+            withoutAdoptions(observed).stream()
+                    .flatMap(scope -> store.pages("verify", scope).stream())
                     .filter(Checks::skipsTiered)
                     .forEach(page -> scene.report(Finding.of(
                             Promise.VERIFY, "the remote works, but is not checked: " + page.path("counts"))));
@@ -450,6 +451,19 @@ final class Checks {
             });
         }
         return lostInTiers;
+    }
+
+    /** The scopes of a verification that leave out the adopting buckets, whose uncopied versions count as not checked too. */
+    private List<Map<String, String>> withoutAdoptions(Observation observed) {
+        List<String> adopting = store.list("adoptions").stream()
+                .map(adoption -> adoption.path("bucket").asString())
+                .toList();
+        return adopting.isEmpty()
+                ? List.of(Map.of())
+                : observed.buckets().keySet().stream()
+                        .filter(bucket -> bucket.site == store && !adopting.contains(bucket.name))
+                        .map(bucket -> Map.of("bucket", bucket.name))
+                        .toList();
     }
 
     private static boolean skipsTiered(JsonNode page) {

@@ -421,6 +421,35 @@ class AdoptionIT {
     }
 
     @Test
+    void anUncopiedVersionIsInTheInventoryAndIsNotVerified(Store store) {
+        String old = store.newBucket();
+        ok(store.request("PUT", "/" + old + "/large").body(bytes(5 * MIB)).send());
+        String bucket = store.newBucket();
+        String remote = adopt(store, bucket, store, old, SLOW);
+        awaitAdoption(store, bucket, "copying");
+
+        assertThat(command(store, 1, "verify " + bucket))
+                .contains("Not checked: 1 version that an adoption has not copied yet")
+                .doesNotContain("Deleted or replaced");
+        ok(store.request("PUT", "/" + bucket + "?inventory&id=all")
+                .document("""
+                        <InventoryConfiguration><Id>all</Id><IsEnabled>true</IsEnabled>
+                        <IncludedObjectVersions>All</IncludedObjectVersions><Schedule><Frequency>Daily</Frequency></Schedule>
+                        <Destination><S3BucketDestination><Bucket>arn:aws:s3:::%s</Bucket><Format>CSV</Format>
+                        </S3BucketDestination></Destination></InventoryConfiguration>""".formatted(store.newBucket()))
+                .send());
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(store.admin("GET", "/v1/buckets/" + bucket + "/inventories")
+                                .send()
+                                .text())
+                        .containsPattern("\"rows\": ?1\\b"));
+
+        limit(store, remote, 0);
+        command(store, 0, "adopt finish " + bucket);
+        assertThat(command(store, 0, "verify " + bucket)).contains("1 whole");
+    }
+
+    @Test
     void aStartNeedsTheS3AddressOfTheRemote(Store store) {
         String keys = "\"accessKey\": \"%s\", \"secretKey\": \"%s\"".formatted(store.accessKey(), store.secretKey());
         assertThat(store.admin("PUT", "/v1/remotes/" + store.freshName())

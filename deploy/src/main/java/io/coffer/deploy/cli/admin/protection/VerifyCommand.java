@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:Everything that was checked is healthy.",
-            "1:The verification could not be finished, or a remote tier could not be checked.",
+            "1:The verification could not be finished, or bytes in another store were not checked.",
             "2:Wrong usage.",
             "3:Some objects are degraded; all can be read.",
             "4:Some objects are lost.",

@@ -118,7 +118,8 @@ final class VerifySummary {
         }
         if (count("tiered") > 0) {
             lines.add("Not checked: " + Plural.count(count("tiered"), "version")
-                    + " in remote tiers that could not be read. The gateway's log has the cause"
+                    + " that an adoption has not copied yet, or in remote tiers that could not be read."
+                    + " For the latter, the gateway's log has the cause"
                     + (readTiers ? ", unless they are in a remote archive." : "."));
         }
         return lines.toString();

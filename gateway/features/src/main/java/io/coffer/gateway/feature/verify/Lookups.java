@@ -6,6 +6,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.UploadId;
+import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -22,10 +23,12 @@ import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.recovery.HistoryQuery;
 import io.coffer.common.metadata.recovery.KeptPage;
 import io.coffer.common.metadata.upload.UploadQuery;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.AllGroups;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.object.ObjectLookup;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -129,6 +132,25 @@ final class Lookups {
                 case NO_SUCH_KEY, NO_SUCH_VERSION, NO_SUCH_UPLOAD, NO_SUCH_PART, OUTSIDE_WINDOW -> List.of();
                 default -> throw Refusals.toS3(e);
             };
+        }
+    }
+
+    /** Whether the subject is a live version whose bytes are still in the store that its bucket adopts. */
+    boolean isUncopied(Bucket bucket, Subject subject) throws RequestException {
+        VersionId id = subject.version();
+        if (id == null || bucket.isView() || subject.removedMicros() != null) {
+            return false;
+        }
+        try {
+            return new ObjectLookup(metadata)
+                    .require(bucket, subject.key(), new VersionSelector.Exact(id))
+                    .provenance()
+                    .absent();
+        } catch (RequestException e) {
+            if (e.error() != RequestError.NO_SUCH_KEY && e.error() != RequestError.NO_SUCH_VERSION) {
+                throw e;
+            }
+            return false;
         }
     }
 

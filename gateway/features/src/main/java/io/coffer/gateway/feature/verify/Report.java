@@ -18,7 +18,7 @@ public final class Report {
         DEGRADED,
         INCONSISTENT,
         LOST,
-        /** Versions and parts without damage that have bytes in a remote tier that could not be checked. */
+        /** Versions and parts without damage that have unchecked bytes in another store: a remote tier, or one that their bucket adopts. */
         TIERED,
         /** Versions and parts that were deleted before they had a verdict. */
         VANISHED,
@@ -71,7 +71,7 @@ public final class Report {
         disks.add(finding);
     }
 
-    /** Records a verdict. A subject without damage is whole, unless a remote tier has left some of its bytes unchecked. */
+    /** Records a verdict. A subject without damage is whole, unless some of its bytes lie unchecked in another store. */
     void judge(String bucket, Subject subject, @Nullable Damage damage, boolean isTiered) {
         add(subject.upload() == null ? Count.VERSIONS : Count.PARTS, 1);
         add(

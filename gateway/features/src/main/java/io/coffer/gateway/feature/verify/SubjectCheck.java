@@ -50,7 +50,11 @@ final class SubjectCheck implements BucketWalk.Visitor {
             List<DataRun> runs = lookups.runs(bucket, subject, at.offset(), subject.size() - at.offset());
             if (runs.isEmpty()) {
                 allowance.step();
-                report.add(Report.Count.VANISHED, 1);
+                if (lookups.isUncopied(bucket, subject)) {
+                    report.judge(bucket.qualifiedName(), subject, null, true);
+                } else {
+                    report.add(Report.Count.VANISHED, 1);
+                }
                 return null;
             }
             at = checkRuns(bucket, subject, runs, at);

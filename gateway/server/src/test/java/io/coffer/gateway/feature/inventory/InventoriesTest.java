@@ -16,6 +16,9 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.EncryptionHeaders;
 import io.coffer.gateway.core.http.FakeExchange;
 import io.coffer.gateway.core.xml.InventoryConfiguration;
+import io.coffer.gateway.feature.replication.Replications;
+import io.coffer.gateway.feature.replication.adopt.TestAdoptions;
+import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.metaserver.memory.Interceptor;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -104,6 +107,22 @@ class InventoriesTest {
         assertThat(keys("")).isEmpty();
 
         configure(document("Current", ""));
+        work();
+        assertThat(keys("manifest.json")).hasSize(1);
+    }
+
+    @Test
+    void anAdoptingBucketGetsNoReportUntilItKnowsAllItsObjects() throws Exception {
+        Subscriptions subscriptions =
+                Wiring.find(store.gateway, Replications.class).site().subscriptions();
+        subscriptions.change(store.metadata.bucket("data"), _ -> List.of(TestAdoptions.running("west", "old")));
+        configure(document("Current", ""));
+        work();
+        assertThat(stored().failure().message()).contains("does not know all its objects yet");
+        assertThat(keys("")).isEmpty();
+
+        subscriptions.change(store.metadata.bucket("data"), _ -> List.of());
+        order();
         work();
         assertThat(keys("manifest.json")).hasSize(1);
     }

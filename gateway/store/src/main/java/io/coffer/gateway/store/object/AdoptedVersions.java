@@ -44,6 +44,11 @@ final class AdoptedVersions {
         return Objects.requireNonNull(stores, "a version is absent, and no old store is known");
     }
 
+    boolean knowsAll(Bucket bucket) throws RequestException {
+        OldStores old = of(bucket);
+        return old == null || old.knowsAll(bucket);
+    }
+
     /** Returns whether the bucket adopts a store. */
     boolean learn(Bucket bucket, Collection<String> keys) throws RequestException {
         OldStores old = of(bucket);

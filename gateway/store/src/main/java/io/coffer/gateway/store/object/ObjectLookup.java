@@ -90,6 +90,11 @@ public final class ObjectLookup {
         return adopted.learn(bucket, List.of(key)) || bucket.isView();
     }
 
+    /** False while a listing of the bucket's own metadata lacks versions of a store that it adopts. */
+    public boolean knowsAll(Bucket bucket) throws RequestException {
+        return adopted.knowsAll(bucket);
+    }
+
     /** Makes the bucket know the versions that an adopted store has of a key. */
     void learn(Bucket bucket, String key) throws RequestException {
         adopted.learn(bucket, List.of(key));

@@ -16,6 +16,9 @@ public interface OldStores {
     /** Whether the bucket adopts a store. It costs no call for a bucket without a change log. */
     boolean isAdopting(Bucket bucket) throws RequestException;
 
+    /** Whether the bucket knows every version that the old store had during the last pass. */
+    boolean knowsAll(Bucket bucket) throws RequestException;
+
     /** Makes the bucket know the old store's versions of some keys. */
     void learn(Bucket bucket, Collection<String> keys) throws RequestException;
 

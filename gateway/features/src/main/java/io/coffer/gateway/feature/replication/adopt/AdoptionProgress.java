@@ -64,6 +64,12 @@ public record AdoptionProgress(
         }
     }
 
+    /** Whether the newest pass that has listed the whole old bucket has had no failure so far. */
+    boolean hasLearnedAll() {
+        Pass newest = current != null && current.copying() ? current : last;
+        return newest != null && newest.provesAll();
+    }
+
     static AdoptionProgress decode(ByteBuffer stored) {
         return stored.hasRemaining() ? Adoption.decode(stored, AdoptionProgress.class) : NONE;
     }

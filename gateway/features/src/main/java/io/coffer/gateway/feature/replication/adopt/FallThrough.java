@@ -60,6 +60,14 @@ public final class FallThrough implements OldStores {
         return false;
     }
 
+    @Override
+    public boolean knowsAll(Bucket bucket) throws RequestException {
+        Adoption adoption = adoptions.of(bucket).orElse(null);
+        return adoption == null
+                || adoption.stage() != Adoption.Stage.ADOPTING
+                || adoptions.progress(bucket, adoption).hasLearnedAll();
+    }
+
     /** Work with the old bucket. */
     @FunctionalInterface
     private interface Use<T> {
