@@ -49,6 +49,7 @@ final class ChangedBehaviour {
         changes.ofViews();
         changes.ofTrustPolicies();
         changes.ofTrustedRanges();
+        changes.ofReplication();
         return changes.notes;
     }
 
@@ -161,6 +162,27 @@ final class ChangedBehaviour {
         addNamed(
                 refused,
                 "a host does not start with a trusted range that is wider than /8, or /32 for IPv6. Name your own networks in place of %s");
+    }
+
+    private void ofReplication() throws AdminFailure {
+        List<String> foreign = new ArrayList<>();
+        List<String> unversioned = new ArrayList<>();
+        for (JsonNode one : client.list(Map.of(), "replication")) {
+            String destination = one.path("destination").asString("");
+            if (one.path("kind").asString("").equals("foreign")) {
+                foreign.add(destination);
+                if (one.path("warnings").toString().contains("no versioning")) {
+                    unversioned.add(destination);
+                }
+            }
+        }
+        addNamed(
+                unversioned,
+                "replication no longer replaces or deletes copies, so overwrites and deletions fail at %s. Enable versioning there");
+        addNamed(
+                foreign,
+                "encrypted and locked versions fail at a store that would keep them unprotected."
+                        + " If their sources have such versions, check that %s can encrypt and lock them");
     }
 
     /** Returns one member of each affected item of a list route. */

@@ -22,6 +22,7 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         answers.put("GET /v1/upgrade", "{\"version\":" + KnownVersions.SERVED + "}");
         answers.put("GET /v1/buckets?limit=1000", items());
         answers.put("GET /v1/views", items());
+        answers.put("GET /v1/replication", items());
         answers.put("GET /v1/accounts", items());
         answers.put("GET /v1/config", items());
     }
@@ -106,6 +107,18 @@ final class UpgradeCommandTest extends AdminCommandFixture {
 
         assertThat(run("upgrade", "check")).isZero();
         assertThat(out.toString()).contains("in place of s3.proxies=10.1.0.0/2, node.trusted-networks=0.0.0.0/0\n");
+    }
+
+    @Test
+    void theCheckNamesTheDestinationsAtOtherStores() {
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true}");
+        answers.put("GET /v1/replication", """
+                {"items":[{"destination":"west/a","kind":"coffer","warnings":[]},
+                {"destination":"cloud/b","kind":"foreign","warnings":[]},
+                {"destination":"garage/c","kind":"foreign","warnings":["The bucket there has no versioning, so"]}]}""");
+
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString()).contains("fail at garage/c.", "check that cloud/b, garage/c can encrypt");
     }
 
     private static String items(String... names) {
