@@ -194,11 +194,14 @@ class OtherStoresIT {
     }
 
     @Test
-    void aMinioIsRefusedWithoutVersioningAndGetsNoEncryptedObjectWithoutItsKms() {
+    void aMinioIsRefusedWithoutVersioningAndGetsNoEncryptedObjectWithoutItsKms() throws Exception {
         Store root = minio.store();
         String source = versioned(store);
         String start = "replication start " + source + " " + direct(root) + "/";
         assertThat(command(store, 1, start + root.newBucket())).contains("must have versioning enabled");
+        String partly = root.newBucket();
+        Minio.mc(folder(), Map.of("m", root), "version enable m/" + partly + " --excluded-prefixes tmp/*");
+        assertThat(command(store, 1, start + partly)).contains("excludes prefixes");
 
         String copy = versioned(root);
         command(store, 0, start + copy);

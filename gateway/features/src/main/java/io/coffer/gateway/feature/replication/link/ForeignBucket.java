@@ -11,14 +11,24 @@ import io.coffer.gateway.core.header.LockHeaders;
 import io.coffer.gateway.core.header.UserMetadata;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
+import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.services.s3.model.DefaultRetention;
 import software.amazon.awssdk.services.s3.model.EventHoldDuration;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
@@ -35,6 +45,7 @@ public record ForeignBucket(RemoteClient client, String name) {
     public static final String ORIGIN = "coffer-origin";
 
     private static final int NOT_FOUND = 404;
+    private static final int MAX_SETTING_BYTES = 64 << 10;
 
     public static @Nullable String orNull(String versionId) {
         return versionId.isEmpty() ? null : versionId;
@@ -51,9 +62,37 @@ public record ForeignBucket(RemoteClient client, String name) {
 
     /** A store that lacks versioning may lack the operation too. */
     public Versioning versioning() throws RemoteException {
+        return versioning(_ -> {});
+    }
+
+    /** The same, but a versioning that excludes prefixes, as MinIO's can, counts as suspended. The SDK drops that element. */
+    Versioning versioningOfAllKeys() throws RemoteException {
+        AtomicBoolean excludes = new AtomicBoolean();
+        ExecutionInterceptor reader = new ExecutionInterceptor() {
+            @Override
+            public Optional<InputStream> modifyHttpResponseContent(
+                    Context.ModifyHttpResponse answer, ExecutionAttributes attributes) {
+                return answer.responseBody().map(body -> {
+                    try (body) {
+                        byte[] document = body.readNBytes(MAX_SETTING_BYTES);
+                        excludes.set(new String(document, StandardCharsets.UTF_8).contains("<ExcludedPrefixes>"));
+                        return new ByteArrayInputStream(document);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
+            }
+        };
+        Versioning versioning = versioning(
+                call -> call.addPlugin(sdk -> sdk.overrideConfiguration(all -> all.addExecutionInterceptor(reader))));
+        return excludes.get() ? Versioning.SUSPENDED : versioning;
+    }
+
+    private Versioning versioning(Consumer<AwsRequestOverrideConfiguration.Builder> options) throws RemoteException {
         try {
-            return switch (String.valueOf(client.call(s3 -> s3.getBucketVersioning(b -> b.bucket(name)))
-                    .statusAsString())) {
+            return switch (String.valueOf(
+                    client.call(s3 -> s3.getBucketVersioning(b -> b.bucket(name).overrideConfiguration(options)))
+                            .statusAsString())) {
                 case "Enabled" -> Versioning.ENABLED;
                 case "Suspended" -> Versioning.SUSPENDED;
                 default -> Versioning.UNVERSIONED;

@@ -59,10 +59,10 @@ public final class ForeignLink implements Link {
     }
 
     private Versioning requireNotSuspended() throws RemoteException {
-        Versioning versioning = there.versioning();
+        Versioning versioning = there.versioningOfAllKeys();
         if (versioning == Versioning.SUSPENDED && !isWriteBack()) {
             throw refusal(
-                    "the versioning of the destination is suspended, so a write could destroy a copy; enable it there");
+                    "the versioning of the destination is suspended or excludes prefixes, so a write could destroy a copy; enable it for all keys");
         }
         return versioning;
     }
