@@ -108,7 +108,7 @@ record LateChanges(OldBucket old, ObjectVersion version) {
         VersionLock rounded = ours.mode() == null
                 ? ours
                 : ours.withRetention(ours.mode(), ours.untilMillis() + ROUNDING_MILLIS, ours.eventHold());
-        return !rounded.retainsLike(theirs, old.site().metadata().idClock().millis());
+        return !rounded.retainsLike(theirs, old.site().metadata().dateClock().millis());
     }
 
     /** A longer retention in governance mode and a shorter one in compliance mode cannot be merged. */

@@ -418,7 +418,7 @@ public final class ForeignLink implements Link {
     /** Stores ignore the headers of protections that they lack, so the copy of a protected version is read back. */
     private @Nullable RemoteException shortcomingOf(ObjectVersion version, String copy) throws RemoteException {
         VersionLock ours = version.attributes().lock();
-        long now = site.metadata().idClock().millis();
+        long now = site.metadata().dateClock().millis();
         if (!ours.forbidsDeletion(now, false)
                 && !upload(version, new Pace(null)).needsEncryption()) {
             return null;
