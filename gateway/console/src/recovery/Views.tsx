@@ -1,4 +1,4 @@
-import { Anchor, Group, Menu, Text, TextInput } from "@mantine/core";
+import { Anchor, Menu, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { Link } from "react-router";
 import { admin, type Schema, useAdmin } from "../api/admin";
@@ -12,7 +12,7 @@ import { FormDialog, useDialog } from "../ui/Dialog";
 import { Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
-import { Name, State } from "../ui/values";
+import { Name } from "../ui/values";
 import { about, deleteView, useMay } from "./queries";
 import { t } from "./texts";
 
@@ -22,18 +22,14 @@ export function Views({ bucket, own }: { bucket: string; own: boolean }) {
   const rows = rowsOf(useAdmin("get", "/v1/buckets/{bucket}/views", about(bucket)), (page) => page.items);
   const may = useMay(bucket);
   const [dialog, open] = useDialog();
-  const nameCell = ({ name, at, isPublic }: View) => (
-    <Group gap="xs" wrap="nowrap">
-      {own ? (
-        <Anchor component={Link} to={explorerAt(bucket, { at })} miw={0} display="flex">
-          <Name>{name}</Name>
-        </Anchor>
-      ) : (
+  const nameCell = ({ name, at }: View) =>
+    own ? (
+      <Anchor component={Link} to={explorerAt(bucket, { at })} miw={0} display="flex">
         <Name>{name}</Name>
-      )}
-      {isPublic && <State tone="warning">{t.isPublic}</State>}
-    </Group>
-  );
+      </Anchor>
+    ) : (
+      <Name>{name}</Name>
+    );
   const columns: Column<View>[] = [
     { title: common.name, cell: nameCell, sortBy: (view) => view.name },
     { title: t.moment, cell: (view) => exactTime(view.at), sortBy: (view) => view.at },

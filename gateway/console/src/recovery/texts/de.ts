@@ -57,10 +57,9 @@ export const de: typeof en = {
 
   views: "Ansichten",
   viewText:
-    "Eine Ansicht ist ein schreibgeschützter Bucket, der jedem S3-Client einen Zeitpunkt zeigt, mit den Berechtigungen dieses Buckets.",
+    "Eine Ansicht ist ein schreibgeschützter Bucket, der einen Zeitpunkt jedem S3-Client zeigt, dessen Schlüssel frühere Versionen lesen darf. Sie ist nie öffentlich.",
   viewShows: (time) => `Diese zeigt den ${time} und besteht bis zu 7 Tage.`,
   createView: "Ansicht erstellen",
-  isPublic: "Öffentlich",
   expires: "Läuft ab",
   deleteView: (name) => `Ansicht ${name} löschen?`,
   deleteViewText:

@@ -52,10 +52,9 @@ export const en = {
 
   views: "Views",
   viewText:
-    "A view is a read-only bucket that shows one moment to any S3 client, under the permissions of this bucket.",
+    "A view is a read-only bucket that shows one moment to any S3 client whose key may read former versions. It is never public.",
   viewShows: (time: string) => `This one shows ${time}, and lasts for up to 7 days.`,
   createView: "Create a view",
-  isPublic: "Public",
   expires: "Expires",
   deleteView: (name: string) => `Delete the view ${name}?`,
   deleteViewText:

@@ -51,10 +51,10 @@ export const ko: typeof en = {
   toPresent: "현재로 돌아가기",
 
   views: "뷰",
-  viewText: "뷰는 이 버킷의 권한에 따라 S3 클라이언트에 한 시점을 보여 주는 읽기 전용 버킷입니다.",
+  viewText:
+    "뷰는 이전 버전을 읽을 수 있는 키를 가진 S3 클라이언트에 한 시점을 보여 주는 읽기 전용 버킷입니다. 공개되지 않습니다.",
   viewShows: (time) => `이 뷰는 ${time} 시점을 보여 주며 최대 7일간 유지됩니다.`,
   createView: "뷰 만들기",
-  isPublic: "공개",
   expires: "만료",
   deleteView: (name) => `${name} 뷰를 삭제할까요?`,
   deleteViewText:

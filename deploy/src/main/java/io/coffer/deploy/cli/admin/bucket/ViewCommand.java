@@ -21,7 +21,7 @@ final class ViewCommand {
     @ParentCommand
     private Noun buckets;
 
-    @Command(name = "create", description = "Make a view. The present permissions of its bucket apply to it.")
+    @Command(name = "create", description = "Make a view, for those who may read former versions or create views.")
     int create(
             @Parameters(paramLabel = "BUCKET") String bucket,
             @Option(
@@ -47,10 +47,6 @@ final class ViewCommand {
                 ((ObjectNode) view).remove("warning");
             }
             buckets.admin.print(view);
-            if (view.path("isPublic").asBoolean(false)) {
-                buckets.admin.warn(
-                        "the bucket is public, and so is the view, with the objects that were deleted since its moment");
-            }
         }
         return 0;
     }
@@ -62,7 +58,7 @@ final class ViewCommand {
                     bucket.isEmpty()
                             ? client.list(Map.of(), "views")
                             : client.list(Map.of(), "buckets", bucket, "views"),
-                    List.of("name", "bucket", "at", "expires", "isPublic"));
+                    List.of("name", "bucket", "at", "expires"));
         }
         return 0;
     }

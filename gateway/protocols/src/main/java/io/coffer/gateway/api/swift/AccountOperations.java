@@ -4,8 +4,11 @@ import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -31,12 +34,14 @@ final class AccountOperations {
     private static final String CHANGE = "PutAccountMetadata";
 
     private final BucketService buckets;
+    private final AccessCheck access;
     private final StoredMetadata stored;
 
     private record Container(Bucket bucket, Usage usage) {}
 
     AccountOperations(SwiftParts parts, StoredMetadata stored) {
         this.buckets = parts.bucketService();
+        this.access = parts.access();
         this.stored = stored;
     }
 
@@ -45,7 +50,7 @@ final class AccountOperations {
         Listing listing = new Listing(call);
         S3Call.of(call, "GET", "/").relay((request, _) -> {
             requireAll(request);
-            TreeMap<String, Container> containers = containers(account);
+            TreeMap<String, Container> containers = containers(request, account);
             Usage total = containers.values().stream().map(Container::usage).reduce(Usage.NONE, Usage::plus);
             Headers.Builder headers =
                     new Headers.Builder().add("X-Timestamp", Texts.timestamp(account.createdMillis()));
@@ -69,18 +74,26 @@ final class AccountOperations {
         }
     }
 
-    private TreeMap<String, Container> containers(Account account) throws RequestException {
+    private TreeMap<String, Container> containers(Request request, Account account) throws RequestException {
         List<Bucket> all = Pages.all(buckets.pagesWithViews(account.id()));
         all.removeIf(bucket -> bucket.state() == Bucket.State.CREATING);
         Set<String> taken = all.stream().map(Bucket::name).collect(Collectors.toSet());
         TreeMap<String, Container> containers = new TreeMap<>(KeyOrder::compare);
         for (Bucket bucket : all) {
+            if (bucket.isView() && !mayList(request, bucket)) {
+                continue;
+            }
             String name = stored.of(bucket).name();
             containers.put(
                     name.isEmpty() || bucket.isView() || taken.contains(name) ? bucket.name() : name,
                     new Container(bucket, Usage.of(bucket, buckets)));
         }
         return containers;
+    }
+
+    private boolean mayList(Request request, Bucket view) throws RequestException {
+        Target target = new Target.BucketTarget(view.name());
+        return access.ask(new AccessQuestion(request, Set.of("s3:ListBucket"), target, view, null)) != null;
     }
 
     private static void list(NavigableMap<String, Container> containers, Listing listing) throws RequestException {

@@ -103,16 +103,15 @@ class BucketViewsTest extends SwiftFixture {
     @Test
     void theRightsAreThoseOfTheBucketToday() throws Exception {
         String policy =
-                "{'Version':'2012-10-17','Statement':[{%s'Effect':'Allow','Action':'s3:GetObject','Resource':'arn:aws:s3:::%s/*'}]}";
+                "{'Version':'2012-10-17','Statement':[{%s'Effect':'Allow','Action':'s3:GetObject*','Resource':'arn:aws:s3:::%s/*'}]}";
         s3.ok("PUT", "/box/open", "public", "x-amz-acl", "public-read");
         assertThat(visitor.get("/box/open")).isEqualTo("public");
         s3.ok("PUT", "/box?policy", policy.formatted("'Principal':'*',", "box").replace('\'', '"'));
         view("box", now());
-        assertThat(visitor.get("/box-then/a")).isEqualTo("good");
+        visitor.expect(401, "GET", "/box-then/a", "");
 
         s3.ok("DELETE", "/box?policy", "");
         s3.ok("DELETE", "/box/open", "");
-        visitor.expect(401, "GET", "/box-then/a", "");
         visitor.expect(401, "GET", "/box-then/open", "");
         assertThat(signIn(s3.account, policy.formatted("", "box")).get("/box-then/a"))
                 .isEqualTo("good");

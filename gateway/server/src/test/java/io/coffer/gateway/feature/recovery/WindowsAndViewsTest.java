@@ -56,15 +56,13 @@ final class WindowsAndViewsTest extends RecoveryFixture {
         put("old", "a");
         String then = moment();
         put("new", "a");
-        assertThat(call(lab, view("then", then)).path("isPublic").asBoolean()).isFalse();
+        call(lab, view("then", then));
         assertThat(contents("then")).containsExactly("a=old");
         refused(lab, view("then", then), "BucketAlreadyExists");
         Client other = gateways.newAccount("other");
         assertThat(call(other, "GET views").path("items")).isEmpty();
         refused(other, "DELETE views/then", "AccessDenied");
-        setPolicy("{'Effect':'Allow','Principal':'*','Action':'s3:GetObject','Resource':'arn:aws:s3:::data/*'}");
-        assertThat(values(call(lab, "GET views").path("items").get(0), "name", "isPublic"))
-                .containsExactly("then", "true");
+        assertThat(call(lab, "GET views").findValuesAsString("name")).containsExactly("then");
         call(lab, "DELETE views/then");
         assertThat(call(lab, "GET buckets/data/views").path("items")).isEmpty();
     }
@@ -127,15 +125,16 @@ final class WindowsAndViewsTest extends RecoveryFixture {
     @Test
     void theDeletionOfABucketClosesItsViewsToOtherAccounts() throws Exception {
         put("leaked", "a");
-        setPolicy("{'Effect':'Allow','Principal':'*','Action':'s3:GetObject','Resource':'arn:aws:s3:::data/*'}");
-        call(lab, view("then", moment()));
         Client other = gateways.newAccount("other");
+        setPolicy(
+                "{'Effect':'Allow','Principal':{'AWS':'%s'},'Action':'s3:GetObject*','Resource':'arn:aws:s3:::data/*'}"
+                        .formatted(other.account.id()));
+        call(lab, view("then", moment()));
         other.ok("GET", "/then/a", "");
 
         purge();
 
         assertThat(other.send("GET", "/then/a", "").status()).isEqualTo(403);
-        assertThat(call(lab, "GET views").findValuesAsString("isPublic")).containsExactly("false");
         assertThat(contents("then")).containsExactly("a=leaked");
         complete(lab, "POST buckets/data/undelete {'keepPublic':true}");
         other.ok("GET", "/then/a", "");

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Authorises S3 requests, and denies by default. For each required action, the {@link Evaluator} combines the sender's policies with
  * the {@link BucketPermissions} of the bucket and the object. The root user of a bucket's account can always read, replace and
- * remove the bucket policy. Anonymous requests can neither list nor create buckets. The buckets of a disabled account or tenant are
+ * remove the bucket policy. Anonymous requests can neither list nor create buckets, and views have a {@link ViewAccess further check}. The buckets of a disabled account or tenant are
  * closed to all. Thread-safe.
  */
 public final class Authorizer implements AccessCheck {
@@ -175,6 +175,12 @@ public final class Authorizer implements AccessCheck {
             Decision decision = evaluate(request, resource, facts, rules);
             if (decision instanceof Decision.Refused && facts.encryption().adoptUpload()) {
                 decision = evaluate(request, resource, facts, rules);
+            }
+            if (bucket.isView() && decision instanceof Decision.Allowed) {
+                decision = identity instanceof Identity.Signed signed
+                                && new ViewAccess(signed, bucket, resource, facts, rules).isOpen()
+                        ? new Decision.Allowed(facts.permit())
+                        : new Decision.Refused(() -> ViewAccess.CLOSED);
             }
             // The owner's own keys were checked with their signature.
             return !owner && decision instanceof Decision.Allowed && resources.isSuspended(bucket.owner())

@@ -54,6 +54,7 @@ public final class BucketPermissions implements ResourceRules {
     private enum Hindrance {
         NONE,
         DELETED,
+        PUBLIC_VIEW,
         RESTRICTED,
         OBJECT_OF_ANOTHER,
         PUBLIC_GRANT_IGNORED
@@ -142,6 +143,11 @@ public final class BucketPermissions implements ResourceRules {
             hindrance = Hindrance.DELETED;
             return Grant.NONE;
         }
+        if (bucket.isView() && policy != null && policy.isPublic()) {
+            // Publishing a bucket does not publish what was deleted from it before.
+            hindrance = Hindrance.PUBLIC_VIEW;
+            return Grant.NONE;
+        }
         if (!owner
                 && policy != null
                 && policy.isPublic()
@@ -169,6 +175,7 @@ public final class BucketPermissions implements ResourceRules {
         String action = question.action();
         return switch (hindrance) {
             case DELETED -> "the bucket of this view is deleted, so only its own account can read the view";
+            case PUBLIC_VIEW -> "a public policy grants nothing in a view of its bucket";
             case RESTRICTED ->
                 "the bucket's policy is public, but public access is blocked for the bucket, its account or the store, so only its owner gets in";
             case OBJECT_OF_ANOTHER ->
@@ -264,8 +271,9 @@ public final class BucketPermissions implements ResourceRules {
         }
         boolean signed = who.account() != null;
         boolean named = signed && AclRules.grantsToAccount(acl, who.canonicalId(), permission);
-        // A public grant costs a look at the blocks, which is spared where it could allow nothing more.
-        if (named && !owner || !AclRules.grantsToPublic(acl, signed, permission)) {
+        // A public grant costs a look at the blocks, which is spared where it could allow nothing more. It opens no
+        // view.
+        if (named && !owner || bucket.isView() || !AclRules.grantsToPublic(acl, signed, permission)) {
             return toAccountIf(named);
         }
         if (!cluster.publicAccess.of(bucket).ignorePublicAcls()) {

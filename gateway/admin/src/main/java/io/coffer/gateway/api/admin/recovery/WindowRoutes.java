@@ -10,7 +10,6 @@ import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.metadata.recovery.WindowState;
 import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.common.unit.Durations;
-import io.coffer.gateway.access.auth.PublicAccess;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -86,9 +85,6 @@ public final class WindowRoutes {
             String bucket,
             @Meaning("The moment that it shows.") String at,
             String expires,
-
-            @Meaning("Whether the bucket's policy or ACL opens it to everybody.")
-            boolean isPublic,
 
             @Meaning("Empty unless a wrong clock has misdated changes, and in the list of all views.")
             String warning) {}
@@ -352,21 +348,17 @@ public final class WindowRoutes {
         return Page.of(found, page.next() == 0 ? "" : Long.toString(page.next()));
     }
 
-    private List<ListedView> views(BucketPast past) throws RequestException {
+    private List<ListedView> views(BucketPast past) {
         return views(past.reply(), past.bucket(), past.state(), past.warning());
     }
 
-    private List<ListedView> views(WindowsReply clocks, Bucket bucket, WindowState state, String warning)
-            throws RequestException {
-        boolean isPublic =
-                !state.views().isEmpty() && bucket.isLive() && new PublicAccess(parts.resources()).isPublic(bucket);
+    private List<ListedView> views(WindowsReply clocks, Bucket bucket, WindowState state, String warning) {
         return state.views().stream()
                 .map(view -> new ListedView(
                         new BucketName(bucket.tenant(), view.name()).toString(),
                         bucket.qualifiedName(),
                         Times.moment(view.momentMicros()),
                         Times.text(clocks.timeOfDay(view.dueMillis())),
-                        isPublic,
                         warning))
                 .toList();
     }

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the buckets of the account that asks: all of them, or as MinIO does, those that the sender may list or locate. */
+/** Lists the buckets of the account that asks: all of them, or as MinIO does, those that the sender may list or locate. A view appears only if the sender may list it. */
 public final class ListBuckets implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "ListBuckets", Route.of("GET", Route.Kind.SERVICE), Set.of("s3:ListAllMyBuckets"), BodyPolicy.NONE);
@@ -60,7 +60,7 @@ public final class ListBuckets implements Operation {
         String region = ListParameters.text(request, "bucket-region");
         int limit = limit(request.query().first("max-buckets"));
         Wanted query = new Wanted(account.id(), prefix == null ? "" : prefix, after, region, limit);
-        Page page = request.permit() instanceof Permit.Any ? all(query) : accessible(request, query);
+        Page page = accessible(request, query);
         List<Bucket> visible = page.buckets().stream()
                 .filter(bucket -> bucket.state() != Bucket.State.CREATING)
                 .toList();
@@ -74,21 +74,16 @@ public final class ListBuckets implements Operation {
 
     private record Page(List<Bucket> buckets, boolean truncated) {}
 
-    private Page all(Wanted query) throws RequestException {
-        BucketsReply reply =
-                buckets.listWithViews(query.owner(), query.prefix(), query.after(), query.region(), query.limit());
-        return new Page(reply.buckets(), reply.truncated());
-    }
-
     /** Reads on until the page is full, because the continuation token must not name a hidden bucket. */
     private Page accessible(Request request, Wanted query) throws RequestException {
         List<Bucket> shown = new ArrayList<>();
         String after = query.after();
+        boolean all = request.permit() instanceof Permit.Any;
+        int batch = all ? Math.min(query.limit() + 1, S3Limits.MAX_BUCKETS) : S3Limits.MAX_BUCKETS;
         while (true) {
-            BucketsReply reply =
-                    buckets.listWithViews(query.owner(), query.prefix(), after, query.region(), S3Limits.MAX_BUCKETS);
+            BucketsReply reply = buckets.listWithViews(query.owner(), query.prefix(), after, query.region(), batch);
             for (Bucket bucket : reply.buckets()) {
-                if (may(request, "s3:ListBucket", bucket) || may(request, "s3:GetBucketLocation", bucket)) {
+                if (isShown(request, bucket, all)) {
                     if (shown.size() == query.limit()) {
                         return new Page(shown, true);
                     }
@@ -97,7 +92,10 @@ public final class ListBuckets implements Operation {
                 after = bucket.qualifiedName();
             }
             if (!reply.truncated()) {
-                if (shown.isEmpty() && query.after().isEmpty() && query.prefix().isEmpty()) {
+                if (!all
+                        && shown.isEmpty()
+                        && query.after().isEmpty()
+                        && query.prefix().isEmpty()) {
                     throw new RequestException(RequestError.ACCESS_DENIED)
                             .because(
                                     "the sender may see only the buckets that it may list or locate, and there is none");
@@ -105,6 +103,13 @@ public final class ListBuckets implements Operation {
                 return new Page(shown, false);
             }
         }
+    }
+
+    private boolean isShown(Request request, Bucket bucket, boolean all) throws RequestException {
+        if (bucket.isView()) {
+            return may(request, "s3:ListBucket", bucket);
+        }
+        return all || may(request, "s3:ListBucket", bucket) || may(request, "s3:GetBucketLocation", bucket);
     }
 
     private boolean may(Request request, String action, Bucket bucket) throws RequestException {
