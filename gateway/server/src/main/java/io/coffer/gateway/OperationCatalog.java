@@ -227,9 +227,9 @@ public final class OperationCatalog {
                         + " `<ComposeRequest><Component><Name>key</Name></Component>…</ComposeRequest>`, each with an optional `<ETag>` or `<VersionId>`;"
                         + " all must have the same encryption, which cannot be SSE-C");
         extend(
-                new ForceDeleteBucket(buckets, parts.buckets(), parts.acts()),
+                new ForceDeleteBucket(buckets, parts.buckets(), parts.acts(), parts.access()),
                 "Kontenum, Wasabi: deletes a bucket with its contents, except for locked versions; returns 204 when it is gone, or 202 while the"
-                        + " deletion continues in the background, during which even its locked versions cannot be read; needs `s3:ForceDeleteBucket` as well");
+                        + " deletion continues in the background, during which even its locked versions cannot be read; needs `s3:ForceDeleteBucket` as well, and no policy may deny deleting an object or a version");
 
         extend(
                 new ListenBucketNotification(buckets, parts.watches()),

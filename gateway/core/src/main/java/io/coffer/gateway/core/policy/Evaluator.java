@@ -142,10 +142,7 @@ public final class Evaluator {
     public static Verdict decide(Question question, Rights rights, ResourceRules rules) throws RequestException {
         String action = question.action();
         Rights held = question.who().account() == null ? Rights.ROOT : rights;
-        Match denial = held.isUnlimited() ? null : denial(question, held);
-        if (denial == null) {
-            denial = rules.denial(question);
-        }
+        Match denial = denial(question, held, rules);
         if (denial != null) {
             return Verdict.denied(action, denial);
         }
@@ -182,6 +179,13 @@ public final class Evaluator {
             matches.add(grant.statement());
         }
         return Verdict.allowed(action, matches);
+    }
+
+    /** The first statement of the principal's or the resource's policies that denies the request; null when none does. */
+    public static @Nullable Match denial(Question question, Rights rights, ResourceRules rules)
+            throws RequestException {
+        Match own = rights.isUnlimited() ? null : denial(question, rights);
+        return own != null ? own : rules.denial(question);
     }
 
     private static boolean isInSession(Principal who, Rights rights) {

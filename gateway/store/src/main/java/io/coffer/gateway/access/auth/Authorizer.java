@@ -27,6 +27,7 @@ import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Choices.BucketNaming;
 import io.coffer.gateway.core.switches.Switch;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +72,7 @@ public final class Authorizer implements AccessCheck {
         record Refused(Supplier<String> why) implements Decision {}
     }
 
-    /** For senders that are never operators, such as the visitors of websites. */
+    /** For senders that only read, such as the visitors of websites and links. */
     public Authorizer(ResourceFacts resources, FairShares shares) {
         this(resources, shares, null);
     }
@@ -111,9 +112,37 @@ public final class Authorizer implements AccessCheck {
     }
 
     @Override
+    public @Nullable Permit askUnlessDenied(AccessQuestion request) throws RequestException {
+        Bucket bucket = Objects.requireNonNull(request.bucket());
+        Identity identity = request.identity();
+        BucketPolicy policy = resources.policy(bucket);
+        if (policy == null && identity instanceof Identity.Anonymous) {
+            return Permit.ANY;
+        }
+        RequestFacts facts = new RequestFacts(request, resources, null, shares.decisions());
+        ResourceRules rules = BucketPermissions.ofRequest(cluster, bucket, isOwner(request, bucket), policy, facts);
+        Resource resource = Resource.InS3.of(bucket, request.key(), identity.tenant());
+        try (MemoryLease _ = shares.policies().hold(identity, bucket, policy)) {
+            for (String action : RequiredActions.of(request)) {
+                facts.deciding(action);
+                Question question = new Question(identity.principal(), action, resource, facts);
+                if (Evaluator.denial(question, identity.rights(), rules) != null) {
+                    return null;
+                }
+            }
+            return facts.permit();
+        }
+    }
+
+    @Override
     public boolean allowsAll(Request request, Set<String> actions, Bucket bucket, String prefix)
             throws RequestException {
         return new FolderAccess(this, resources).allowsAll(request, actions, bucket, prefix);
+    }
+
+    @Override
+    public void requirePurgeNotDenied(Request request, Bucket bucket) throws RequestException {
+        new FolderAccess(this, resources).requirePurgeNotDenied(request, bucket);
     }
 
     @Override

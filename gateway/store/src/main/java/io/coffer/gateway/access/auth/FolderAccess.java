@@ -8,6 +8,7 @@ import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.KeySamples;
 import io.coffer.gateway.core.policy.Resource;
@@ -17,6 +18,8 @@ import java.util.Set;
 /** Decides whether a sender may read or change every object that is or will be under a prefix of a bucket of its own account. Thread-safe. */
 public final class FolderAccess {
     private static final Set<String> READ = Set.of("s3:GetObject");
+    private static final Set<String> DELETE = Set.of("s3:DeleteObject", "s3:DeleteObjectVersion");
+    private static final Set<String> DELETE_BUCKET = Set.of("s3:DeleteBucket", "s3:ForceDeleteBucket");
 
     private final AccessCheck access;
     private final ResourceFacts resources;
@@ -50,6 +53,20 @@ public final class FolderAccess {
         Bucket bucket = stored.withSettings(
                 stored.settings().with(new BucketSetting.OwnershipControls(ObjectOwnership.BUCKET_OWNER_ENFORCED)));
         return Permit.ANY.equals(access.ask(question(request, actions, bucket, key)));
+    }
+
+    void requirePurgeNotDenied(Request request, Bucket bucket) throws RequestException {
+        Target whole = new Target.BucketTarget(bucket.name());
+        boolean denied =
+                access.askUnlessDenied(new AccessQuestion(request, DELETE_BUCKET, whole, bucket, null)) == null;
+        for (String key : samples(request, bucket, "")) {
+            denied = denied || access.askUnlessDenied(question(request, DELETE, bucket, key)) == null;
+        }
+        if (denied) {
+            throw new RequestException(
+                    RequestError.ACCESS_DENIED,
+                    "A policy denies deleting this bucket, or some of its objects or versions. Remove that denial first.");
+        }
     }
 
     /** The keys that stand for all keys under the prefix. */

@@ -7,6 +7,8 @@ import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.Purge;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.recovery.HistoryReply;
+import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.settings.Holder;
 import io.coffer.gateway.access.settings.ProfileChanges;
@@ -38,13 +40,17 @@ final class BucketOperations {
     private final AdminScopeCheck reach;
     private final NamedBuckets named;
     private final Suspensions suspensions;
+    private final ResourceFacts resources;
+    private final AccessCheck access;
     private final BucketService buckets;
     private final RecoveryWindows windows;
     private final Protections protections;
     private final ProfileChanges profiles;
     private final Supplier<BucketSurvey> surveys;
 
-    BucketOperations(AdminParts parts, AdminScopeCheck reach, Supplier<BucketSurvey> surveys) {
+    BucketOperations(AdminParts parts, AdminScopeCheck reach, Supplier<BucketSurvey> surveys, AccessCheck access) {
+        this.resources = parts.resources();
+        this.access = access;
         this.surveys = surveys;
 
         this.reach = reach;
@@ -100,6 +106,10 @@ final class BucketOperations {
             profiles.show(new Holder.OfBucket(bucket)).switches().require(Switch.FORCE_DELETE);
         }
         if (!buckets.isBeingPurged(bucket)) {
+            // Nobody can change the policy of a suspended customer, which must not keep its data in the store for ever.
+            if (!resources.isSuspended(bucket.owner())) {
+                access.requirePurgeNotDenied(request.signed().with(resources.switches(bucket)), bucket);
+            }
             request.check().protect(Act.FORCE_DELETE_BUCKET, bucket);
             buckets.purge(bucket);
         }

@@ -34,7 +34,7 @@ public final class StorageRoutes {
             List<Route> all) {
         Supplier<BucketSurvey> surveys = () -> new BucketSurvey(parts, delivery.openness(), keys);
         return Stream.of(
-                        buckets(new BucketOperations(parts, reach, surveys)),
+                        buckets(new BucketOperations(parts, reach, surveys, delivery.access())),
                         own(new OwnBuckets(parts, delivery, surveys), new BucketChoices(parts)),
                         new SizeRoutes(parts, reach, objects, delivery).all(),
                         new WebsiteRoutes(parts, reach, objects, delivery).all(),

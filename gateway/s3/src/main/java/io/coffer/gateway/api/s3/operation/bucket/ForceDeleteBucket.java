@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.safeguard.S3Acts;
@@ -34,8 +35,10 @@ public final class ForceDeleteBucket implements Operation {
     private final Buckets buckets;
     private final BucketService service;
     private final S3Acts acts;
+    private final AccessCheck access;
 
-    public ForceDeleteBucket(Buckets buckets, BucketService service, S3Acts acts) {
+    public ForceDeleteBucket(Buckets buckets, BucketService service, S3Acts acts, AccessCheck access) {
+        this.access = access;
         this.acts = acts;
         this.buckets = buckets;
         this.service = service;
@@ -63,6 +66,7 @@ public final class ForceDeleteBucket implements Operation {
             }
             return acts.run(SPEC.name(), request, check -> {
                 if (!service.isBeingPurged(bucket)) {
+                    access.requirePurgeNotDenied(request, bucket);
                     check.protect(Act.FORCE_DELETE_BUCKET, bucket);
                     service.purge(bucket);
                 }
