@@ -15,9 +15,17 @@ import { t } from "./texts";
 const KEYS = "/v1/buckets/{bucket}/delivery/keys";
 const MAX_KEYS = 8;
 
+type Origin = Pick<Schema["ShownSigningKey"], "created" | "createdBy" | "createdWith" | "orphaned">;
+
+function creator({ createdBy, createdWith, orphaned }: Origin) {
+  const name = createdBy.replace(/.*[:/]/, "");
+  const who = createdWith ? `${createdWith} (${name})` : name;
+  return orphaned ? t.orphaned(who) : who;
+}
+
 /** The columns that links and signing keys have in common. */
-export const origin: Column<{ createdBy: string; created: string }>[] = [
-  textColumn(t.createdBy, (row) => row.createdBy.replace(/.*[:/]/, ""), { width: 150, wideOnly: true }),
+export const origin: Column<Origin>[] = [
+  textColumn(t.createdBy, creator, { width: 150, wideOnly: true }),
   timeColumn(t.created, (row) => row.created),
 ];
 

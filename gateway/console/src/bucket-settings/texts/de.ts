@@ -189,7 +189,7 @@ export const de: typeof en = {
   audienceOff: "Niemand",
   audienceSigned: "Alle mit einem Link",
   audiencePublic: "Alle",
-  deliveryIsPublic: "Dann kann jeder alle Dateien des Buckets herunterladen, unabhängig von der Bucket-Richtlinie.",
+  deliveryIsPublic: "Dann kann jeder alle Dateien des Buckets herunterladen, außer die Richtlinie verbietet es.",
   address: "Adresse",
   addressText: "Die Adresse in Links, etwa die Ihres CDN. Leer steht für die des Speichers.",
   cacheControlText: "Für Dateien, die keine eigene Angabe haben.",

@@ -185,7 +185,7 @@ export const en = {
   audienceOff: "Nobody",
   audienceSigned: "Anyone with a link",
   audiencePublic: "Everyone",
-  deliveryIsPublic: "Anybody can then download every file of the bucket, regardless of the bucket policy.",
+  deliveryIsPublic: "Anybody can then download every file of the bucket, unless the bucket policy denies it.",
   address: "Address",
   addressText: "The address in links, such as that of your CDN. Leave it empty for the store's own.",
   cacheControlText: "For files that have none of their own.",

@@ -182,7 +182,7 @@ export const ko: typeof en = {
   audienceOff: "없음",
   audienceSigned: "링크를 가진 사람",
   audiencePublic: "모든 사람",
-  deliveryIsPublic: "버킷 정책과 관계없이 누구나 버킷의 모든 파일을 다운로드할 수 있게 됩니다.",
+  deliveryIsPublic: "버킷 정책이 거부하지 않는 한 누구나 버킷의 모든 파일을 다운로드할 수 있게 됩니다.",
   address: "주소",
   addressText: "CDN 주소처럼 링크에 쓰이는 주소입니다. 비워 두면 스토리지의 주소를 사용합니다.",
   cacheControlText: "자체 값이 없는 파일에 적용됩니다.",

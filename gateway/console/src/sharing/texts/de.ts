@@ -47,6 +47,7 @@ export const de: typeof en = {
   anyone: "Alle mit dem Link",
   created: "Erstellt",
   createdBy: "Erstellt von",
+  orphaned: (who) => `Erloschen mit ${who}`,
   revoke: "Widerrufen",
   revokeLinkTo: (name) => `Link widerrufen: ${name}`,
   revokeText:

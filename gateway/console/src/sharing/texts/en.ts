@@ -38,6 +38,7 @@ export const en = {
   anyone: "Anyone with the link",
   created: "Created",
   createdBy: "Created by",
+  orphaned: (who: string) => `Ended with ${who}`,
   revoke: "Revoke",
   revokeLinkTo: (name: string) => `Revoke the link: ${name}`,
   revokeText: "The link stops working for everyone, and cannot be restored. The files and other links stay.",

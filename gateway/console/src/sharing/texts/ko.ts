@@ -40,6 +40,7 @@ export const ko: typeof en = {
   anyone: "링크가 있는 모든 사람",
   created: "생성일",
   createdBy: "만든 사람",
+  orphaned: (who) => `종료됨: ${who}`,
   revoke: "해지",
   revokeLinkTo: (name) => `링크 해지: ${name}`,
   revokeText: "이 링크는 누구에게도 작동하지 않게 되며 복원할 수 없습니다. 파일과 다른 링크는 그대로 유지됩니다.",

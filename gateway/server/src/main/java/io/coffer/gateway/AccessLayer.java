@@ -24,6 +24,7 @@ import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.access.settings.Profiles;
 import io.coffer.gateway.access.share.FairShares;
 import io.coffer.gateway.access.share.Overload;
+import io.coffer.gateway.access.work.Issuers;
 import io.coffer.gateway.access.work.WorkAuthorizer;
 import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.audit.AuditLog;
@@ -56,6 +57,7 @@ final class AccessLayer {
     final AccountKeys accounts;
     final KeystoneLogins cloud;
     final WorkRights work;
+    final Issuers issuers;
 
     AccessLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store) {
         InstantSource clock = parts.clock();
@@ -97,6 +99,7 @@ final class AccessLayer {
         addresses = new ClientAddresses(settings.console(), settings.s3().baseDomains(), hosts::sharedName);
         accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
         cloud = new KeystoneLogins(parts.federation(), parts.outbound(), identities, accounts, audit, clock);
+        issuers = new Issuers(metadata, identities, clock);
         work = new WorkAuthorizer(new WorkAuthorizer.Parts(
                 metadata, credentials, cloud.behind(signers), authorizer, facts, profiles, store.keys, clock));
     }

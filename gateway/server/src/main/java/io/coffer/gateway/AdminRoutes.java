@@ -90,6 +90,7 @@ final class AdminRoutes {
                 new PublicAddresses(settings.s3().baseDomains()),
                 store.documents,
                 access.authorizer,
+                access.issuers,
                 parts.outbound(),
                 parts.sealer().sealer());
         ClusterRoutes.OwnProcess own = new ClusterRoutes.OwnProcess(

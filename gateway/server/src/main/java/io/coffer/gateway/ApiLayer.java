@@ -269,6 +269,8 @@ final class ApiLayer {
                 store.documents,
                 access.profiles,
                 features.deliveryAccess,
+                ofVisitors(),
+                access.issuers,
                 store.objects.list(),
                 parts.sealer().sealer(),
                 features.archives,
@@ -276,11 +278,13 @@ final class ApiLayer {
                 parts.clock()));
     }
 
+    private Authorizer ofVisitors() {
+        return new Authorizer(AnonymousVisitors.asServed(access.facts, serving.objects()), access.shares);
+    }
+
     private HostRouter sites(BucketHost delivery) {
         DeliveryAccess allowed = features.deliveryAccess;
-        Authorizer ofVisitors =
-                new Authorizer(AnonymousVisitors.asServed(access.facts, serving.objects()), access.shares);
-        SiteRules rules = new SiteRules(store.documents, allowed, new AnonymousVisitors(ofVisitors, allowed));
+        SiteRules rules = new SiteRules(store.documents, allowed, new AnonymousVisitors(ofVisitors(), allowed));
         BucketHost websites =
                 new Websites(new Websites.Parts(serving, store.buckets, store.objects.list(), access.profiles, rules));
         return new HostRouter(access.hosts, features.domains.watch()::hosts, delivery, websites);

@@ -61,7 +61,10 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
 
     private volatile Interceptor interceptor = Interceptor.NONE;
     private volatile boolean ofOneProcess;
-    private boolean isUpgraded;
+
+    /** The version to which each group is raised; 0 for none. */
+    private int raisedTo;
+
     private boolean closed;
 
     public MemoryMetadata(WallClock clock) {
@@ -162,15 +165,18 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
     // Changing the state
 
     /** Raises all groups to the newest cluster version, and each later group at its first use. Otherwise groups begin at the first version. */
-    public synchronized MemoryMetadata upgraded() {
-        isUpgraded = true;
+    public MemoryMetadata upgraded() {
+        return upgradedTo(KnownVersions.OWN.newest());
+    }
+
+    public synchronized MemoryMetadata upgradedTo(int version) {
+        raisedTo = version;
         groups.keySet().forEach(this::raise);
         return this;
     }
 
     private void raise(GroupId id) {
-        int newest = KnownVersions.OWN.newest();
-        tell(id, id.isSystem() ? new ClusterCommand.RaiseClusterVersion(newest) : new RaiseGroupVersion(newest));
+        tell(id, id.isSystem() ? new ClusterCommand.RaiseClusterVersion(raisedTo) : new RaiseGroupVersion(raisedTo));
     }
 
     public Given given() {
@@ -292,7 +298,7 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
         }
         if (!groups.containsKey(id)) {
             groups.put(id, new MemoryGroup(id, nodes));
-            if (isUpgraded) {
+            if (raisedTo > 0) {
                 raise(id);
             }
         }

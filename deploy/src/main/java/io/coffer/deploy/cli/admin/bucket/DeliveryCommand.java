@@ -93,7 +93,16 @@ public final class DeliveryCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 Map.of(),
-                List.of("id", "key?", "prefix?", "expires", "address?", "hasPassword?", "createdBy"),
+                List.of(
+                        "id",
+                        "key?",
+                        "prefix?",
+                        "expires",
+                        "address?",
+                        "hasPassword?",
+                        "createdBy",
+                        "createdWith?",
+                        "orphaned?"),
                 "buckets",
                 bucket,
                 "delivery",
@@ -129,7 +138,13 @@ public final class DeliveryCommand extends Noun {
     @Command(name = "keys", description = "List the signing keys, without their secrets.")
     int keys(@Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket)
             throws AdminFailure {
-        return listPages(Map.of(), List.of("id", "created", "createdBy"), "buckets", bucket, "delivery", "keys");
+        return listPages(
+                Map.of(),
+                List.of("id", "created", "createdBy", "createdWith?", "orphaned?"),
+                "buckets",
+                bucket,
+                "delivery",
+                "keys");
     }
 
     @Command(name = "delete-key", description = "Delete a signing key, which revokes all links that it signed.")

@@ -25,22 +25,43 @@ public record Audience(
         Switches switches,
         DeliveryAccess openness,
         @Nullable Pass pass,
-        long nowMillis) implements Terms.Check {
+        VisitorRights rights,
+        long nowMillis) {
     public boolean covers(String key) {
         return pass == null || pass.covers(key);
     }
 
-    public Terms terms() {
+    /** The check that the version at a key still has to pass; null if the visitor may not read the key, whether there is an object or not. */
+    public Terms.@Nullable Check mayRead(String key) throws RequestException {
+        Terms.Check byPolicies = covers(key) ? rights.mayRead(key) : null;
+        if (byPolicies == null) {
+            return null;
+        }
+        return version -> {
+            byPolicies.require(version);
+            require(version);
+        };
+    }
+
+    /** AccessDenied if the visitor may not read the key. */
+    public Terms terms(String key) throws RequestException {
+        Terms.Check check = mayRead(key);
+        if (check == null) {
+            throw new RequestException(
+                    RequestError.ACCESS_DENIED,
+                    pass == null
+                            ? "The bucket's policy denies this request."
+                            : "The link's creator may not read this file now, or not from here.");
+        }
         String otherwise = switches.get(Switch.DELIVERY_CACHE_CONTROL);
         Caching caching = pass == null
                 ? new Caching.AsStored(otherwise)
                 : new Caching.Until(
                         otherwise, TimeUnit.MILLISECONDS.toSeconds(pass.expiresMillis() - nowMillis), pass.shared());
-        return new Terms(Terms.OK, caching, this);
+        return new Terms(Terms.OK, caching, check);
     }
 
-    @Override
-    public void require(ObjectVersion version) throws RequestException {
+    private void require(ObjectVersion version) throws RequestException {
         if (!version.owner().equals(bucket.owner()) && !ownerMayRead(version)) {
             throw new RequestException(
                     RequestError.ACCESS_DENIED,
@@ -49,10 +70,12 @@ public record Audience(
         Encryption encryption = version.attributes().encryption();
         if (pass == null) {
             openness.requirePublicKey(encryption);
-        } else if (!pass.managedKeys() && encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY) {
+        } else if (encryption != null
+                && encryption.method() == Encryption.Method.MANAGED_KEY
+                && !(pass.managedKeys() && rights.mayDecrypt(openness.keyOf(encryption)))) {
             throw new RequestException(
                     RequestError.ACCESS_DENIED,
-                    "The object is encrypted with SSE-KMS, and the link's maker lacked kms:Decrypt.");
+                    "The object is encrypted with SSE-KMS, and the link's creator lacks kms:Decrypt, or lacked it at the creation.");
         }
     }
 

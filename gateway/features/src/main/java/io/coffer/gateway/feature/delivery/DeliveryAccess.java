@@ -4,6 +4,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.gateway.access.auth.PublicAccess;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.request.PublicBlocks;
@@ -83,16 +84,15 @@ public final class DeliveryAccess {
     public void requirePublicKey(@Nullable Encryption encryption) throws RequestException {
         if (encryption != null
                 && encryption.method() == Encryption.Method.MANAGED_KEY
-                && !keys.kept(encryption.key()).serves(null)) {
+                && !keyOf(encryption).serves(null)) {
             throw new RequestException(
                     RequestError.ACCESS_DENIED,
                     "The object is encrypted with a key that does not serve anonymous requests.");
         }
     }
 
-    /** The check that an object in a public bucket must still pass. */
-    public Terms.Check checkOfPublic(Bucket bucket, Switches switches) {
-        return new Audience(bucket, switches, this, null, 0);
+    MasterKey keyOf(Encryption encryption) throws RequestException {
+        return keys.kept(encryption.key());
     }
 
     /** Whether S3 or the delivery host opens the bucket to everybody. A website serves only what one of these has opened. */

@@ -8,29 +8,20 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.AccessCheck;
-import io.coffer.gateway.access.request.AccessQuestion;
-import io.coffer.gateway.access.request.Authentication;
-import io.coffer.gateway.access.request.Permit;
-import io.coffer.gateway.access.request.QueryParameters;
-import io.coffer.gateway.access.request.Request;
-import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.policy.BucketPolicy;
-import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.feature.delivery.Audience;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.ObjectServer;
 import io.coffer.gateway.feature.delivery.Terms;
 import io.coffer.gateway.feature.delivery.Visit;
-import io.coffer.gateway.store.payload.PayloadCheck;
-import java.util.Set;
+import io.coffer.gateway.feature.delivery.VisitorRights;
 import org.jspecify.annotations.Nullable;
 
 /** Lets visitors read what S3 would let a request without a signature read, with the same address, referrer and user agent. Thread-safe. */
 public final class AnonymousVisitors {
-    private static final Set<String> READ = Set.of("s3:GetObject");
 
     private final AccessCheck access;
 
@@ -49,13 +40,19 @@ public final class AnonymousVisitors {
     }
 
     Visitor of(Visit visit, Bucket bucket, Switches switches) {
-        return anonymous(visit, bucket, switches);
+        return new Anonymous(visit, bucket, switches);
+    }
+
+    /** A visitor of a bucket whose delivery policy is public. */
+    Visitor ofPublic(Visit visit, Bucket bucket, Switches switches) {
+        VisitorRights rights = VisitorRights.anonymous(access, visit, bucket, switches, true);
+        return new Audience(bucket, switches, openness, null, rights, visit.nowMillis())::mayRead;
     }
 
     /** Why a key may not be read, for the bucket's owner; empty if it may. */
     String whyNot(Visit visit, Bucket bucket, Switches switches, String key) throws RequestException {
         try {
-            access.require(anonymous(visit, bucket, switches).question(key));
+            access.require(new Anonymous(visit, bucket, switches).rights.reading(key));
             return "";
         } catch (RequestException e) {
             if (e.error() != RequestError.ACCESS_DENIED) {
@@ -65,52 +62,32 @@ public final class AnonymousVisitors {
         }
     }
 
-    private Anonymous anonymous(Visit visit, Bucket bucket, Switches switches) {
-        Headers sent = visit.head().headers();
-        Headers told = new Headers.Builder()
-                .addIfPresent("Referer", sent.first("Referer"))
-                .addIfPresent("User-Agent", sent.first("User-Agent"))
-                .build();
-        Request request = new Request("GET", "/", "/", QueryParameters.EMPTY, told, bucket.name())
-                .authenticated(
-                        visit.id(),
-                        new Authentication(Identity.ANONYMOUS, PayloadCheck.UNSIGNED, told),
-                        visit.peer(),
-                        visit.nowMillis())
-                .with(switches);
-        return new Anonymous(request, bucket);
-    }
-
     private final class Anonymous implements Visitor {
-        private final Request request;
+        private final VisitorRights rights;
         private final Bucket bucket;
+        private final Switches switches;
 
-        Anonymous(Request request, Bucket bucket) {
-            this.request = request;
+        Anonymous(Visit visit, Bucket bucket, Switches switches) {
+            this.rights = VisitorRights.anonymous(access, visit, bucket, switches, false);
             this.bucket = bucket;
+            this.switches = switches;
         }
 
         @Override
         public Terms.@Nullable Check mayRead(String key) throws RequestException {
-            Permit permit = access.ask(question(key));
-            if (permit == null) {
+            Terms.Check byPolicies = rights.mayRead(key);
+            if (byPolicies == null) {
                 return null;
             }
             return version -> {
-                if (!permit.equals(Permit.ANY) && !version.version().equals(permit.version())) {
-                    access.require(question(key)).check(version);
-                }
+                byPolicies.require(version);
                 openness.requirePublicKey(version.attributes().encryption());
             };
         }
 
         @Override
         public boolean takesMissingForPrivate() throws RequestException {
-            return AccessLists.aclsApply(bucket, request.switches()) && !access.mayKnowWhatIsMissing(question(""));
-        }
-
-        private AccessQuestion question(String key) {
-            return new AccessQuestion(request, READ, new Target.ObjectTarget(bucket.name(), key), bucket, null);
+            return AccessLists.aclsApply(bucket, switches) && !access.mayKnowWhatIsMissing(rights.reading(""));
         }
     }
 

@@ -9,7 +9,6 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.core.xml.WebsiteConfiguration;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
-import io.coffer.gateway.feature.delivery.Terms;
 import io.coffer.gateway.feature.delivery.Visit;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +42,7 @@ public record SiteRules(BucketDocuments documents, DeliveryAccess openness, Anon
 
     public Visitor visitor(Visit visit, Bucket bucket, Switches switches) throws RequestException {
         if (openness.of(bucket, switches).policy() == Choices.DeliveryPolicy.PUBLIC) {
-            Terms.Check check = openness.checkOfPublic(bucket, switches);
-            return _ -> check;
+            return anonymous.ofPublic(visit, bucket, switches);
         }
         return anonymous.of(visit, bucket, switches);
     }

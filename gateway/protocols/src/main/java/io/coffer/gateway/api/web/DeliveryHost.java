@@ -4,8 +4,10 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.log.LoggedRequest;
 import io.coffer.gateway.access.meter.RequestClass;
+import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.work.Issuers;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
@@ -16,6 +18,7 @@ import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
@@ -29,6 +32,7 @@ import io.coffer.gateway.feature.delivery.FolderArchives;
 import io.coffer.gateway.feature.delivery.ObjectServer;
 import io.coffer.gateway.feature.delivery.Terms;
 import io.coffer.gateway.feature.delivery.Visit;
+import io.coffer.gateway.feature.delivery.VisitorRights;
 import io.coffer.gateway.feature.delivery.link.LinkBook;
 import io.coffer.gateway.feature.delivery.link.LinkCheck;
 import io.coffer.gateway.feature.delivery.link.LinkPath;
@@ -64,6 +68,8 @@ public final class DeliveryHost implements BucketHost {
             BucketDocuments documents,
             SwitchSource switches,
             DeliveryAccess openness,
+            AccessCheck access,
+            Issuers issuers,
             BucketLister lister,
             Sealer sealer,
             FolderArchives archives,
@@ -143,14 +149,32 @@ public final class DeliveryHost implements BucketHost {
         visit.isFor(path.key());
         // The pages of a public bucket may use the parameter for something else.
         boolean free = state.policy() == Choices.DeliveryPolicy.PUBLIC && !path.inPath();
-        Pass pass = free ? null : admit(visit, bucket, path, state);
-        Audience audience = new Audience(bucket, switches, parts.openness(), pass, visit.nowMillis());
+        Audience audience = free
+                ? everybody(visit, bucket, switches)
+                : holder(visit, bucket, switches, admit(visit, bucket, path, state));
+        Pass pass = audience.pass();
         if (pass != null && pass.listing() && isFolder(path.key())) {
             slot.charge(bucket, RequestClass.LIST);
             return list(visit, slot, audience, pass, path);
         }
         slot.charge(bucket, RequestClass.READ);
         return serve(visit, audience, path.key());
+    }
+
+    private Audience everybody(Visit visit, Bucket bucket, Switches switches) {
+        VisitorRights rights = VisitorRights.anonymous(parts.access(), visit, bucket, switches, true);
+        return new Audience(bucket, switches, parts.openness(), null, rights, visit.nowMillis());
+    }
+
+    private Audience holder(Visit visit, Bucket bucket, Switches switches, LinkCheck.Admitted link)
+            throws RequestException {
+        Identity.Signed creator = parts.issuers()
+                .find(link.issuer())
+                .orElseThrow(() -> denied(UNKNOWN)
+                        .because("the link's creator " + link.issuer().arn()
+                                + ", or its key or login, is gone or disabled"));
+        VisitorRights rights = VisitorRights.ofLink(parts.access(), visit, bucket, switches, creator);
+        return new Audience(bucket, switches, parts.openness(), link.pass(), rights, visit.nowMillis());
     }
 
     private S3Response unlock(Visit visit, Visits.Slot slot, ListedLink link, LinkPath path) throws RequestException {
@@ -182,6 +206,9 @@ public final class DeliveryHost implements BucketHost {
             // The page's relative links need the slash.
             return Redirects.toFolder(visit);
         }
+        if (!audience.rights().mayList(folder)) {
+            throw denied("The link's creator may not list this folder now, or not from here.");
+        }
         QueryParameters query =
                 Request.parse(head.method(), head.target(), Headers.EMPTY, null).query();
         if ("zip".equals(query.first("download"))) {
@@ -191,7 +218,7 @@ public final class DeliveryHost implements BucketHost {
             return linkPages.folder(
                     visit, audience.bucket(), pass, path, Objects.requireNonNullElse(query.first("after"), ""));
         }
-        Visitor visitor = key -> audience.covers(key) ? audience : null;
+        Visitor visitor = key -> audience.covers(key) ? Terms.Check.NONE : null;
         Branding branding = parts.branding().forFilesOf(audience.bucket().owner(), head.headers());
         S3Response page = new FolderListing(parts.lister(), audience.bucket(), visitor, "", pass.path(), query)
                 .page(folder, branding);
@@ -211,7 +238,9 @@ public final class DeliveryHost implements BucketHost {
         FolderArchives.Source source = new FolderArchives.Source() {
             @Override
             public S3Response open(String key) throws RequestException, IOException {
-                Audience audience = audienceNow(visit, bucket, String.valueOf(path.token()));
+                Visit now = new Visit(
+                        visit.head(), visit.peer(), visit.id(), parts.clock().millis());
+                Audience audience = audienceNow(now, bucket, String.valueOf(path.token()));
                 if (LinkPath.hasDotSegment(key)) {
                     throw denied("No link opens a key with a segment . or .. in it.");
                 }
@@ -220,7 +249,7 @@ public final class DeliveryHost implements BucketHost {
                         new Visit(whole, visit.peer(), visit.id(), audience.nowMillis()),
                         audience.bucket(),
                         key,
-                        audience.terms());
+                        audience.terms(key));
             }
 
             @Override
@@ -249,32 +278,32 @@ public final class DeliveryHost implements BucketHost {
             Switches switches = parts.switches().ofBucket(bucket);
             requireOpen(visit, bucket, switches);
             ListedLink link = LinkCheck.find(book(bucket), token);
-            long now = parts.clock().millis();
-            if (link == null || now >= link.pass().expiresMillis()) {
+            if (link == null || visit.nowMillis() >= link.pass().expiresMillis()) {
                 throw denied(UNKNOWN);
             }
-            return new Audience(bucket, switches, parts.openness(), link.pass(), now);
+            return holder(visit, bucket, switches, new LinkCheck.Admitted(link.pass(), link.issuer()));
         } catch (RequestException e) {
             throw new IOException("the link of an archive no longer works", e);
         }
     }
 
-    private Pass admit(Visit visit, Bucket bucket, LinkPath path, DeliveryAccess.State state) throws RequestException {
+    private LinkCheck.Admitted admit(Visit visit, Bucket bucket, LinkPath path, DeliveryAccess.State state)
+            throws RequestException {
         String token = path.token();
         if (token == null) {
             throw denied("This file needs a signed link. " + state.why());
         }
         LinkCheck.Visitor visitor = visitor(visit);
-        Pass pass = links.admit(book(bucket), token, path.key(), visitor);
-        if (pass == null) {
+        LinkCheck.Admitted link = links.admit(book(bucket), token, path.key(), visitor);
+        if (link == null) {
             // The link may have been made a moment ago, at another gateway.
             Bucket now = parts.buckets().fetch(bucket.qualifiedName());
-            pass = now.id().equals(bucket.id()) ? links.admit(book(now), token, path.key(), visitor) : null;
+            link = now.id().equals(bucket.id()) ? links.admit(book(now), token, path.key(), visitor) : null;
         }
-        if (pass == null) {
+        if (link == null) {
             throw denied(UNKNOWN);
         }
-        return pass;
+        return link;
     }
 
     private LinkBook book(Bucket bucket) throws RequestException {
@@ -287,7 +316,7 @@ public final class DeliveryHost implements BucketHost {
         boolean folder = isFolder(asked);
         String key = pages != null && folder && audience.covers(asked + pages.start()) ? asked + pages.start() : asked;
         try {
-            return objects.answer(visit, bucket, key, audience.terms());
+            return objects.answer(visit, bucket, key, audience.terms(key));
         } catch (RequestException e) {
             if (pages == null || e.error() != RequestError.NO_SUCH_KEY) {
                 throw e;
@@ -300,12 +329,19 @@ public final class DeliveryHost implements BucketHost {
                 throw e;
             }
             visit.failedWith(e.error());
-            return objects.answer(visit, bucket, error, new Terms(e.error().status(), Caching.NEVER, audience));
+            return objects.answer(
+                    visit,
+                    bucket,
+                    error,
+                    new Terms(
+                            e.error().status(),
+                            Caching.NEVER,
+                            audience.terms(error).check()));
         }
     }
 
     private boolean exists(Audience audience, String key) throws RequestException {
-        return audience.covers(key) && Keys.fits(key) && objects.find(audience.bucket(), key) != null;
+        return Keys.fits(key) && audience.mayRead(key) != null && objects.find(audience.bucket(), key) != null;
     }
 
     /** The address is relative, so it keeps a token in the path, and is right behind any proxy. */

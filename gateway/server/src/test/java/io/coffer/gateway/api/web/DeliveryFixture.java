@@ -39,6 +39,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,7 +65,7 @@ abstract class DeliveryFixture {
     volatile long now = 1_800_000_000_000L;
 
     @AutoClose
-    final MemoryMetadata group = new MemoryMetadata(() -> now).upgraded();
+    final MemoryMetadata group = metadata();
 
     final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
     final List<RequestObserver.Answered> observed = new CopyOnWriteArrayList<>();
@@ -83,6 +84,10 @@ abstract class DeliveryFixture {
 
     @Nullable
     String tls;
+
+    MemoryMetadata metadata() {
+        return new MemoryMetadata(() -> now).upgraded();
+    }
 
     /** Returns the switches of the configuration file. */
     Layer configured() {
@@ -186,21 +191,29 @@ abstract class DeliveryFixture {
     }
 
     FakeExchange s3(String method, String target, String body, String... headers) {
-        FakeExchange exchange = signed(caller, method, target, body, headers);
-        first.s3().handle(exchange);
+        FakeExchange exchange = attempt(caller, method, target, body, headers);
         assertThat(exchange.status()).as(exchange.text()).isLessThan(300);
         return exchange;
     }
 
+    FakeExchange attempt(Key key, String method, String target, String body, String... headers) {
+        FakeExchange exchange = signed(key, method, target, body, headers);
+        first.s3().handle(exchange);
+        return exchange;
+    }
+
+    static String md5(String document) {
+        try {
+            return Base64.getEncoder()
+                    .encodeToString(MessageDigest.getInstance("MD5").digest(document.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     /** Stores a document whose operation asks for a digest. */
     void configure(String subresource, String document) throws Exception {
-        byte[] md5 = MessageDigest.getInstance("MD5").digest(document.getBytes(StandardCharsets.UTF_8));
-        s3(
-                "PUT",
-                "/media?" + subresource,
-                document,
-                "Content-MD5",
-                Base64.getEncoder().encodeToString(md5));
+        s3("PUT", "/media?" + subresource, document, "Content-MD5", md5(document));
         aSecondPasses();
     }
 

@@ -11,12 +11,14 @@ import io.coffer.gateway.feature.delivery.link.SigningKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 final class DeliveryLinksTest extends DeliveryFixture {
     private static final String LINKS = "buckets/media/delivery/links";
@@ -30,10 +32,13 @@ final class DeliveryLinksTest extends DeliveryFixture {
     }
 
     @Test
-    void aLinkOutlivesTheKeyThatMadeItAndEndsWhenItSays() {
-        caller = key("'account':'lab','expires':'1h'");
+    void aLinkEndsWhenItSaysAndNoLaterThanItsKey() {
+        JsonNode brief = JsonMapper.shared()
+                .readTree(admin(key("'account':'lab','expires':'1h'"), "POST " + LINKS + " {'key':'a/one.txt'}")
+                        .text());
+        assertThat(Instant.parse(brief.get("expires").asString()))
+                .isBefore(Instant.ofEpochMilli(now).plus(Duration.ofMinutes(61)));
         String link = link("'key':'a/one.txt','expires':'730d'");
-
         now += Duration.ofDays(730).toMillis() - 1;
         has(get(link + "?utm_source=mail", "Via", "a proxy"), 200, "0123456789");
         now += 1;

@@ -1,11 +1,15 @@
 package io.coffer.gateway.access.auth;
 
+import io.coffer.common.checksum.Digests;
 import io.coffer.common.text.SecretText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.HexFormat;
 
 /** A secret access key. {@link #toString} does not reveal it, and comparisons take constant time. */
 public final class Secret {
+    private static final int HASH_BYTES = 12;
+
     private final byte[] bytes;
 
     private Secret(byte[] bytes) {
@@ -23,6 +27,11 @@ public final class Secret {
     /** For the crypto beside it; not to be changed. */
     byte[] bytes() {
         return bytes;
+    }
+
+    /** Tells this secret from others at every site. Store it only sealed, because it confirms a guess. */
+    public String hash() {
+        return HexFormat.of().formatHex(Digests.SHA_256.create().digest(bytes), 0, HASH_BYTES);
     }
 
     /** For the few protocols that need the secret itself. */

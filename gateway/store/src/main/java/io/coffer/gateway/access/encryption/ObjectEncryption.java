@@ -426,6 +426,15 @@ public final class ObjectEncryption {
         KmsAction.DECRYPT.require(request, key);
     }
 
+    public static boolean mayDecrypt(Request request, MasterKey key) {
+        try {
+            requireDecrypt(request, key);
+            return true;
+        } catch (RequestException e) {
+            return false;
+        }
+    }
+
     /**
      * Adds a version's encryption headers to a response. A customer's key, if there is one, has been checked already.
      */

@@ -2,6 +2,8 @@ package io.coffer.gateway.access.work;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.ResolvedReply;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.User;
@@ -17,6 +19,7 @@ import io.coffer.gateway.core.policy.Rights;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the present policies of authors, and remembers them for a second. Thread-safe; blocks. */
 final class Authors {
@@ -30,11 +33,22 @@ final class Authors {
     /**
      * An author as it is now.
      *
+     * @param account null for an anonymous or barred author
      * @param barred the reason why no work is done for it; empty while there is none
      */
-    record Present(String arn, Principal principal, Rights rights, String tenant, String barred) {
+    record Present(
+            String arn,
+            Principal principal,
+            Rights rights,
+            @Nullable Account account,
+            OperatorRole operator,
+            String barred) {
+        String tenant() {
+            return account == null ? "" : account.tenant();
+        }
+
         static Present barred(Author author, String why) {
-            return new Present(author.arn(), Principal.ANONYMOUS, Rights.NONE, "", why);
+            return new Present(author.arn(), Principal.ANONYMOUS, Rights.NONE, null, OperatorRole.NONE, why);
         }
     }
 
@@ -57,9 +71,10 @@ final class Authors {
         return present;
     }
 
-    private Present load(Author author) throws RequestException {
+    /** Reads past the cache. */
+    Present load(Author author) throws RequestException {
         if (author.account().isEmpty()) {
-            return new Present(author.arn(), Principal.ANONYMOUS, Rights.NONE, "", "");
+            return new Present(author.arn(), Principal.ANONYMOUS, Rights.NONE, null, OperatorRole.NONE, "");
         }
         Present stored;
         try {
@@ -74,7 +89,8 @@ final class Authors {
         Rights rights = author.cloudRole().isEmpty()
                 ? FlatRights.of(stored.principal(), stored.rights(), switches)
                 : KeystoneLogins.withRole(stored.rights(), author.cloudRole());
-        return new Present(stored.arn(), stored.principal(), rights, stored.tenant(), stored.barred());
+        return new Present(
+                stored.arn(), stored.principal(), rights, stored.account(), stored.operator(), stored.barred());
     }
 
     private static Present of(Author author, ResolvedReply reply) {
@@ -82,20 +98,33 @@ final class Authors {
             return Present.barred(author, "belongs to a suspended account or tenant");
         }
         Holders holders = new Holders(reply);
-        String tenant = reply.account().tenant();
+        Account account = reply.account();
         if (author.entity().isEmpty()) {
-            return new Present(author.arn(), holders.principal(null, author.claims()), Rights.ROOT, tenant, "");
+            return new Present(
+                    author.arn(),
+                    holders.principal(null, author.claims()),
+                    Rights.ROOT,
+                    account,
+                    account.root() ? OperatorRole.FULL : OperatorRole.NONE,
+                    "");
         }
         return switch (holders.entity(author.entity())) {
             case User user when !user.enabled() -> Present.barred(author, "is disabled");
             case User user ->
-                new Present(user.arn(), holders.principal(user, author.claims()), holders.rights(user), tenant, "");
+                new Present(
+                        user.arn(),
+                        holders.principal(user, author.claims()),
+                        holders.rights(user),
+                        account,
+                        user.operator(),
+                        "");
             case Role role ->
                 new Present(
                         role.arn(),
                         holders.principal(role, author.session(), author.tags(), author.claims()),
                         holders.rights(role),
-                        tenant,
+                        account,
+                        OperatorRole.NONE,
                         "");
             case null, default -> Present.barred(author, "no longer exists");
         };

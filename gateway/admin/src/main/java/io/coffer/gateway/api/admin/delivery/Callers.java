@@ -16,6 +16,8 @@ import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.access.settings.Holder;
+import io.coffer.gateway.access.work.Issuers;
+import io.coffer.gateway.access.work.Need;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -114,6 +116,11 @@ public final class Callers {
         /** The name under which the caller's links and keys are listed. */
         String arn() {
             return request.caller().identity().principal().arn();
+        }
+
+        /** The caller as its links and signing keys record it. */
+        String asIssuer(Issuers issuers) throws RequestException {
+            return issuers.record(signed, request.caller().identity());
         }
 
         boolean isOfOwner() {
@@ -226,9 +233,15 @@ public final class Callers {
 
         /**
          * Whether the caller would still be let in where and when a link works, whatever object has the key by then. A caller who may open
-         * the bucket to everybody is not held to that.
+         * the bucket to everybody is not held to that, because each use of the link is checked too.
          */
         boolean couldUse(Pass pass) throws RequestException {
+            if (isFullOperator() && !isOfOwner()) {
+                // The bucket's policy binds an operator's links, although not its downloads.
+                Target target = new Target.ObjectTarget(
+                        bucket.name(), pass.folder() ? pass.path() + Need.ANY_NAME : pass.path());
+                return access.askUnlessDenied(new AccessQuestion(signed, Set.of(READ), target, bucket, null)) != null;
+            }
             if (isFullOperator() || manages(DeliveryRoutes.MANAGE)) {
                 return true;
             }
@@ -289,20 +302,11 @@ public final class Callers {
         /** Whether the caller may decrypt with every key that objects of the bucket can be under. */
         boolean decryptsAll() throws RequestException {
             for (MasterKey key : isFullOperator() ? List.<MasterKey>of() : keys.keys()) {
-                if (key.serves(bucket.owner()) && !decrypts(key)) {
+                if (key.serves(bucket.owner()) && !ObjectEncryption.mayDecrypt(signed, key)) {
                     return false;
                 }
             }
             return true;
-        }
-
-        private boolean decrypts(MasterKey key) {
-            try {
-                ObjectEncryption.requireDecrypt(signed, key);
-                return true;
-            } catch (RequestException e) {
-                return false;
-            }
         }
     }
 

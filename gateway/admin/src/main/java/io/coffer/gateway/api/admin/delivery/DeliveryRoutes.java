@@ -30,7 +30,7 @@ public final class DeliveryRoutes {
         return Stream.of(
                         host(hosts, new Downloads(callers, delivery), new Archives(parts, callers, delivery)),
                         links(new LinkOperations(parts, callers, hosts, books, addresses, delivery)),
-                        keys(new SigningKeyOperations(parts, callers, books)))
+                        keys(new SigningKeyOperations(parts, callers, books, delivery.issuers())))
                 .flatMap(List::stream)
                 .toList();
     }

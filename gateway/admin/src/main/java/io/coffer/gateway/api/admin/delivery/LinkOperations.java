@@ -4,6 +4,7 @@ import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.key.ProgramKey;
+import io.coffer.gateway.access.work.Issuers;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -68,8 +69,16 @@ final class LinkOperations {
             boolean opensKmsObjects,
 
             String created,
-            String createdBy) {
-        static ShownLink of(ListedLink link) {
+            String createdBy,
+
+            @Meaning(
+                    "The access key with which it ends; empty after a login, for the key of a host, and if it was created before release 0.6.0.")
+            String createdWith,
+
+            @Meaning(
+                    "Whether it opens nothing, because its creator, or the creator's key or login, is gone or disabled.")
+            boolean orphaned) {
+        static ShownLink of(ListedLink link, Issuers issuers) throws RequestException {
             Pass pass = link.pass();
             String prefix = pass.path().isEmpty() ? "/" : pass.path();
             return new ShownLink(
@@ -83,7 +92,9 @@ final class LinkOperations {
                     pass.listing(),
                     pass.managedKeys(),
                     Times.text(link.createdMillis()),
-                    link.maker());
+                    link.issuer().arn(),
+                    link.issuer().accessKey(),
+                    issuers.find(link.issuer()).isEmpty());
         }
     }
 
@@ -140,8 +151,8 @@ final class LinkOperations {
                         .hash()
                 : "";
         String note = note(call, pass, isPublic);
-        ListedLink link =
-                new ListedLink(books.random(ID_BYTES), books.random(SECRET_BYTES), pass, hash, now, call.arn());
+        ListedLink link = new ListedLink(
+                books.random(ID_BYTES), books.random(SECRET_BYTES), pass, hash, now, call.asIssuer(delivery.issuers()));
         String url = url(request, call, link);
         books.change(call.bucket(), book -> {
             if (book.links().size() >= MAX_LINKS) {
@@ -206,6 +217,8 @@ final class LinkOperations {
         if (end - now > LONGEST_LIFE.toMillis()) {
             throw AdminException.invalid("'expires' must lie within ten years");
         }
+        // A link ends with the key that made it, and says so from the start.
+        end = Math.min(end, delivery.issuers().endOf(request.caller().identity()));
         boolean listing = request.flag("listing");
         if (listing) {
             requireListing(call, folder, path);
@@ -292,11 +305,12 @@ final class LinkOperations {
         Callers.Call call = callers.of(request);
         String after = request.parameter("after");
         int limit = request.limit();
-        List<ShownLink> links = reached(request, call).stream()
-                .filter(link -> link.id().compareTo(after) > 0)
-                .limit(limit + 1L)
-                .map(ShownLink::of)
-                .toList();
+        List<ShownLink> links = new ArrayList<>();
+        for (ListedLink link : reached(request, call)) {
+            if (link.id().compareTo(after) > 0 && links.size() <= limit) {
+                links.add(ShownLink.of(link, delivery.issuers()));
+            }
+        }
         return links.size() <= limit
                 ? Page.all(links)
                 : Page.of(links.subList(0, limit), links.get(limit - 1).id());
@@ -330,7 +344,7 @@ final class LinkOperations {
         List<ListedLink> own = new ArrayList<>();
         for (ListedLink link : links) {
             if (call.isOfOwner()
-                    && link.maker().equals(call.arn())
+                    && link.issuer().arn().equals(call.arn())
                     && (request.caller().identity().standing().isHolder()
                             || call.reads(link.pass().path(), null) != null)) {
                 own.add(link);
@@ -344,7 +358,7 @@ final class LinkOperations {
 
     private void refuseBackupKey(AdminRequest request) throws AdminException, RequestException {
         if (ProgramKey.hasSent(request.caller(), parts.identities())) {
-            throw AdminException.denied("the key of a backup program has no part in links, which would outlast it");
+            throw AdminException.denied("the key of a backup program has no part in links");
         }
     }
 }

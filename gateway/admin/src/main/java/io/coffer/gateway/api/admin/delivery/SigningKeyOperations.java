@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.admin.delivery;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.work.Issuers;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -11,7 +12,9 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.feature.delivery.link.SigningKey;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 
 /** The keys with which applications sign a bucket's links. To rotate one, make another, give it to the application, and delete the first. Thread-safe. */
@@ -24,6 +27,7 @@ final class SigningKeyOperations {
     private final AdminParts parts;
     private final Callers callers;
     private final LinkBooks books;
+    private final Issuers issuers;
 
     /** A signing key, without its secret. */
     record ShownSigningKey(
@@ -33,7 +37,15 @@ final class SigningKeyOperations {
             boolean opensKmsObjects,
 
             String created,
-            String createdBy) {}
+            String createdBy,
+
+            @Meaning(
+                    "The access key with which it ends; empty after a login, for the key of a host, and if it was created before release 0.6.0.")
+            String createdWith,
+
+            @Meaning(
+                    "Whether it opens nothing, because its creator, or the creator's key or login, is gone or disabled.")
+            boolean orphaned) {}
 
     /** A new signing key. */
     record MadeSigningKey(
@@ -44,7 +56,8 @@ final class SigningKeyOperations {
         }
     }
 
-    SigningKeyOperations(AdminParts parts, Callers callers, LinkBooks books) {
+    SigningKeyOperations(AdminParts parts, Callers callers, LinkBooks books, Issuers issuers) {
+        this.issuers = issuers;
         this.parts = parts;
         this.callers = callers;
         this.books = books;
@@ -60,7 +73,7 @@ final class SigningKeyOperations {
                 books.random(ID_BYTES),
                 books.random(SECRET_BYTES),
                 parts.clock().millis(),
-                call.arn(),
+                call.asIssuer(issuers),
                 call.decryptsAll());
         books.change(call.bucket(), book -> {
             if (book.keys().size() >= MAX_KEYS) {
@@ -74,11 +87,21 @@ final class SigningKeyOperations {
     }
 
     Page<ShownSigningKey> list(AdminRequest request) throws AdminException, RequestException {
-        return Page.all(books.read(callers.of(request).managing().bucket()).keys().values().stream()
-                .sorted(Comparator.comparingLong(SigningKey::createdMillis))
-                .map(key ->
-                        new ShownSigningKey(key.id(), key.managedKeys(), Times.text(key.createdMillis()), key.maker()))
-                .toList());
+        List<SigningKey> keys = new ArrayList<>(
+                books.read(callers.of(request).managing().bucket()).keys().values());
+        keys.sort(Comparator.comparingLong(SigningKey::createdMillis));
+        List<ShownSigningKey> shown = new ArrayList<>();
+        for (SigningKey key : keys) {
+            Issuers.Stored issuer = key.issuer();
+            shown.add(new ShownSigningKey(
+                    key.id(),
+                    key.managedKeys(),
+                    Times.text(key.createdMillis()),
+                    issuer.arn(),
+                    issuer.accessKey(),
+                    issuers.find(issuer).isEmpty()));
+        }
+        return Page.all(shown);
     }
 
     void delete(AdminRequest request) throws AdminException, RequestException {

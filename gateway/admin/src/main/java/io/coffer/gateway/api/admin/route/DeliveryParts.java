@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin.route;
 
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.work.Issuers;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.FolderArchives;
@@ -18,5 +19,6 @@ public record DeliveryParts(
 
         BucketDocuments documents,
         AccessCheck access,
+        Issuers issuers,
         Outbound outbound,
         Sealer sealer) {}

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.delivery.link;
 
+import io.coffer.gateway.access.work.Issuers;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -34,12 +35,15 @@ public final class LinkCheck {
         }
     }
 
+    /** A valid token. It opens only as much of its pass as its issuer may read now. */
+    public record Admitted(Pass pass, Issuers.Stored issuer) {}
+
     /**
      * The token's pass, which covers the key; null if the book lacks the link or the signing key that the token names.
      *
      * @throws RequestException AccessDenied with the reason, PasswordRequired, TooManyTries
      */
-    public @Nullable Pass admit(LinkBook book, String token, String key, Visitor visitor) throws RequestException {
+    public @Nullable Admitted admit(LinkBook book, String token, String key, Visitor visitor) throws RequestException {
         Matcher listed = LISTED.matcher(token);
         if (listed.matches()) {
             ListedLink link = find(book, token);
@@ -51,14 +55,16 @@ public final class LinkCheck {
             if (!link.passwordHash().isEmpty() && (ticket == null || !Unlocked.holds(link, ticket, visitor))) {
                 passwords.require(link, LinkPasswords.password(visitor.headers().first("Authorization")), visitor);
             }
-            return link.pass();
+            return new Admitted(link.pass(), link.issuer());
         }
         Matcher signed = SIGNED.matcher(token);
         if (!signed.matches()) {
             throw denied("The link is malformed. It may have been cut off.");
         }
         SigningKey signer = book.keys().get(signed.group("id"));
-        return signer == null ? null : require(verify(signer, signed, key), key, visitor);
+        return signer == null
+                ? null
+                : new Admitted(require(verify(signer, signed, key), key, visitor), signer.issuer());
     }
 
     /** Checks a password from a form. It fails like {@link #admit}, and shares its count of wrong tries. */

@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.delivery.link;
 
 import io.coffer.common.seal.Hmacs;
+import io.coffer.gateway.access.work.Issuers;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
@@ -8,7 +9,7 @@ import java.util.HexFormat;
  * A bucket's key with which an application signs links by itself. The recipe is in {@code docs/reference/delivery-and-websites.md}.
  *
  * @param secret as the application was given it
- * @param maker the ARN of who made it
+ * @param maker the text from {@link Issuers#record}
  * @param managedKeys see {@link Pass#managedKeys}
  */
 public record SigningKey(String id, String secret, long createdMillis, String maker, boolean managedKeys) {
@@ -26,6 +27,10 @@ public record SigningKey(String id, String secret, long createdMillis, String ma
                 secret.getBytes(StandardCharsets.UTF_8),
                 (terms + '\n' + path).getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().formatHex(signature, 0, SIGNATURE_BYTES);
+    }
+
+    public Issuers.Stored issuer() {
+        return new Issuers.Stored(maker, createdMillis);
     }
 
     @Override

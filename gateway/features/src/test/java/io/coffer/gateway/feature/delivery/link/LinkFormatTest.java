@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.delivery.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.gateway.access.work.Issuers;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.http.Headers;
 import java.net.InetAddress;
@@ -54,7 +55,8 @@ final class LinkFormatTest {
                                 "k0123abcd-e1900000000-d2-20839b8138d23c3d4f8fa6e4c712d09c",
                                 "films/hls/0.ts",
                                 visitor))
-                .isEqualTo(new Pass("films/hls/", true, 1_900_000_000_000L, "", false, true));
+                .isEqualTo(new LinkCheck.Admitted(
+                        new Pass("films/hls/", true, 1_900_000_000_000L, "", false, true), new Issuers.Stored("", 0)));
     }
 
     @Test
