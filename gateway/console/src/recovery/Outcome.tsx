@@ -8,9 +8,9 @@ import { useMay } from "./queries";
 import { cancelRollback, type Order, type Status, scopeOf, undoOf } from "./rollback";
 import { t } from "./texts";
 
-function verdictOf({ state, problem, failed, overtaken }: Status): [Tone, string] {
+function verdictOf({ state, problem, failed, overtaken, altered }: Status): [Tone, string] {
   if (state === "running") return problem ? ["warning", t.waiting] : ["neutral", t.running];
-  if (state === "done") return failed + overtaken > 0 ? ["warning", t.partlyDone] : ["good", t.done];
+  if (state === "done") return failed + overtaken + altered > 0 ? ["warning", t.partlyDone] : ["good", t.done];
   return state === "cancelled" ? ["warning", t.stopped] : ["bad", t.failed];
 }
 
@@ -49,6 +49,12 @@ export function Outcome({ status, onUndo }: { status: Status; onUndo: (order: Or
         <Alert color="yellow">
           {t.overtakenKeys(status.overtaken)}
           <Keys keys={status.overtakenKeys} />
+        </Alert>
+      )}
+      {status.altered > 0 && (
+        <Alert color="yellow">
+          {t.planned.altered(status.altered)}
+          <Keys keys={status.alteredKeys} />
         </Alert>
       )}
       <Facts

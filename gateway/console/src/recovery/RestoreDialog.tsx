@@ -22,6 +22,7 @@ const KINDS = [
   ["changed", "changed"],
   ["added", "added"],
   ["missingVersions", "missing-version"],
+  ["altered", "altered"],
 ] as const;
 
 interface Props {

@@ -25,7 +25,7 @@ export type Undeletion = { undelete: true; keepPublic?: boolean };
 
 const ROLLBACK = "/v1/buckets/{bucket}/rollback";
 const POLL_MILLIS = 1000;
-const SUMMED = ["missing", "changed", "added", "missingVersions", "restoredBytes"] as const;
+const SUMMED = ["missing", "changed", "added", "missingVersions", "altered", "restoredBytes"] as const;
 
 export const scopeOf = ({ key, prefix }: Order) =>
   key ? visible(key) : prefix ? t.allUnder(visible(prefix)) : t.wholeBucket;

@@ -82,6 +82,8 @@ export const de: typeof en = {
     changed: (n) => `${plural(n, "Datei erhält", "Dateien erhalten")} den früheren Inhalt.`,
     added: (n) => `${plural(n, "neuere Datei wird", "neuere Dateien werden")} gelöscht.`,
     missingVersions: (n) => `${plural(n, "ältere Version kommt", "ältere Versionen kommen")} zurück.`,
+    altered: (n) =>
+      `${plural(n, "Version behält", "Versionen behalten")} spätere Änderungen an Tags, Rechten, Metadaten oder Sperren.`,
     copied: (n) => `${plural(n, "Datei wird", "Dateien werden")} kopiert.`,
   },
   plannedBytes: (size) => `Das stellt ${size} wieder her.`,

@@ -77,6 +77,8 @@ export const en = {
     changed: (n: number) => `${plural(n, "file gets its", "files get their")} earlier content.`,
     added: (n: number) => `${plural(n, "newer file is", "newer files are")} deleted.`,
     missingVersions: (n: number) => `${plural(n, "older version comes", "older versions come")} back.`,
+    altered: (n: number) =>
+      `${plural(n, "version keeps", "versions keep")} later changes to tags, permissions, metadata or locks.`,
     copied: (n: number) => `${plural(n, "file is", "files are")} copied.`,
   },
   plannedBytes: (size: string) => `This restores ${size}.`,

@@ -77,6 +77,7 @@ export const ko: typeof en = {
     changed: (n) => `파일 ${count(n)}개가 이전 내용으로 돌아갑니다.`,
     added: (n) => `이후에 생긴 파일 ${count(n)}개가 삭제됩니다.`,
     missingVersions: (n) => `이전 버전 ${count(n)}개가 복원됩니다.`,
+    altered: (n) => `버전 ${count(n)}개는 이후에 변경된 태그, 권한, 메타데이터 또는 잠금이 그대로 유지됩니다.`,
     copied: (n) => `파일 ${count(n)}개가 복사됩니다.`,
   },
   plannedBytes: (size) => `복원되는 용량은 ${size}입니다.`,

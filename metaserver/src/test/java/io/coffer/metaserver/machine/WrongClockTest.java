@@ -267,10 +267,14 @@ final class WrongClockTest {
     }
 
     @Test
-    void aDateIsFieldElevenOfTheProvenance() {
+    void theProvenanceHasItsTimesInTheFieldsElevenAndTwelve() {
         assertThat(HexFormat.of()
-                        .formatHex(Provenance.NONE.dated(300).toMessage().toByteArray()))
-                .isEqualTo("58ac02");
+                        .formatHex(Provenance.NONE
+                                .dated(300)
+                                .alteredAt(1)
+                                .toMessage()
+                                .toByteArray()))
+                .isEqualTo("58ac02610100000000000000");
     }
 
     private List<Long> unwatchedRows() {

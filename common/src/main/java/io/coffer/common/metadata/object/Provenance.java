@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision the number of changes that clients of this cluster, or a MinIO, have made to its tags, lock and ACL, and of those that this cluster passes on
  * @param restoration null unless a rollback has restored it with its date
  * @param datedMillis the time of its writing, if its sequence was ahead of the clock; otherwise 0. It needs version 9 of the cluster
+ * @param alteredMicros the time of its last change in place that a recovery window has noted; 0 for none. It needs version 9 too
  */
 public record Provenance(
         Source source,
@@ -28,7 +29,8 @@ public record Provenance(
         Stamps stamps,
         List<Receipt> receipts,
         @Nullable Restoration restoration,
-        long datedMillis) {
+        long datedMillis,
+        long alteredMicros) {
     public static final Provenance NONE = of(Source.CLIENT, "");
 
     /** The maker of a version. The constants have the names of those in the message. */
@@ -109,7 +111,7 @@ public record Provenance(
     }
 
     public static Provenance of(Source source, String foreignId) {
-        return new Provenance(source, 0, foreignId, false, 0, Stamps.NONE, List.of(), null, 0);
+        return new Provenance(source, 0, foreignId, false, 0, Stamps.NONE, List.of(), null, 0, 0);
     }
 
     /** The id of a version with this provenance. */
@@ -134,22 +136,50 @@ public record Provenance(
                         receipts.stream().filter(one -> one.destination() != receipt.destination()), Stream.of(receipt))
                 .toList();
         return new Provenance(
-                source, arrivedMillis, foreignId, absent, revision, stamps, all, restoration, datedMillis);
+                source,
+                arrivedMillis,
+                foreignId,
+                absent,
+                revision,
+                stamps,
+                all,
+                restoration,
+                datedMillis,
+                alteredMicros);
     }
 
     public Provenance with(Stamps now) {
         return new Provenance(
-                source, arrivedMillis, foreignId, absent, revision, now, receipts, restoration, datedMillis);
+                source,
+                arrivedMillis,
+                foreignId,
+                absent,
+                revision,
+                now,
+                receipts,
+                restoration,
+                datedMillis,
+                alteredMicros);
     }
 
     public Provenance restored(@Nullable Restoration now) {
-        return new Provenance(source, arrivedMillis, foreignId, absent, revision, stamps, receipts, now, datedMillis);
+        return new Provenance(
+                source, arrivedMillis, foreignId, absent, revision, stamps, receipts, now, datedMillis, alteredMicros);
     }
 
     /** As a changed version of this cluster's own, which all destinations are owed. */
     public Provenance asOwn() {
         return new Provenance(
-                Source.CLIENT, 0, foreignId, absent, revision + 1, stamps, List.of(), restoration, datedMillis);
+                Source.CLIENT,
+                0,
+                foreignId,
+                absent,
+                revision + 1,
+                stamps,
+                List.of(),
+                restoration,
+                datedMillis,
+                alteredMicros);
     }
 
     /** The date of a version with this provenance. */
@@ -160,30 +190,64 @@ public record Provenance(
         return datedMillis != 0 ? datedMillis : TimeUnit.MICROSECONDS.toMillis(sequence);
     }
 
+    public Provenance alteredAt(long micros) {
+        return new Provenance(
+                source, arrivedMillis, foreignId, absent, revision, stamps, receipts, restoration, datedMillis, micros);
+    }
+
     public Provenance dated(long millis) {
         return new Provenance(
-                source, arrivedMillis, foreignId, absent, revision, stamps, receipts, restoration, millis);
+                source,
+                arrivedMillis,
+                foreignId,
+                absent,
+                revision,
+                stamps,
+                receipts,
+                restoration,
+                millis,
+                alteredMicros);
     }
 
     /** For the listing of a version of this cluster whose date differs from its arrival. No row stores that. */
     public Provenance withArrival(long millis) {
-        return new Provenance(source, millis, foreignId, absent, revision, stamps, receipts, restoration, datedMillis);
+        return new Provenance(
+                source, millis, foreignId, absent, revision, stamps, receipts, restoration, datedMillis, alteredMicros);
     }
 
     public Provenance withAbsent(boolean now) {
         return new Provenance(
-                source, arrivedMillis, foreignId, now, revision, stamps, receipts, restoration, datedMillis);
+                source,
+                arrivedMillis,
+                foreignId,
+                now,
+                revision,
+                stamps,
+                receipts,
+                restoration,
+                datedMillis,
+                alteredMicros);
     }
 
     /** After a change by a client. */
     public Provenance revised() {
         return new Provenance(
-                source, arrivedMillis, foreignId, absent, revision + 1, stamps, receipts, restoration, datedMillis);
+                source,
+                arrivedMillis,
+                foreignId,
+                absent,
+                revision + 1,
+                stamps,
+                receipts,
+                restoration,
+                datedMillis,
+                alteredMicros);
     }
 
     /** As a new version of this cluster, without the other cluster's records of it. */
     public Provenance arrivedAt(long millis) {
-        return new Provenance(source, millis, foreignId, absent, 0, stamps, List.of(), restoration, datedMillis);
+        return new Provenance(
+                source, millis, foreignId, absent, 0, stamps, List.of(), restoration, datedMillis, alteredMicros);
     }
 
     public ProvenanceMessages.Provenance toMessage() {
@@ -194,6 +258,7 @@ public record Provenance(
                 .setAbsent(absent)
                 .setRevision(revision)
                 .setDatedMillis(datedMillis)
+                .setAlteredMicros(alteredMicros)
                 .setTagsStamp(stamps.tags())
                 .setHoldStamp(stamps.hold())
                 .setAclStamp(stamps.acl())
@@ -211,6 +276,7 @@ public record Provenance(
                 new Stamps(m.getTagsStamp(), m.getHoldStamp(), m.getAclStamp()),
                 Messages.map(m.getReceiptsList(), Receipt::fromMessage),
                 m.hasRestoration() ? Restoration.fromMessage(m.getRestoration()) : null,
-                m.getDatedMillis());
+                m.getDatedMillis(),
+                m.getAlteredMicros());
     }
 }

@@ -15,7 +15,9 @@ public record KeyDifference(String key, Kind kind, long sequence, long size) {
         CHANGED,
         ADDED,
         /** A noncurrent version or a delete marker was deleted. */
-        MISSING_VERSION;
+        MISSING_VERSION,
+        /** The tags, ACL or metadata of a version were changed in place, or its lock was weakened. A rollback only reports that. */
+        ALTERED;
 
         public RecoveryMessages.DifferenceKind toMessage() {
             return RecoveryMessages.DifferenceKind.valueOf(name());
@@ -27,6 +29,6 @@ public record KeyDifference(String key, Kind kind, long sequence, long size) {
     }
 
     public long restoredBytes() {
-        return kind == Kind.ADDED ? 0 : size;
+        return kind == Kind.ADDED || kind == Kind.ALTERED ? 0 : size;
     }
 }

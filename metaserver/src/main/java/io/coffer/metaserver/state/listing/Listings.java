@@ -33,6 +33,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Pages of objects, versions and uploads. With steps, which are for askers that know how to go on, a page may end early. */
@@ -140,12 +141,12 @@ public final class Listings {
                 if (isFull) {
                     return new DifferencesPage(found, key, walk.below());
                 }
-                KeyDifference difference =
-                        new PastComparison(walk.past(), key, q.keepsDates()).of(walk.version(), walk.isAtNewest());
-                if (difference != null) {
-                    found.add(difference);
-                }
-                isFull = found.size() == Query.MAX_PAGE || !steps.take(PastCursor.STEPS_PER_VISIT);
+                PastComparison comparison = new PastComparison(walk.past(), key, q.keepsDates());
+                Optional.ofNullable(comparison.of(walk.version(), walk.isAtNewest()))
+                        .ifPresent(found::add);
+                Optional.ofNullable(comparison.ofAttributes(walk.version(), walk.isAtNewest()))
+                        .ifPresent(found::add);
+                isFull = found.size() >= Query.MAX_PAGE || !steps.take(PastCursor.STEPS_PER_VISIT);
             }
         }
         return new DifferencesPage(found, "", 0);

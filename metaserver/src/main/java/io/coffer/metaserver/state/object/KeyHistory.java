@@ -1,7 +1,10 @@
 package io.coffer.metaserver.state.object;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.PartitionScope;
@@ -11,6 +14,7 @@ import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import io.coffer.proto.metadata.RecoveryMessages;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +85,30 @@ final class KeyHistory {
             count(activity -> activity.plusWrite(version.size()));
         }
         return version.withMark(HistoryMark.of(nowMicros, version.mark().original()));
+    }
+
+    /**
+     * Returns a version that was changed in place, with the time of the change if a rollback has to report it. The former attributes are not kept.
+     * A lock that only protects more is no loss.
+     */
+    StoredVersion alter(StoredVersion before, StoredVersion after) {
+        ObjectAttributes was = before.attributes();
+        ObjectAttributes now = after.attributes();
+        boolean isAltered = !now.tags().equals(was.tags())
+                || !Objects.equals(now.acl(), was.acl())
+                || !now.userMetadata().equals(was.userMetadata())
+                || isWeaker(now.lock(), was.lock());
+        return isAltered && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_6)
+                ? after.withProvenance(after.provenance().alteredAt(nowMicros))
+                : after;
+    }
+
+    /** The rules let no client weaken a retention in compliance mode, so the mode needs no comparison. */
+    private boolean isWeaker(VersionLock now, VersionLock was) {
+        return (was.hold() && !now.hold())
+                || HoldDuration.isShorter(now.holdDuration(), was.holdDuration())
+                || (now.untilMillis() < was.untilMillis()
+                        && was.retains(scope.stamp().lockMillis()));
     }
 
     /** Notes that a version ceases to be the newest. Only the first such change of a command can be seen. */

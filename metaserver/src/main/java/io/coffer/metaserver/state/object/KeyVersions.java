@@ -282,7 +282,10 @@ public final class KeyVersions {
     /** Stores a version that {@link #find} returned with other attributes. */
     void replace(StoredVersion after, ObjectChange.Kind kind) {
         log(kind, after);
-        store(after);
+        store(
+                history == null
+                        ? after
+                        : history.alter(Objects.requireNonNull(find(new VersionSelector.Exact(after.id()))), after));
     }
 
     /** The same for a change that clients do not see. */

@@ -23,6 +23,21 @@ public record PastComparison(PastVersions past, String key, boolean withDates) {
                 : ofObject;
     }
 
+    /** Returns null unless a version of the past, or the copy that stands for it today, was changed in place since. */
+    public @Nullable KeyDifference ofAttributes(@Nullable StoredVersion then, boolean wasNewest) {
+        if (then == null || then.deleteMarker()) {
+            return null;
+        }
+        StoredVersion now = wasNewest ? past.today(VersionSelector.LATEST) : null;
+        return isAltered(then) || (now != null && now.identity() == then.identity() && isAltered(now))
+                ? new KeyDifference(key, KeyDifference.Kind.ALTERED, then.sequence(), then.size())
+                : null;
+    }
+
+    private boolean isAltered(StoredVersion version) {
+        return version.provenance().alteredMicros() > past.momentMicros();
+    }
+
     /** Compares the newest version of the moment with today's. */
     @Nullable
     KeyDifference ofObjects(@Nullable StoredVersion then) {

@@ -17,8 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** The plan of a rollback or an undeletion, with the counts of all its pages. */
 public record RollbackPlan(JsonNode json) {
     private static final List<String> COUNTS =
-            List.of("missing", "changed", "added", "missingVersions", "restoredBytes");
-    private static final int MAX_EXAMPLES = 12;
+            List.of("missing", "changed", "added", "missingVersions", "altered", "restoredBytes");
+    private static final int MAX_EXAMPLES = 15;
 
     public static RollbackPlan ask(Invocation admin, AdminClient client, String bucket, Map<String, Object> order)
             throws AdminFailure {
@@ -69,6 +69,10 @@ public record RollbackPlan(JsonNode json) {
             admin.print("  Older versions and delete markers to bring back: " + text("missingVersions"));
         }
         admin.print("  Data to restore: " + text("restoredBytes"));
+        if (json.path("altered").asLong(0) > 0) {
+            admin.print("  Versions with later tags, ACLs, metadata or weaker locks, which are not rolled back: "
+                    + text("altered"));
+        }
         if (is("removesLaterVersions")) {
             admin.print("  Later uploads are aborted, and later versions are removed when their locks end.");
         }

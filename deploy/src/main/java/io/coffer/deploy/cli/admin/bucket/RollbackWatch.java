@@ -101,6 +101,7 @@ public final class RollbackWatch {
         admin.print("  Changes made: " + text(status, "changes") + ", with " + text(status, "restoredBytes"));
         printLeft(status, "overtaken", "Overtaken by the writes of clients");
         printLeft(status, "failed", "Failed");
+        printLeft(status, "altered", "Changed in place after the moment");
         if (!isRunning(status)) {
             printAdvice(status);
         }
@@ -112,6 +113,10 @@ public final class RollbackWatch {
                     "The failed keys were left as they are, because their old bytes cannot be read or a lock forbids the change."
                             + " 'coffer admin verify " + text(status, "bucket")
                             + "' names lost versions. If disks are away, roll back again when they have returned.");
+        }
+        if (status.path("altered").asLong(0) > 0) {
+            admin.print(
+                    "The window keeps no former tags, ACLs, metadata or locks. Check those of the keys that were changed in place, and set them again.");
         }
         if (status.path("disablesLifecycle").asBoolean(false)) {
             admin.print("Lifecycle rules were disabled. Check the bucket's rules, and enable your own again.");
@@ -171,7 +176,10 @@ public final class RollbackWatch {
     }
 
     private static boolean hasLeftKeys(JsonNode status) {
-        return status.path("overtaken").asLong(0) + status.path("failed").asLong(0) > 0;
+        return status.path("overtaken").asLong(0)
+                        + status.path("failed").asLong(0)
+                        + status.path("altered").asLong(0)
+                > 0;
     }
 
     /** Unlike in a table, an empty value stays empty. */

@@ -150,6 +150,14 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
     }
 
     @Test
+    void aRollbackThatLeavesChangedTagsNamesTheKeysAndFails() {
+        answers.put("POST /v1/buckets/b/rollback/plan", "{\"altered\":1}");
+        answers.put("POST /v1/buckets/b/rollback", "{\"state\":\"done\",\"altered\":1,\"alteredKeys\":[\"record\"]}");
+        assertThat(run("bucket", "rollback", "b", "--to", THEN, "--yes")).isOne();
+        assertThat(out.toString()).contains("Changed in place after the moment: 1, such as record");
+    }
+
+    @Test
     void aDeletionTellsThatTheWindowKeepsTheData() {
         assertThat(run("bucket", "delete", "b")).isZero();
         assertThat(err.toString()).isEmpty();

@@ -138,23 +138,27 @@ public final class Rollbacks {
             return new Outcome(State.FAILED, progress, Rollback.BUCKET_DELETED);
         }
         DifferencesPage page = changes(bucket, order, progress.key(), progress.below());
+        List<KeyDifference> changes = page.differences().stream()
+                .filter(one -> one.kind() != KeyDifference.Kind.ALTERED)
+                .toList();
         require(
                 bucket,
                 order,
-                page.differences().stream()
+                changes.stream()
                         .<Need>map(one -> new Need.Write(
                                 bucket,
                                 one.kind() == KeyDifference.Kind.ADDED ? "s3:DeleteObject" : "s3:PutObject",
                                 one.key(),
                                 null))
                         .toList());
-        Set<KeyDifference> lost = lost(bucket, rollback, page.differences());
+        Set<KeyDifference> lost = lost(bucket, rollback, changes);
         RollbackProgress after = windows.rollBack(
                 bucket,
                 rollback,
-                page.differences().stream().filter(one -> !lost.contains(one)).toList());
+                changes.stream().filter(one -> !lost.contains(one)).toList());
         for (KeyDifference one : page.differences()) {
             after = lost.contains(one) ? after.plusFailed(one.key()) : after;
+            after = one.kind() == KeyDifference.Kind.ALTERED ? after.plusAltered(one.key()) : after;
         }
         if (page.nextKey().isEmpty()) {
             new Abandonments(windows).end(bucket, rollback);
@@ -203,15 +207,20 @@ public final class Rollbacks {
         List<KeyDifference> taken = firstBytes(page.differences());
         RollbackCopies copies = new RollbackCopies(objects, seals, losses.begin(rollback, past), order, past, target);
         Map<KeyDifference, RollbackCopies.Result> results = new ConcurrentHashMap<>();
+        Set<KeyDifference> altered = ConcurrentHashMap.newKeySet();
         sideBySide(taken, one -> {
             ObjectVersion version = objects.lookup().require(past, one.key(), VersionSelector.LATEST);
             require(bucket, order, copies.needs(bucket, version));
             results.put(one, copies.copy(one, version));
+            if (version.provenance().alteredMicros() > order.momentMicros()) {
+                altered.add(one);
+            }
         });
         for (KeyDifference one : taken) {
             progress = Objects.requireNonNull(results.get(one))
                     .addTo(progress, one)
                     .at(one.key(), 0);
+            progress = altered.contains(one) ? progress.plusAltered(one.key()) : progress;
         }
         return Outcome.of(
                 progress,

@@ -56,6 +56,61 @@ final class RollbacksTest extends RecoveryFixture {
     }
 
     @Test
+    void changesInPlaceAreNamedButNoStrongerLock() throws Exception {
+        lab.ok(
+                "PUT",
+                "/data?versioning",
+                "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
+        lab.ok(
+                "PUT",
+                "/data?object-lock",
+                "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled></ObjectLockConfiguration>");
+        lab.ok(
+                "PUT",
+                "/data?ownershipControls",
+                "<OwnershipControls><Rule><ObjectOwnership>ObjectWriter</ObjectOwnership></Rule></OwnershipControls>");
+        lab.ok("DELETE", "/data?publicAccessBlock", "");
+        String tags = "<Tagging><TagSet><Tag><Key>class</Key><Value>public</Value></Tag></TagSet></Tagging>";
+        String hold = "<LegalHold><Status>%s</Status></LegalHold>";
+        String retention = "<Retention><Mode>GOVERNANCE</Mode><RetainUntilDate>%s</RetainUntilDate></Retention>";
+        moment();
+        put("old", "acl", "earlier", "held", "prolonged", "released", "replaced", "shortened", "tagged");
+        lab.ok("PUT", "/data/earlier?tagging", tags);
+        lab.ok("PUT", "/data/released?legal-hold", hold.formatted("ON"));
+        lab.ok("PUT", "/data/prolonged?retention", retention.formatted(inDays(5)));
+        lab.ok("PUT", "/data/shortened?retention", retention.formatted(inDays(5)));
+        String then = moment();
+
+        lab.ok("PUT", "/data/earlier?tagging", tags);
+        lab.ok("PUT", "/data/held?legal-hold", hold.formatted("ON"));
+        lab.ok("PUT", "/data/prolonged?retention", retention.formatted(inDays(6)));
+        lab.ok("PUT", "/data/acl?acl", "", "x-amz-acl", "public-read");
+        lab.ok("PUT", "/data/released?legal-hold", hold.formatted("OFF"));
+        lab.ok(
+                "PUT",
+                "/data/shortened?retention",
+                retention.formatted(inDays(4)),
+                "x-amz-bypass-governance-retention",
+                "true");
+        lab.ok("PUT", "/data/tagged?tagging", tags);
+        lab.ok("PUT", "/data/replaced?tagging", tags);
+        put("new", "replaced");
+
+        assertThat(values(call(lab, plan(then, "")), "changed", "altered", "restoredBytes"))
+                .containsExactly("1", "5", "3");
+        for (String members : List.of("'into':'copy'", "")) {
+            JsonNode status = work(call(lab, rollback(then, members)));
+            assertThat(values(status, "state", "failed", "altered")).containsExactly("done", "0", "5");
+            assertThat(status.path("alteredKeys").valueStream().map(JsonNode::asString))
+                    .containsExactly("acl", "released", "replaced", "shortened", "tagged");
+        }
+        assertThat(contents("data")).contains("replaced=old");
+
+        String restored = moment();
+        assertThat(values(call(lab, plan(restored, "")), "altered")).containsExactly("0");
+    }
+
+    @Test
     void oneKeyIsNoPrefix() throws Exception {
         put("old", "a", "ab");
         String then = moment();

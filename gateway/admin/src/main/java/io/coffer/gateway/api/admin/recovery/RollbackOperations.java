@@ -78,6 +78,7 @@ final class RollbackOperations {
                 preview.count(Kind.CHANGED),
                 preview.count(Kind.ADDED),
                 preview.count(Kind.MISSING_VERSION),
+                preview.count(Kind.ALTERED),
                 preview.restoredBytes(),
                 preview.examples().stream()
                         .map(one -> new PlannedChange(one.key(), RollbackRoutes.label(one.kind()), one.size()))

@@ -32,7 +32,7 @@ public final class RollbackRoutes {
     record PlannedChange(
             String key,
 
-            @Meaning("missing, changed, added or missing-version.")
+            @Meaning("missing, changed, added, missing-version or altered.")
             String kind,
 
             long sizeBytes) {}
@@ -58,6 +58,10 @@ public final class RollbackRoutes {
 
             @Meaning("The noncurrent versions and delete markers that return.")
             long missingVersions,
+
+            @Meaning(
+                    "The versions whose tags, ACL or metadata were changed in place, or whose lock was weakened. That is not rolled back.")
+            long altered,
 
             long restoredBytes,
 
@@ -119,6 +123,11 @@ public final class RollbackRoutes {
 
             List<String> failedKeys,
 
+            @Meaning("The versions that keep tags, an ACL, metadata or a weaker lock from after the moment.")
+            long altered,
+
+            List<String> alteredKeys,
+
             @Meaning("A rollback to this moment undoes this one. Empty for a new bucket, and before the first change.")
             String undoTo,
 
@@ -152,6 +161,8 @@ public final class RollbackRoutes {
                     withKeys ? done.overtaken().examples() : List.of(),
                     done.failed().count(),
                     withKeys ? done.failed().examples() : List.of(),
+                    done.alteredOrNone().count(),
+                    withKeys ? done.alteredOrNone().examples() : List.of(),
                     done.undoMicros() == 0 ? "" : Times.moment(done.undoMicros()),
                     rollback.problem(),
                     order.keepsDates(),
