@@ -91,7 +91,8 @@ public final class ServerCommand implements Callable<Integer> {
 
     @Option(
             names = "--accept-older-metadata",
-            description = "Start even if the metadata are an old copy. Later writes are lost.")
+            description =
+                    "Start even if the metadata are an old copy, or half or more of their directories are missing. Later writes are lost.")
     private boolean olderMetadata;
 
     @Option(

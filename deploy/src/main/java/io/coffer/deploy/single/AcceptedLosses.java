@@ -3,7 +3,7 @@ package io.coffer.deploy.single;
 /**
  * The losses that an operator accepts for one start, which would otherwise be refused.
  *
- * @param olderMetadata the metadata are older than the objects
+ * @param olderMetadata the metadata are older than the objects, or too few directories are present to rule that out
  * @param lostKey no directory has a cluster key that opens the secrets in the metadata
  */
 public record AcceptedLosses(boolean olderMetadata, boolean lostKey) {

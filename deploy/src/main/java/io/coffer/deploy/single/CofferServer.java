@@ -93,6 +93,8 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                 .forEach(path -> hung.add(AbsentDirectory.failing(path)));
         if (failover.isPresent()) {
             failover.get().choose(directories);
+        } else {
+            directories.requireQuorum(accepted.olderMetadata());
         }
         SecureRandom secure = new SecureRandom();
         boolean started = false;

@@ -97,6 +97,9 @@ record Failover(String failed, CompleteCopies complete, DiskReturns returns, Lis
         if (directories.isNew()) {
             throw new StartException("no directory of the store is mounted");
         }
+        if (!complete.allowsContinuing(directories.quorum())) {
+            directories.requireQuorum(false);
+        }
         directories.passOver(failed);
     }
 

@@ -1,5 +1,7 @@
 package io.coffer.deploy.single;
 
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.job.Job;
@@ -16,8 +18,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -162,5 +166,26 @@ final class MetadataCopies implements AutoCloseable {
     public void close() {
         closed = true;
         job.close();
+        try {
+            if (!others.isEmpty()) {
+                new IsolatedCalls("metadata-release", DISK_PATIENCE)
+                        .run(() -> meta.storedMap().ifPresent(this::releaseDrained));
+            }
+        } catch (IOException e) {
+            LOG.debug("the metadata do not tell which disks are drained", e);
+        }
+    }
+
+    /** A disk that was drained or removed usually leaves the configuration before the next start, which must not wait for it. */
+    private void releaseDrained(ClusterMap map) {
+        Set<String> needed = map.disks().values().stream()
+                .filter(disk -> !map.isDraining(disk.id()) || map.membersOn(disk.id()) > 0)
+                .map(Disk::path)
+                .collect(Collectors.toSet());
+        meta.copySet()
+                .releaseAtClose(directories.all().stream()
+                        .filter(directory -> !needed.contains(directory.pathOf(StoreDirectory.DISK)))
+                        .map(directory -> directory.pathOf(StoreDirectory.META))
+                        .collect(Collectors.toSet()));
     }
 }

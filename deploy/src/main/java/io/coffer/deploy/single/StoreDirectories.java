@@ -7,6 +7,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.IsolatedCalls;
 import io.coffer.deploy.config.StartException;
 import io.coffer.metaserver.consensus.CopyChoice;
+import io.coffer.metaserver.consensus.CopyQuorum;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,12 +58,16 @@ final class StoreDirectories {
     /** Which of them have all metadata; null in a new store. */
     private @Nullable CopyChoice choice;
 
+    private final CopyQuorum quorum;
+
     private StoreDirectories(
             List<StoreDirectory> all,
             List<StoreDirectory> halfFounded,
             Map<FileSystem, StoreDirectory> holders,
             @Nullable ClusterId cluster,
-            @Nullable CopyChoice choice) {
+            @Nullable CopyChoice choice,
+            CopyQuorum quorum) {
+        this.quorum = quorum;
         this.all = new CopyOnWriteArrayList<>(all);
         this.halfFounded = halfFounded;
         this.holders = holders;
@@ -100,7 +106,7 @@ final class StoreDirectories {
             throw unreadable;
         }
         if (used.isEmpty()) {
-            return new StoreDirectories(all, halfFounded, Map.of(), null, null);
+            return new StoreDirectories(all, halfFounded, Map.of(), null, null, new CopyQuorum(Set.of(), Set.of(), 0));
         }
         Map<FileSystem, StartException> damaged = new LinkedHashMap<>();
         Map<FileSystem, StoreDirectory> holders = holders(used, damaged);
@@ -114,9 +120,16 @@ final class StoreDirectories {
             }
         }
         try {
-            requireAnotherCopy(holders.keySet(), damaged, cluster);
+            List<FileSystem> both = new ArrayList<>(holders.keySet());
+            both.addAll(damaged.keySet());
+            requireAnotherCopy(both, damaged, cluster);
             StoreDirectories directories = new StoreDirectories(
-                    all, halfFounded, holders, cluster, CopyChoice.among(holders.keySet(), cluster));
+                    all,
+                    halfFounded,
+                    holders,
+                    cluster,
+                    CopyChoice.among(holders.keySet(), cluster),
+                    CopyQuorum.among(both, cluster));
             all.stream()
                     .filter(directory -> !used.contains(directory) && !halfFounded.contains(directory))
                     .forEach(directories.unseen::add);
@@ -137,10 +150,8 @@ final class StoreDirectories {
 
     /** A directory with a damaged identity is filled again, so it must not be the only one that has everything. */
     private static void requireAnotherCopy(
-            Set<FileSystem> intact, Map<FileSystem, StartException> damaged, ClusterId cluster)
+            List<FileSystem> both, Map<FileSystem, StartException> damaged, ClusterId cluster)
             throws IOException, StartException {
-        List<FileSystem> both = new ArrayList<>(intact);
-        both.addAll(damaged.keySet());
         if (!damaged.isEmpty()
                 && CopyChoice.among(both, cluster).without(damaged.keySet()).isEmpty()) {
             throw damaged.values().iterator().next();
@@ -193,6 +204,34 @@ final class StoreDirectories {
         Optional<ClusterId> chunks = directory.clusterOfChunks();
         return chunks.isPresent()
                 && !chunks.get().equals(directory.identity().orElseThrow().cluster());
+    }
+
+    CopyQuorum quorum() {
+        return quorum;
+    }
+
+    /**
+     * Refuses a start if the store may have continued on directories that are absent now.
+     *
+     * @param accepted whether the operator gives those up
+     */
+    void requireQuorum(boolean accepted) throws StartException {
+        if (quorum.allowsStart()) {
+            return;
+        }
+        String found = "only %d of the %d directories with the store's metadata %s present (%s)"
+                .formatted(
+                        quorum.presentMembers(),
+                        quorum.members().size(),
+                        quorum.presentMembers() == 1 ? "is" : "are",
+                        holders.values().stream().map(StoreDirectory::path).collect(Collectors.joining(", ")));
+        if (!accepted) {
+            throw new StartException(
+                    found + ", and the others may have later changes. Nothing is served until more"
+                            + " than half of them are present: mount and name the missing drives. If they are lost for good,"
+                            + " run the command once with --accept-older-metadata, which gives up any changes that only they have");
+        }
+        LOG.warn("{}, which is accepted: any changes that only the others have are lost", found);
     }
 
     /** Whether the store is founded now. */

@@ -67,7 +67,7 @@ public final class StoreMigration {
     /**
      * Migrates the store if it needs that, and returns whether it did.
      *
-     * @param olderMetadata whether the operator accepts metadata that are an old copy
+     * @param olderMetadata whether the operator accepts metadata that may be an old copy
      */
     public static <E extends Exception> boolean run(
             ServerConfig config, boolean olderMetadata, MigrationPlan.Consent<E> consent)
@@ -75,6 +75,7 @@ public final class StoreMigration {
                     RefusedException {
         StoreDirectories directories = existing(config.directories());
         requireAllCopies(directories, config.directories());
+        directories.requireQuorum(olderMetadata);
         MetadataMarks.check(directories, olderMetadata);
         Optional<MigrationPlan> agreed = stored(directories).filter(MigrationPlan::isDue);
         if (agreed.isPresent()) {

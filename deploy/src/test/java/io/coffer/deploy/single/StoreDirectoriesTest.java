@@ -1,7 +1,9 @@
 package io.coffer.deploy.single;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.coffer.common.id.DiskId;
 import io.coffer.common.io.RealFileSystem;
@@ -18,10 +20,14 @@ import io.coffer.metaserver.MetaServerIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StoreDirectoriesTest {
     @TempDir
@@ -106,6 +112,44 @@ class StoreDirectoriesTest {
         assertThatThrownBy(() -> look("one", "two"))
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining("identity file");
+    }
+
+    /** Each present directory is given as its name, its generation and the members in its record. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            both of two                              | a 1 ab, b 1 ab           | true
+            one of two                               | a 1 ab                   | false
+            the one of two that continued alone      | a 2 a                    | true
+            two of three                             | a 1 abc, b 1 abc         | true
+            one of three                             | c 1 abc                  | false
+            those that dropped out one by one        | b 2 ab, c 1 abc          | false
+            a member that missed the last record     | a 2 ab, b 1 abc          | true
+            a member and one that is being filled    | a 2 ab, c 2 ab           | false
+            half of four                             | a 1 abcd, b 1 abcd       | false
+            three of five                            | a 1 abcde, b 1 abcde, c 1 abcde | true
+            """)
+    void aStartNeedsMoreThanHalfOfTheLastMembers(String name, String records, boolean starts) throws Exception {
+        foundWithCopy();
+        List<String> present = new ArrayList<>();
+        for (String record : records.split(", ", -1)) {
+            String[] parts = record.split(" ", -1);
+            Files.createDirectories(temp.resolve(parts[0]).resolve("meta"));
+            for (String file : List.of("store", "meta/identity")) {
+                Files.copy(
+                        temp.resolve("one").resolve(file),
+                        temp.resolve(parts[0]).resolve(file));
+            }
+            String members =
+                    parts[2].chars().mapToObj(id -> new UUID(0, id).toString()).collect(Collectors.joining(" "));
+            writeRecord(parts[0], new UUID(0, parts[0].charAt(0)), Integer.parseInt(parts[1]), members);
+            present.add(parts[0]);
+        }
+        StoreDirectories directories = look(present.toArray(String[]::new));
+
+        assertThat(catchThrowable(() -> directories.requireQuorum(false)) == null)
+                .as(name)
+                .isEqualTo(starts);
+        assertThatCode(() -> directories.requireQuorum(true)).doesNotThrowAnyException();
     }
 
     @Test

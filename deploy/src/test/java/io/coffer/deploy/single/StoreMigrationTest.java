@@ -113,7 +113,9 @@ final class StoreMigrationTest {
         assertThat(files()).isEqualTo(before);
 
         Files.createDirectory(Path.of(two));
-        assertThat(StoreMigration.run(config(List.of(one, two)), false, asked::add))
+        assertThatThrownBy(() -> StoreMigration.run(config(List.of(one, two)), false, asked::add))
+                .hasMessageContainingAll("only 1 of the 2 directories", "--accept-older-metadata");
+        assertThat(StoreMigration.run(config(List.of(one, two)), true, asked::add))
                 .isTrue();
     }
 

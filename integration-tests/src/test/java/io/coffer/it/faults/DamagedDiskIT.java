@@ -127,7 +127,7 @@ class DamagedDiskIT {
     @Test
     void withoutOneOfTwoDisksEverythingIsThere() throws Exception {
         fill(List.of(first, second));
-        try (StoreProcess store = StoreProcess.start(List.of(first))) {
+        try (StoreProcess store = StoreProcess.start(List.of(first), "--accept-older-metadata")) {
             readAll(store.s3());
         }
     }

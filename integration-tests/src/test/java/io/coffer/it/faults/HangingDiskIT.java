@@ -132,7 +132,8 @@ class HangingDiskIT {
             // Without the other copies, the metadata can only come from the directory that had hung.
             Files.move(temp.resolve("one/meta"), temp.resolve("meta-of-one"));
             Files.move(temp.resolve("two/meta"), temp.resolve("meta-of-two"));
-            try (StoreProcess store = StoreProcess.start(List.of(hangs, temp.resolve("one"), temp.resolve("two")));
+            try (StoreProcess store = StoreProcess.start(
+                            List.of(hangs, temp.resolve("one"), temp.resolve("two")), "--accept-older-metadata");
                     S3Client s3 = client(store.s3())) {
                 IntStream.range(1, 7).forEach(number -> requireThere(s3, number));
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
+import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import java.io.IOException;
@@ -68,7 +69,8 @@ class LostDirectoryIT {
                 client.join();
             }
         }
-        try (StoreProcess store = StoreProcess.start(directories.reversed());
+        String[] options = count == 2 ? new String[] {"--accept-older-metadata"} : new String[0];
+        try (StoreProcess store = StoreProcess.start(directories.reversed(), options);
                 S3Client s3 = client(store.s3())) {
             requireAll(s3);
             s3.putObject(request -> request.bucket(BUCKET).key("later"), RequestBody.fromString("later"));
@@ -109,6 +111,81 @@ class LostDirectoryIT {
     }
 
     @Test
+    void aDirectoryThatWasAwayServesNothingUntilTheOthersReturn() throws Exception {
+        List<Path> directories = directories(3);
+        try (StoreProcess store = StoreProcess.start(directories);
+                S3Client s3 = client(store.s3())) {
+            s3.createBucket(request -> request.bucket(BUCKET));
+            assertThat(store.stop()).isZero();
+        }
+        try (StoreProcess store = StoreProcess.start(directories.subList(0, 2));
+                S3Client s3 = client(store.s3())) {
+            put(s3, "later", 100);
+            assertThat(store.stop()).isZero();
+        }
+        try (StoreProcess store = StoreProcess.launch(directories.subList(2, 3), Map.of())) {
+            assertThat(store.awaitEnd(PATIENCE)).isOne();
+            assertThat(store.output()).contains("only 1 of the 3 directories", "--accept-older-metadata");
+        }
+        try (StoreProcess store = StoreProcess.start(directories.reversed());
+                S3Client s3 = client(store.s3())) {
+            requireAll(s3);
+        }
+    }
+
+    @Test
+    void aStoreThatLosesTwoOfThreeDirectoriesAtOnceWaitsForOneOfThem() throws Exception {
+        List<Path> directories = directories(3);
+        Path enclosure = temp.resolve("enclosure");
+        List<Path> placed = List.of(directories.getFirst(), enclosure.resolve("two"), enclosure.resolve("three"));
+        try (StoreProcess store = StoreProcess.start(placed);
+                S3Client s3 = client(store.s3())) {
+            s3.createBucket(request -> request.bucket(BUCKET));
+            put(s3, "before", 100);
+            Files.move(enclosure, temp.resolve("gone"));
+            Awaitility.await().atMost(PATIENCE).until(() -> store.output().contains("the store waits for the drives"));
+
+            Files.createDirectory(enclosure);
+            Files.move(temp.resolve("gone/two"), enclosure.resolve("two"));
+            Awaitility.await()
+                    .atMost(PATIENCE.multipliedBy(2))
+                    .until(() -> store.output().contains("the store goes on"));
+            requireAll(s3);
+        }
+    }
+
+    @Test
+    void aDrainedDirectoryIsNotNeededAtTheNextStart() throws Exception {
+        List<Path> directories = directories(2);
+        Map<String, String> oneCopy = Map.of("COFFER_STORAGE_PROTECTION", "replica-1");
+        try (StoreProcess store = StoreProcess.start(directories, oneCopy);
+                S3Client s3 = client(store.s3())) {
+            s3.createBucket(request -> request.bucket(BUCKET));
+            put(s3, "kept", 50_000);
+            String admin = store.admin().toString();
+            String disk = CofferCommand.admin(admin, "disk", "list")
+                    .path("items")
+                    .valueStream()
+                    .filter(one -> one.path("path").asString().endsWith("one/disk"))
+                    .findFirst()
+                    .orElseThrow()
+                    .path("diskId")
+                    .asString();
+            CofferCommand.admin(admin, "disk", "drain", disk);
+            Awaitility.await()
+                    .atMost(PATIENCE.multipliedBy(2))
+                    .until(() -> CofferCommand.admin(admin, "disk", "drains")
+                            .toString()
+                            .contains("EMPTY"));
+            assertThat(store.stop()).isZero();
+        }
+        try (StoreProcess store = StoreProcess.start(directories.subList(1, 2), oneCopy);
+                S3Client s3 = client(store.s3())) {
+            requireAll(s3);
+        }
+    }
+
+    @Test
     void aStoreOfAnOlderReleaseGetsCopiesAtItsNextStart() throws Exception {
         List<Path> directories = directories(2);
         try (StoreProcess store = StoreProcess.start(directories);
@@ -129,7 +206,7 @@ class LostDirectoryIT {
             store.kill();
         }
         delete(directories.getFirst());
-        try (StoreProcess store = StoreProcess.start(directories.reversed());
+        try (StoreProcess store = StoreProcess.start(directories.reversed(), "--accept-older-metadata");
                 S3Client s3 = client(store.s3())) {
             requireAll(s3);
             assertThat(store.stop()).isZero();

@@ -53,7 +53,7 @@ class MissingDiskIT {
         Path away = temp.resolve("away");
         Files.move(b, away);
         Files.createDirectory(b); // the place to mount it at
-        withStore(List.of(a, b), (store, s3) -> {
+        withOneOfTwo(List.of(a, b), (store, s3) -> {
             readAll(s3);
             assertThatThrownBy(() -> write(s3, 1))
                     .as("two copies can't be made")
@@ -80,7 +80,7 @@ class MissingDiskIT {
         Path b = temp.resolve("b");
         withStore(List.of(a, b), (store, s3) -> write(s3, 10));
         Files.move(b, temp.resolve("lost"));
-        withStore(List.of(a, b), (store, s3) -> {
+        withOneOfTwo(List.of(a, b), (store, s3) -> {
             String lost =
                     status(store).get("troubledDisks").get(0).get("diskId").asString();
             assertThat(b).doesNotExist();
@@ -133,7 +133,7 @@ class MissingDiskIT {
             assertThat(store.stop()).isZero();
         }
         Files.move(a.resolve("meta"), temp.resolve("without"));
-        withStore(List.of(a, b), (store, s3) -> readAll(s3));
+        withOneOfTwo(List.of(a, b), (store, s3) -> readAll(s3));
     }
 
     /** Reads everything without the chunks of one directory. */
@@ -147,8 +147,12 @@ class MissingDiskIT {
         void with(StoreProcess store, S3Client s3) throws Exception;
     }
 
-    private static void withStore(List<Path> directories, Use use) throws Exception {
-        try (StoreProcess store = StoreProcess.start(directories);
+    private static void withOneOfTwo(List<Path> directories, Use use) throws Exception {
+        withStore(directories, use, "--accept-older-metadata");
+    }
+
+    private static void withStore(List<Path> directories, Use use, String... options) throws Exception {
+        try (StoreProcess store = StoreProcess.start(directories, options);
                 S3Client s3 = client(store.s3())) {
             use.with(store, s3);
             assertThat(store.stop()).isZero();

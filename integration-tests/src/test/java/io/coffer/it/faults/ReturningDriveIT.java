@@ -84,7 +84,10 @@ class ReturningDriveIT {
         assertThat(metric("coffer_catchup_copied_bytes_total")).isEqualTo(5 * LENGTH);
 
         // The first drive has the metadata in use. The one that returned must suffice for everything.
+        Path record = drives.getLast().root().resolve("meta/copies");
+        eventually(() -> assertThat(members(record)).isEqualTo(3));
         pull(drives.get(1));
+        write(1);
         pull(drives.getFirst());
         eventually(() -> assertThat(store.output()).contains("the store goes on"));
         eventually(this::readAll);
@@ -155,6 +158,11 @@ class ReturningDriveIT {
         eventually(() -> assertThat(store.output()).contains("the store goes on"));
         eventually(() -> assertThat(alarms()).as("after a failover").contains("it keeps failing, and stays out"));
         eventually(this::readAll);
+    }
+
+    /** The last line of a record has a label, the members and a checksum. */
+    private static int members(Path record) throws IOException {
+        return Files.readAllLines(record).getLast().split(" ", -1).length - 2;
     }
 
     private void pull(LoopFileSystem drive) throws IOException {

@@ -4,6 +4,7 @@ import io.coffer.common.io.FileSystem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -13,8 +14,11 @@ import java.util.stream.Collectors;
 public final class CompleteCopies {
     private final Set<String> paths;
     private final CopyRecord last;
+    private final Set<UUID> agreed;
 
-    CompleteCopies(List<CopySet.Status> all, CopyRecord last) {
+    /** @param agreed the members of the last record that reached all of them */
+    CompleteCopies(List<CopySet.Status> all, CopyRecord last, Set<UUID> agreed) {
+        this.agreed = Set.copyOf(agreed);
         this.paths = all.stream()
                 .filter(one -> one.role() != CopySet.Role.BEHIND)
                 .map(CopySet.Status::path)
@@ -24,6 +28,11 @@ public final class CompleteCopies {
 
     public boolean includes(FileSystem directory) {
         return paths.contains(CopyChoice.pathOf(directory));
+    }
+
+    /** Whether the process that ran the set may continue with the directories that are there. */
+    public boolean allowsContinuing(CopyQuorum found) {
+        return new CopyQuorum(agreed, found.present(), found.unrecorded()).allowsContinuing();
     }
 
     /** Notes in a former member that it is old, so that no later process starts from it. Any other directory stays as it is. */

@@ -6,20 +6,26 @@ import io.coffer.common.io.FileSystem;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A directory of a {@link CopySet}. Its mutable state is guarded by the set. */
 final class CopyDirectory {
     static final String GONE = "its files aren't there";
 
+    private static final Logger LOG = LoggerFactory.getLogger(CopyDirectory.class);
     private static final String LOCK = "lock";
 
     final FileSystem files;
@@ -65,6 +71,35 @@ final class CopyDirectory {
             lock.close();
             throw e;
         }
+    }
+
+    static SortedSet<UUID> idsOf(List<CopyDirectory> directories) {
+        return new TreeSet<>(directories.stream().map(directory -> directory.id).toList());
+    }
+
+    /** Whether somebody has copied one of the open directories to this place. */
+    static boolean isTwin(FileSystem directory, List<CopyDirectory> open) {
+        try {
+            return CopyRecord.read(directory)
+                    .filter(record -> idsOf(open).contains(record.directory()))
+                    .isPresent();
+        } catch (IOException e) {
+            return false; // it can't be opened either
+        }
+    }
+
+    void noteProblem(Throwable why) {
+        String text = String.valueOf(why.getMessage());
+        if (!text.equals(problem)) {
+            LOG.warn("{} has no copy of the metadata now: {}", path(), text);
+            problem = text;
+        }
+    }
+
+    /** Nobody waits for it until it is in step again. */
+    void dismiss() {
+        inStep.clear();
+        copiers.values().forEach(GroupCopier::dismiss);
     }
 
     /** Ends its copiers, and returns whether all have ended: a disk that hangs is not waited for. */

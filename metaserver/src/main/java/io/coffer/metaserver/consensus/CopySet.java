@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A copy that has caught up is a member of the set: nothing is acknowledged before all members have it on disk. The
  * membership is written to every member, with a higher generation, before anything is acknowledged without a lost one.
- * So at a start {@link CopyChoice} knows which directories have everything; all others are refilled. Thread-safe.
+ * So at a start {@link CopyChoice} knows which directories have everything; all others are refilled. {@link CopyQuorum} limits how many members
+ * may be lost at once. Thread-safe.
  */
 public final class CopySet implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CopySet.class);
@@ -40,6 +41,10 @@ public final class CopySet implements Closeable {
     private final Map<String, GroupCopies> groups = new LinkedHashMap<>();
     private long generation;
     private @Nullable RaftPeerId soleMember;
+    private Set<String> leaving = Set.of();
+
+    /** The members of the last record that reached all of them. */
+    private Set<UUID> agreed = Set.of();
 
     /** Whether the groups are open, and the other directories know who is a member now. */
     private boolean begun;
@@ -85,12 +90,13 @@ public final class CopySet implements Closeable {
         CopySet set = new CopySet(settings, CopyDirectory.open(choice.complete().getFirst(), true));
         try {
             set.generation = generationOf(set.live.files);
+            CopyRecord.readIntact(set.live.files).ifPresent(record -> set.agreed = record.members());
             for (FileSystem directory :
                     choice.complete().subList(1, choice.complete().size())) {
-                set.include(directory, !set.hasTwinOf(directory));
+                set.include(directory, !CopyDirectory.isTwin(directory, set.all()));
             }
             for (FileSystem directory : choice.following()) {
-                set.include(directory, !set.hasTwinOf(directory));
+                set.include(directory, !CopyDirectory.isTwin(directory, set.all()));
             }
             for (FileSystem directory : choice.behind()) {
                 set.include(directory, false);
@@ -110,17 +116,6 @@ public final class CopySet implements Closeable {
             throw e;
         } catch (IOException e) {
             LOG.warn("cannot copy the metadata to {}: {}", CopyChoice.pathOf(directory), e.getMessage());
-        }
-    }
-
-    /** Whether somebody has copied one directory of the set to another one. */
-    private boolean hasTwinOf(FileSystem directory) {
-        try {
-            Optional<UUID> id = CopyRecord.read(directory).map(CopyRecord::directory);
-            return id.isPresent()
-                    && (live.id.equals(id.get()) || others.stream().anyMatch(other -> other.id.equals(id.get())));
-        } catch (IOException e) {
-            return false; // it can't be included either
         }
     }
 
@@ -238,7 +233,7 @@ public final class CopySet implements Closeable {
         try {
             directory.write(record(directory), false);
         } catch (IOException e) {
-            noteProblem(directory, e);
+            directory.noteProblem(e);
         }
         groups.forEach((name, copies) -> {
             if (!directory.copiers.containsKey(name)) {
@@ -250,9 +245,15 @@ public final class CopySet implements Closeable {
     }
 
     private CopyRecord record(CopyDirectory of) {
-        SortedSet<UUID> members = new TreeSet<>(List.of(live.id));
-        others.stream().filter(other -> other.member).forEach(member -> members.add(member.id));
-        return new CopyRecord(of.id, generation, members);
+        return new CopyRecord(of.id, generation, CopyDirectory.idsOf(members()));
+    }
+
+    private List<CopyDirectory> all() {
+        return Stream.concat(Stream.of(live), others.stream()).toList();
+    }
+
+    private List<CopyDirectory> members() {
+        return all().stream().filter(directory -> directory.member).toList();
     }
 
     /** Writes the next generation to all its members, the live one first. */
@@ -277,6 +278,7 @@ public final class CopySet implements Closeable {
                 }
             }
         }
+        agreed = CopyDirectory.idsOf(members());
     }
 
     /**
@@ -378,8 +380,7 @@ public final class CopySet implements Closeable {
     private void repairRecords() {
         Map<CopyDirectory, CopyRecord> written = new LinkedHashMap<>();
         synchronized (this) {
-            written.put(live, record(live));
-            others.stream().filter(other -> other.member).forEach(member -> written.put(member, record(member)));
+            members().forEach(member -> written.put(member, record(member)));
         }
         written.forEach((directory, record) -> {
             try {
@@ -477,42 +478,35 @@ public final class CopySet implements Closeable {
             // The next start wouldn't believe it. It isn't waited for, and this is tried again when it is in step once
             // more.
             directory.member = false;
-            noteProblem(directory, new IOException(live.path() + " can't note it: " + e.getMessage(), e));
-            directory.inStep.clear();
-            directory.copiers.values().forEach(GroupCopier::dismiss);
+            directory.noteProblem(new IOException(live.path() + " can't note it: " + e.getMessage(), e));
+            directory.dismiss();
         }
     }
 
     /** Goes on without a directory, once all others know it. */
     private void drop(CopyDirectory directory, Throwable why) {
-        noteProblem(directory, why);
+        directory.noteProblem(why);
         if (directory.member) {
             directory.member = false;
             try {
                 if (begun) {
+                    if (!new CopyQuorum(agreed, CopyDirectory.idsOf(members()), 0).allowsContinuing()) {
+                        directory.write(record(directory), true);
+                    }
                     write();
                     // One that is only slow lacks something from now on, and may be all that is left after a crash.
                     directory.tell(record(directory));
                 }
             } catch (IOException e) {
-                // The live directory fails as well: nothing more may be acknowledged, and this one still has everything
-                // that was.
+                // The live directory fails as well, or too many are lost at once: nothing more may be acknowledged,
+                // and this one still has everything that was.
                 directory.member = true;
                 directory.copiers.values().forEach(GroupCopier::end);
-                LOG.error("cannot record in {} that the copy in {} is lost", live.path(), directory.path(), e);
+                LOG.error("cannot record that the copy in {} is lost, so no change is accepted", directory.path(), e);
                 return;
             }
         }
-        directory.inStep.clear();
-        directory.copiers.values().forEach(GroupCopier::dismiss);
-    }
-
-    private static void noteProblem(CopyDirectory directory, Throwable why) {
-        String problem = String.valueOf(why.getMessage());
-        if (!problem.equals(directory.problem)) {
-            LOG.warn("{} has no copy of the metadata now: {}", directory.path(), problem);
-            directory.problem = problem;
-        }
+        directory.dismiss();
     }
 
     /** All directories, the live one first. */
@@ -556,7 +550,14 @@ public final class CopySet implements Closeable {
 
     /** The directories that have every acknowledged entry, also after the set was closed or abandoned. */
     public synchronized CompleteCopies complete() {
-        return completeWhenAbandoned != null ? completeWhenAbandoned : new CompleteCopies(status(), record(live));
+        return completeWhenAbandoned != null
+                ? completeWhenAbandoned
+                : new CompleteCopies(status(), record(live), agreed);
+    }
+
+    /** Names the directories that the next start should not need. They stay members until the set is closed. */
+    public synchronized void releaseAtClose(Set<String> paths) {
+        leaving = Set.copyOf(paths);
     }
 
     boolean isAbandoned() {
@@ -575,6 +576,10 @@ public final class CopySet implements Closeable {
         List<CopyDirectory> all;
         synchronized (this) {
             all = new ArrayList<>(others);
+            if (begun && !abandoned) {
+                CopyQuorum.release(members(), leaving, generation);
+                leaving = Set.of();
+            }
         }
         for (CopyDirectory other : all) {
             if (other.endCopiers()) {

@@ -55,7 +55,8 @@ public final class MigrateCommand implements Callable<Integer> {
 
     @Option(
             names = "--accept-older-metadata",
-            description = "Migrate a single node even if its metadata are an old copy. Later writes are lost.")
+            description =
+                    "Migrate a single node even if its metadata are an old copy, or half or more of their directories are lost. Later writes are lost.")
     private boolean olderMetadata;
 
     @Mixin
