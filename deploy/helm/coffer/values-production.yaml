@@ -27,7 +27,6 @@ persistence:
     - {name: flash, size: 1Ti, storageClass: node-ssd, class: flash, mountedByNode: true}
 
 location:
-  fromNode: true
   siteLabel: topology.kubernetes.io/zone
 
 spread: required

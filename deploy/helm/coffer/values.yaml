@@ -44,10 +44,8 @@ persistence:
   #    mountedByNode: true  # Each volume is a hostPath, and the node mounts the drive on its subdirectory "disk". The pod then starts
   #                         # without a dead drive, and takes it back when it returns. See docs/deploy/kubernetes.md.
 
-# The failure domains of a cluster's pods, which Coffer names SITE/RACK/HOST. A pod reads them at each start.
+# The failure domains of a cluster's pods, which Coffer names SITE/RACK/HOST. The host is the pod's Kubernetes node. A pod reads them at each start.
 location:
-  # With true, the host is the pod's Kubernetes node. With false, each pod counts as a host, even if it shares its node.
-  fromNode: false
   # The labels of a node that name its site, such as topology.kubernetes.io/zone, and its rack or hypervisor.
   # Empty means one for all nodes. A pod does not start on a node that lacks a label.
   siteLabel: ""

@@ -14,10 +14,7 @@
 {{- if eq (int .Values.replicas) 1 -}}
   {{- if .Values.persistence.disks }}{{ fail "persistence.disks needs replicas of 3 or more: a single node keeps its metadata and objects together" }}{{ end -}}
   {{- if .Values.recovery }}{{ fail "recovery needs replicas of 3 or more: a single node keeps its metadata and objects together" }}{{ end -}}
-  {{- if $location.fromNode }}{{ fail "location.fromNode needs replicas of 3 or more: a single node has only one failure domain" }}{{ end -}}
-{{- end -}}
-{{- if and (or $location.siteLabel $location.rackLabel) (not $location.fromNode) -}}
-  {{- fail "location.siteLabel and location.rackLabel name labels of the pod's node, so they need location.fromNode" -}}
+  {{- if or $location.siteLabel $location.rackLabel }}{{ fail "a label in location needs replicas of 3 or more: a single node has only one failure domain" }}{{ end -}}
 {{- end -}}
 {{- range .Values.extraEnv -}}
   {{- if and $.Values.persistence.disks (eq .name "COFFER_DISKS") -}}

@@ -8,7 +8,6 @@
 {{- $scheme := ternary "HTTP" "HTTPS" (empty .Values.tlsSecret) -}}
 {{- $disks := include "coffer.disks" . | fromYamlArray -}}
 {{- $ports := include "coffer.clientPorts" . | fromYaml -}}
-{{- $fromNode := (.Values.location).fromNode -}}
 {{- $levels := dict "site" (.Values.location).siteLabel "rack" (.Values.location).rackLabel -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -72,8 +71,6 @@ spec:
             - --secret={{ $name }}
             {{- if $cluster }}
             - --peers={{ join "," $peers }}
-            {{- end }}
-            {{- if $fromNode }}
             - --node=$(NODE_NAME)
             {{- end }}
             {{- range $level, $label := $levels }}
@@ -88,7 +85,7 @@ spec:
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            {{- if $fromNode }}
+            {{- if $cluster }}
             - name: NODE_NAME
               valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
             {{- end }}
@@ -128,9 +125,6 @@ spec:
             {{- if $cluster }}
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            {{- if not $fromNode }}
-            - {name: COFFER_NODE_LOCATION, value: "site/rack/$(POD_NAME)"}
-            {{- end }}
             - {name: COFFER_NODE_DIRECTORY, value: /data/node}
             {{- if not $disks }}
             - {name: COFFER_DISKS, value: /data/disk}

@@ -117,7 +117,7 @@ final class HelmChartIT {
                 loseOnePod(kubernetes);
                 loseFirstVolume(kubernetes);
                 assertThat(clusterOf(kubernetes.pods().getFirst())).isEqualTo(cluster);
-                removeFormerNodes(kubernetes.pods().getFirst(), "coffer-1");
+                removeFormerNodes(kubernetes.pods().getFirst(), "node-1");
                 load.readBack();
                 assertThat(load.failures()).isEmpty();
             }
@@ -141,7 +141,7 @@ final class HelmChartIT {
                 kubernetes.helm("upgrade", "coffer", CHART, "--reuse-values");
                 replace(kubernetes, 2, "node-2");
                 assertThat(locations(kubernetes))
-                        .containsExactly("site/rack/coffer-0", "site/rack/coffer-1", "site/rack/coffer-2");
+                        .containsExactly("site/rack/coffer-0", "site/rack/coffer-1", "site/rack/node-2");
 
                 // The steps of docs/deploy/kubernetes.md. No garbage collector runs here, so the pods are orphans
                 // without that option.
@@ -151,7 +151,7 @@ final class HelmChartIT {
                         "coffer",
                         CHART,
                         "--reuse-values",
-                        "--set=location.fromNode=true,persistence.disks[0].name=hdd,persistence.disks[0].size=1Ti");
+                        "--set=persistence.disks[0].name=hdd,persistence.disks[0].size=1Ti");
                 replace(kubernetes, 2, "shared");
                 replace(kubernetes, 1, "shared");
                 replace(kubernetes, 0, "node-0");

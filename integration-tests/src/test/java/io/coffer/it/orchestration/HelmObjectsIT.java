@@ -192,7 +192,7 @@ final class HelmObjectsIT {
             String owner = "--kube-as-user=owner";
             String zones = "--set=location.siteLabel=" + ZONE;
             await().atMost(PATIENCE).ignoreExceptions().until(() -> kubernetes.helm("list", owner) != null);
-            kubernetes.helm("install", "coffer", CHART, owner, "--set=replicas=3,location.fromNode=true");
+            kubernetes.helm("install", "coffer", CHART, owner, "--set=replicas=3");
             try (Pod pod = kubernetes.start(0)) {
                 awaitLog(pod, "founds the cluster");
             }

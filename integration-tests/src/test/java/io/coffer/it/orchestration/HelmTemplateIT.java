@@ -39,8 +39,7 @@ final class HelmTemplateIT {
             config.tls.enabled=true,tlsSecret= | config.tls.enabled needs tlsSecret
             extraEnv[0].name=COFFER_DISKS,extraEnv[0].value=/own | would replace COFFER_DISKS
             replicas=1 | persistence.disks needs replicas
-            replicas=1,persistence.disks=null | location.fromNode needs replicas
-            location.fromNode=false | need location.fromNode
+            replicas=1,persistence.disks=null | a label in location needs replicas
             persistence.disks[1].name=hdd | the name hdd twice
             persistence.disks[1].class=ssd | no item of persistence.disks has that class
             podLabels.app\\.kubernetes\\.io/name=x | which the chart sets itself

@@ -44,7 +44,7 @@ final class PodLocation {
             description = "The value of that label, if the pod has a copy of it.")
     private String rack = "";
 
-    /** Empty if the chart sets the location itself. */
+    /** Empty for a single node. */
     Optional<String> find(Nodes nodes) throws IOException, StartException {
         if (node.isEmpty()) {
             return Optional.empty();
