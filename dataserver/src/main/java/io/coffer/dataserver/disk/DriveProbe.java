@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 public final class DriveProbe {
     private static final String FILE_NAME = "probe";
     private static final int BYTES = 1 << 20;
+    private static final int BLOCK_BYTES = 4096;
 
     private DriveProbe() {}
 
@@ -23,6 +24,17 @@ public final class DriveProbe {
             writeAndRead(files);
         } catch (NoSpaceException | ReadOnlyException e) {
             read(files);
+        }
+    }
+
+    /** Overwrites one block of a file that stays, which costs a hard disk a single access. */
+    static void writeBlock(FileSystem files, long seed) throws IOException {
+        // Some file systems skip a write that changes nothing.
+        byte[] bytes = new byte[BLOCK_BYTES];
+        new SplittableRandom(seed).nextBytes(bytes);
+        try (StorageFile file = files.open(FILE_NAME, OpenMode.CREATE)) {
+            file.write(ByteBuffer.wrap(bytes), 0);
+            file.sync();
         }
     }
 

@@ -1,15 +1,18 @@
 package io.coffer.dataserver.disk;
 
+import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.PendingCalls;
+import io.coffer.common.io.ReadOnlyException;
 import io.coffer.dataserver.format.DiskIdentity;
 import java.io.IOException;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the drive under an open disk has gone, and that a failed one works again. In both cases the disk must be closed: a drive with open
+ * Notices that the drive under an idle disk fails its writes, that it has gone, and that a failed one works again. In the last two cases the disk must be closed: a drive with open
  * files cannot be mounted again, and only a new opening finds out which writes have survived a failure. A disk that can still be read but not written
  * stays open, because it may have the last copy of a chunk. Used by the thread of the disk's upkeep.
  */
@@ -22,13 +25,21 @@ public final class DriveWatch {
     /** A drive that takes no writes is spared a probe at most checks. */
     private static final int CHECKS_PER_PROBE = 5;
 
+    /** A disk without a commit during so many checks gets a test write. */
+    static final int IDLE_CHECKS = 30;
+
     private final DiskDirectory directory;
     private final DiskHealth health;
+    private final LongSupplier commits;
+    private long lastCommit;
+    private long idleChecks;
     private int failedChecks;
     private int checksWithoutWrites;
     private boolean writesAgain;
 
-    DriveWatch(DiskDirectory directory, DiskHealth health) {
+    /** @param commits a number that changes with every durable write */
+    DriveWatch(DiskDirectory directory, DiskHealth health, LongSupplier commits) {
+        this.commits = commits;
         this.directory = directory;
         this.health = health;
     }
@@ -37,6 +48,12 @@ public final class DriveWatch {
     public void check() {
         PendingCalls calls = health.hangWatch().calls();
         calls.run(PendingCalls.Kind.READ, this::checkPresence);
+        long commit = commits.getAsLong();
+        idleChecks = commit == lastCommit ? idleChecks + 1 : 1;
+        lastCommit = commit;
+        if (idleChecks % IDLE_CHECKS == 0 && health.isAppendable()) {
+            calls.run(PendingCalls.Kind.WRITE, this::checkWrites);
+        }
         if (health.isReadable()
                 && !health.isAppendable()
                 && !writesAgain
@@ -68,6 +85,18 @@ public final class DriveWatch {
             // Other errors, such as a lack of descriptors, hit all disks at once.
             if (DamagedFileException.isBadSector(e) && ++failedChecks >= MAX_FAILED_CHECKS) {
                 health.failed("its file system answers with errors: " + e.getMessage());
+            }
+        }
+    }
+
+    private void checkWrites() {
+        try {
+            DriveProbe.writeBlock(directory.files(), idleChecks);
+        } catch (IOException e) {
+            // A lack of space or descriptors says nothing about the drive.
+            if (e instanceof ReadOnlyException || DamagedFileException.isBadSector(e)) {
+                ChunkException failure = health.writeFailed(e);
+                LOG.debug("the test write to disk {} failed", directory.path(), failure);
             }
         }
     }

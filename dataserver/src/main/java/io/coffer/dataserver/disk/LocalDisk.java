@@ -60,7 +60,7 @@ public final class LocalDisk implements AutoCloseable {
         this.options = options;
         health = new DiskHealth(directory.path(), directory.hangWatch());
         speed = new DiskSpeed(directory, health);
-        drive = new DriveWatch(directory, health);
+        drive = new DriveWatch(directory, health, this::durableBefore);
         FileSystem files = speed.files();
         space = new DiskSpace(files, directory.path(), health, options, hooks.liveBytes);
         backups = new BackupFiles(directory.files(), space);

@@ -9,6 +9,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
+import io.coffer.common.io.fault.FaultRule;
 import io.coffer.common.io.fault.FaultyFileSystem;
 import java.io.IOException;
 import java.util.Random;
@@ -20,6 +21,7 @@ final class DriveWatchTest {
     private final FaultyFileSystem files = new FaultyFileSystem(new CrashableFileSystem());
     private DiskHealth health;
     private DriveWatch watch;
+    private long commits;
 
     @BeforeEach
     void open() throws Exception {
@@ -27,7 +29,7 @@ final class DriveWatchTest {
                 new ClusterId(new UUID(1, 1)), new NodeId(new UUID(2, 2)), null, ClusterMap.EMPTY, null);
         DiskDirectory directory = DiskDirectory.open(files, "/d", owner, 1, new Random(1));
         health = new DiskHealth("/d", directory.hangWatch());
-        watch = new DriveWatch(directory, health);
+        watch = new DriveWatch(directory, health, () -> commits);
     }
 
     private void check(int times) {
@@ -46,6 +48,25 @@ final class DriveWatchTest {
         assertThat(health.state()).isEqualTo(Disk.State.HEALTHY);
         check(1);
         assertThat(health.isReadable()).isFalse();
+    }
+
+    @Test
+    void onlyAnIdleDiskGetsTestWritesAndOnlyAnErrorOfItsMediumFailsIt() {
+        FaultRule full = files.inject(Attempt.Operation.WRITE, new Fault.NoSpace());
+        for (int i = 0; i < 2 * DriveWatch.IDLE_CHECKS; i++) {
+            commits++;
+            check(1);
+        }
+        assertThat(full.fired()).isZero();
+        check(2 * DriveWatch.IDLE_CHECKS);
+        assertThat(full.fired()).isEqualTo(2);
+        assertThat(health.state()).isEqualTo(Disk.State.HEALTHY);
+
+        files.clear();
+        files.inject(Attempt.Operation.SYNC, new Fault.InputOutputError());
+        check(DriveWatch.IDLE_CHECKS);
+        assertThat(health.state()).isEqualTo(Disk.State.FAILED);
+        assertThat(health.isReadable()).isTrue();
     }
 
     @Test
