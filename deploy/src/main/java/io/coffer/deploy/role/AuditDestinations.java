@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class AuditDestinations {
     private static final Logger LOG = LoggerFactory.getLogger(AuditDestinations.class);
 
-    private static final String DIRECTORY = "audit";
+    public static final String DIRECTORY = "audit";
     private static final int MAX_TOKEN_BYTES = 16 << 10;
 
     /** A webhook's response is ignored, but some webhooks echo a part of the request. */

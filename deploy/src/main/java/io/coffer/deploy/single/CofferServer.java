@@ -175,6 +175,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
 
             // Existing stores have their audit log inside the metadata directory.
             FileSystem home = directories.first().existing(StoreDirectory.META);
+            AuditLogCopies audit = resources.add(new AuditLogCopies(home));
             GatewayRole gateway = new GatewayRole(
                     context,
                     config.gateway(),
@@ -204,7 +205,8 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                             config.backup(),
                             config.storage().scrubPeriod()));
 
-            this.copies = resources.add(MetadataCopies.start(meta, data, directories, storeKeys, identity.cluster()));
+            this.copies =
+                    resources.add(MetadataCopies.start(meta, data, directories, storeKeys, audit, identity.cluster()));
             if (directories.isNew()) {
                 copies.awaitAll(FIRST_COPIES);
             }

@@ -43,6 +43,7 @@ final class MetadataCopies implements AutoCloseable {
     private final StoreDirectories directories;
     private final StoreDirectory holder;
     private final StoreKeys keys;
+    private final AuditLogCopies audit;
     private final List<StoreDirectory> others = new CopyOnWriteArrayList<>();
     private final ClusterId cluster;
     private final DataServer data;
@@ -59,7 +60,13 @@ final class MetadataCopies implements AutoCloseable {
     private final IsolatedCalls repairing = new IsolatedCalls("key-repair", DISK_PATIENCE);
 
     private MetadataCopies(
-            MetaServer meta, DataServer data, StoreDirectories directories, StoreKeys keys, ClusterId cluster) {
+            MetaServer meta,
+            DataServer data,
+            StoreDirectories directories,
+            StoreKeys keys,
+            AuditLogCopies audit,
+            ClusterId cluster) {
+        this.audit = audit;
         this.data = data;
         this.meta = meta;
         this.directories = directories;
@@ -76,8 +83,13 @@ final class MetadataCopies implements AutoCloseable {
 
     /** Begins to keep copies. The disks are open. */
     static MetadataCopies start(
-            MetaServer meta, DataServer data, StoreDirectories directories, StoreKeys keys, ClusterId cluster) {
-        return new MetadataCopies(meta, data, directories, keys, cluster);
+            MetaServer meta,
+            DataServer data,
+            StoreDirectories directories,
+            StoreKeys keys,
+            AuditLogCopies audit,
+            ClusterId cluster) {
+        return new MetadataCopies(meta, data, directories, keys, audit, cluster);
     }
 
     /** Keeps a copy in a directory that was left out at the start, too. */
@@ -113,10 +125,15 @@ final class MetadataCopies implements AutoCloseable {
         }
         for (StoreDirectory directory : others) {
             try {
-                keeping.computeIfAbsent(directory.path(), _ -> new IsolatedCalls("metadata-copy", DISK_PATIENCE))
-                        .run(() -> keepIn(directory));
+                if (keeping.computeIfAbsent(directory.path(), _ -> new IsolatedCalls("metadata-copy", DISK_PATIENCE))
+                        .call(() -> keepIn(directory))) {
+                    audit.update(directory);
+                } else {
+                    audit.forget(directory);
+                }
                 problems.remove(directory.path());
             } catch (IOException | RuntimeException e) {
+                audit.forget(directory);
                 String problem = String.valueOf(e.getMessage());
                 if (!problem.equals(problems.put(directory.path(), problem))) {
                     LOG.warn("no copy of the metadata can be kept in {}: {}", directory.path(), problem);
@@ -125,7 +142,8 @@ final class MetadataCopies implements AutoCloseable {
         }
     }
 
-    private void keepIn(StoreDirectory directory) throws IOException {
+    /** Returns false if the disk of the directory is absent or out of use. */
+    private boolean keepIn(StoreDirectory directory) throws IOException {
         try {
             String disk = directory.pathOf(StoreDirectory.DISK);
             if (data.hasLost(disk)) {
@@ -140,7 +158,9 @@ final class MetadataCopies implements AutoCloseable {
                 if (!closed) {
                     meta.keepCopyIn(directory.inside(StoreDirectory.META));
                 }
+                return true;
             }
+            return false;
         } catch (StartException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -164,7 +164,6 @@ class LostDirectoryIT {
             put(s3, "kept", 50_000);
             String admin = store.admin().toString();
             String disk = CofferCommand.admin(admin, "disk", "list")
-                    .path("items")
                     .valueStream()
                     .filter(one -> one.path("path").asString().endsWith("one/disk"))
                     .findFirst()
@@ -182,6 +181,10 @@ class LostDirectoryIT {
         try (StoreProcess store = StoreProcess.start(directories.subList(1, 2), oneCopy);
                 S3Client s3 = client(store.s3())) {
             requireAll(s3);
+            assertThat(CofferCommand.admin(store.admin().toString(), "audit", "search")
+                            .toString())
+                    .as("the audit log of the directory that was in use")
+                    .contains("CreateBucket");
         }
     }
 

@@ -9,8 +9,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +62,13 @@ public final class AuditFiles {
 
     public Scan scan(Series series, Position from, AuditFilter filter, int limit) throws IOException {
         return new Scanner(series, filter, limit).run(from);
+    }
+
+    /** The logs that other directories of a single-node deployment have written, by their ids. */
+    public Map<UUID, AuditFiles> copies() throws IOException {
+        Map<UUID, AuditFiles> copies = new TreeMap<>();
+        AuditMirror.copiesIn(directory).forEach((id, copy) -> copies.put(id, new AuditFiles(copy, scanBytes)));
+        return copies;
     }
 
     /** The end of the current file, whose first and last lines may be incomplete; empty if it cannot be read. */

@@ -47,8 +47,8 @@ public final class FileSink implements AuditSink {
 
     @Override
     public boolean write(Series series, List<byte[]> lines) throws IOException {
-        if (series != Series.CHANGES) {
-            requireReserve();
+        if (series != Series.CHANGES && isNearlyFull(directory)) {
+            throw new IOException("the disk is nearly full, so only changes are written");
         }
         byte[] batch = AuditSink.joined(lines);
         if (!append(series, batch)) {
@@ -60,11 +60,9 @@ public final class FileSink implements AuditSink {
         return true;
     }
 
-    private void requireReserve() throws IOException {
+    static boolean isNearlyFull(FileSystem directory) throws IOException {
         FileSystem.Space space = directory.space();
-        if (space.usableBytes() < Math.min(RESERVE_BYTES, space.totalBytes() / RESERVE_PARTS)) {
-            throw new IOException("the disk is nearly full, so only changes are written");
-        }
+        return space.usableBytes() < Math.min(RESERVE_BYTES, space.totalBytes() / RESERVE_PARTS);
     }
 
     /** Returns false, and writes nothing, if the file is too full. */

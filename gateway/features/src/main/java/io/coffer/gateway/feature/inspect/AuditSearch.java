@@ -4,6 +4,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.concurrent.ElasticPool;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.audit.AuditFiles;
 import io.coffer.gateway.core.audit.AuditFiles.Position;
@@ -19,12 +20,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +39,10 @@ public final class AuditSearch {
     private static final int QUEUED = 32;
 
     private final Peers peers;
+    private final String name;
     private final Optional<AuditFiles> files;
     private final Sealer sealer;
+    private final IsolatedCalls copyReads = new IsolatedCalls("audit-copies", Duration.ofSeconds(10));
     private final Peers.Topic<Question, Answer> topic;
 
     /**
@@ -50,11 +55,13 @@ public final class AuditSearch {
 
     record Answer(Map<Series, Scan> scans, Omission.@Nullable Reason omitted) {}
 
-    AuditSearch(Peers peers, Optional<AuditFiles> files, Sealer sealer) {
+    AuditSearch(Peers peers, String name, Optional<AuditFiles> files, Sealer sealer) {
+        this.name = name;
         this.peers = peers;
         this.files = files;
         this.sealer = sealer;
-        this.topic = peers.serve(new Peers.Topic<>("audit", Question.class, Answer.class, this::scan, scanners()));
+        this.topic = peers.serve(new Peers.Topic<>(
+                "audit", Question.class, Answer.class, question -> scan(files, question), scanners()));
     }
 
     /** Scans have their own threads, so that neither their work nor a hanging disk takes those of requests. Idle ones end. */
@@ -69,19 +76,20 @@ public final class AuditSearch {
     public Result search(AuditFilter filter, Set<Series> series, String after, int limit)
             throws GeneralSecurityException {
         List<Peers.Peer> all = peers.of(Set.of(Node.Role.GATEWAY, Node.Role.METASERVER));
-        AuditCursor from = after.isEmpty() ? newest(all, series) : AuditCursor.open(after, sealer, filter.tenant());
+        List<Omission> omissions = new ArrayList<>();
+        Map<NodeId, AuditFiles> copies = copies(omissions);
+        List<NodeId> logs = Stream.concat(all.stream().map(Peers.Peer::id), copies.keySet().stream())
+                .toList();
+        AuditCursor from = after.isEmpty() ? newest(logs, series) : AuditCursor.open(after, sealer, filter.tenant());
         Peers.Answers<Answer> answers = peers.ask(
                 topic,
                 all.stream().filter(peer -> !from.of(peer.id()).isEmpty()).toList(),
                 peer -> new Question(filter, from.of(peer.id()), limit));
-        List<Omission> omissions = new ArrayList<>(answers.omissions());
+        omissions.addAll(answers.omissions());
         List<Source> sources = new ArrayList<>();
-        answers.given().forEach((peer, answer) -> {
-            answer.scans().forEach((which, scan) -> sources.add(new Source(peer.id(), which, scan)));
-            if (answer.omitted() != null) {
-                omissions.add(new Omission(peer.name(), answer.omitted()));
-            }
-        });
+        answers.given().forEach((peer, answer) -> take(peer.id(), peer.name(), answer, sources, omissions));
+        copies.forEach((id, log) ->
+                take(id, name, scanCopy(log, new Question(filter, from.of(id), limit)), sources, omissions));
         List<AuditRecord> records = merge(sources, limit);
         AuditCursor next = new AuditCursor();
         sources.forEach(source -> next.put(source.node, source.series, source.position()));
@@ -89,16 +97,45 @@ public final class AuditSearch {
                 records,
                 next.seal(sealer, filter.tenant()),
                 filter.tenant().isEmpty()
-                        ? omissions
+                        ? omissions.stream().distinct().toList()
                         : omissions.stream()
                                 .map(omission -> new Omission("", omission.reason()))
                                 .distinct()
                                 .toList());
     }
 
-    private static AuditCursor newest(List<Peers.Peer> peers, Set<Series> series) {
+    /** The logs from the other directories of a single-node deployment. Each is searched like that of a further node. */
+    private Map<NodeId, AuditFiles> copies(List<Omission> omissions) {
+        Map<NodeId, AuditFiles> copies = new LinkedHashMap<>();
+        try {
+            if (files.isPresent()) {
+                copyReads.call(files.get()::copies).forEach((id, copy) -> copies.put(new NodeId(id), copy));
+            }
+        } catch (IOException e) {
+            LOG.warn("the copies of the audit files cannot be searched: {}", e.getMessage());
+            omissions.add(new Omission(name, Omission.Reason.UNREADABLE));
+        }
+        return copies;
+    }
+
+    private Answer scanCopy(AuditFiles copy, Question question) {
+        try {
+            return copyReads.call(() -> scan(Optional.of(copy), question));
+        } catch (IOException e) {
+            return new Answer(Map.of(), Omission.Reason.UNREADABLE);
+        }
+    }
+
+    private static void take(NodeId log, String name, Answer answer, List<Source> sources, List<Omission> omissions) {
+        answer.scans().forEach((which, scan) -> sources.add(new Source(log, which, scan)));
+        if (answer.omitted() != null) {
+            omissions.add(new Omission(name, answer.omitted()));
+        }
+    }
+
+    private static AuditCursor newest(List<NodeId> logs, Set<Series> series) {
         AuditCursor cursor = new AuditCursor();
-        peers.forEach(peer -> series.forEach(which -> cursor.put(peer.id(), which, Position.NEWEST)));
+        logs.forEach(log -> series.forEach(which -> cursor.put(log, which, Position.NEWEST)));
         return cursor;
     }
 
@@ -120,7 +157,7 @@ public final class AuditSearch {
         return records;
     }
 
-    private Answer scan(Question question) {
+    private static Answer scan(Optional<AuditFiles> files, Question question) {
         Map<Series, Scan> scans = new EnumMap<>(Series.class);
         if (files.isEmpty()) {
             return new Answer(scans, Omission.Reason.FILES_OFF);

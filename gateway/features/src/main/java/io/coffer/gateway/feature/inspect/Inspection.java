@@ -26,7 +26,7 @@ public record Inspection(
         Peers peers = new Peers(local.id(), local.name(), local.relay());
         RecentRequests requests = new RecentRequests(peers, local.name());
         return new Inspection(
-                new AuditSearch(peers, local.audit(), sealer),
+                new AuditSearch(peers, local.name(), local.audit(), sealer),
                 requests,
                 new LiveRequests(peers, requests),
                 Processes.serve(peers, local.process()),

@@ -6,6 +6,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.gateway.core.audit.AuditFiles;
 import io.coffer.gateway.core.audit.AuditFilter;
+import io.coffer.gateway.core.audit.AuditMirror;
 import io.coffer.gateway.core.audit.AuditRecord;
 import io.coffer.gateway.core.audit.FileSink;
 import io.coffer.gateway.core.audit.Series;
@@ -54,17 +55,21 @@ class AuditSearchTest {
 
     /** Returns the record's request id. */
     private String write(int node, Series series, String account) throws IOException {
+        return write(disks.get(node), series, account);
+    }
+
+    private String write(CrashableFileSystem disk, Series series, String account) throws IOException {
         String id = "r" + written;
         append(
-                node,
+                disk,
                 series,
                 "{\"time\":\"%s\",\"request\":\"%s\",\"account\":\"%s\",\"target\":\"/b/größe\"}\n"
                         .formatted(Instant.ofEpochMilli(millisOf(written++)), id, account));
         return id;
     }
 
-    private void append(int node, Series series, String text) throws IOException {
-        new FileSink(disks.get(node), fileBytes, keep).write(series, List.of(text.getBytes(StandardCharsets.UTF_8)));
+    private void append(CrashableFileSystem disk, Series series, String text) throws IOException {
+        new FileSink(disk, fileBytes, keep).write(series, List.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private List<String> writeChanges(int count, String account) throws IOException {
@@ -112,6 +117,29 @@ class AuditSearchTest {
         assertThat(omissions).isEmpty();
     }
 
+    /** The first gateway stands for a single node, which uses one directory after the other. */
+    @Test
+    void aDirectoryFindsTheRecordsOfAllThatWereInUseBefore() throws Exception {
+        List<CrashableFileSystem> all = List.of(new CrashableFileSystem(), new CrashableFileSystem(), disks.getFirst());
+        List<String> newestFirst = new ArrayList<>();
+        for (int inUse : new int[] {0, 1, 0, 2}) {
+            for (int i = 0; i < 25; i++) {
+                newestFirst.addFirst(write(all.get(inUse), Series.values()[i % 2], "usual"));
+                AuditMirror.exchange(all.get(inUse), all.get((inUse + 1 + i % 2) % 3));
+            }
+            AuditMirror.exchange(all.get(inUse), all.get((inUse + 2) % 3));
+        }
+        List<String> found = new ArrayList<>();
+        String after = "";
+        do {
+            AuditSearch.Result page = gateways.getFirst().search(ALL, EnumSet.allOf(Series.class), after, 7);
+            page.records().forEach(record -> found.add(record.request()));
+            assertThat(page.omissions()).isEmpty();
+            after = page.next();
+        } while (!after.isEmpty());
+        assertThat(found).isEqualTo(newestFirst);
+    }
+
     @Test
     void aPageEndsWithItsBudgetEvenIfItIsEmpty() throws Exception {
         String wanted = write(1, Series.CHANGES, "rare");
@@ -152,7 +180,10 @@ class AuditSearchTest {
     void damageHidesNoOtherRecord() throws Exception {
         fileBytes = 1 << 20;
         String first = write(0, Series.REFUSALS, "a");
-        append(0, Series.REFUSALS, "x".repeat(300_000) + "\n\n[]\n{\"time\":\"2026-01-01T10:00:00.000Z\",\"req");
+        append(
+                disks.get(0),
+                Series.REFUSALS,
+                "x".repeat(300_000) + "\n\n[]\n{\"time\":\"2026-01-01T10:00:00.000Z\",\"req");
         String last = write(0, Series.REFUSALS, "a");
         assertThat(from("", ALL, 10)).containsExactly(last, first);
     }

@@ -1,0 +1,67 @@
+package io.coffer.deploy.single;
+
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.IsolatedCalls;
+import io.coffer.deploy.role.AuditDestinations;
+import io.coffer.gateway.core.audit.AuditMirror;
+import io.coffer.metaserver.MetaServerIdentity;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Copies the audit log to the directories that have a copy of the metadata, and once more when it is closed after the log. Thread-safe. */
+final class AuditLogCopies implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AuditLogCopies.class);
+    private static final Duration DISK_PATIENCE = Duration.ofSeconds(5);
+
+    private final FileSystem inUse;
+
+    /** One for each directory, so that a hanging one does not hold up the others. */
+    private final Map<StoreDirectory, IsolatedCalls> calls = new ConcurrentHashMap<>();
+
+    private final Set<StoreDirectory> failing = ConcurrentHashMap.newKeySet();
+
+    /** @param inUse the directory of the metadata in use */
+    AuditLogCopies(FileSystem inUse) {
+        this.inUse = inUse;
+    }
+
+    /** Brings the copies in a directory up to date. A long copy continues after this returns. */
+    void update(StoreDirectory directory) {
+        FileSystem other = directory.existing(StoreDirectory.META);
+        try {
+            calls.computeIfAbsent(directory, _ -> new IsolatedCalls("audit-copy", DISK_PATIENCE))
+                    .run(() -> AuditMirror.exchange(logIn(inUse), logIn(other)));
+            failing.remove(directory);
+        } catch (IOException e) {
+            if (failing.add(directory)) {
+                LOG.warn("the copy of the audit log in {} is behind: {}", directory.path(), e.getMessage());
+            }
+        }
+    }
+
+    /** Leaves a directory alone whose drive has gone, or is no longer trusted. */
+    void forget(StoreDirectory directory) {
+        calls.remove(directory);
+    }
+
+    /** Nothing is written to an empty mount point. */
+    private static FileSystem logIn(FileSystem metadata) throws IOException {
+        if (MetaServerIdentity.read(metadata).isEmpty()) {
+            throw new IOException("the metadata are not there");
+        }
+        if (!metadata.exists(AuditDestinations.DIRECTORY)) {
+            metadata.createDirectories(AuditDestinations.DIRECTORY);
+        }
+        return metadata.subdirectory(AuditDestinations.DIRECTORY);
+    }
+
+    @Override
+    public void close() {
+        calls.keySet().forEach(this::update);
+    }
+}
