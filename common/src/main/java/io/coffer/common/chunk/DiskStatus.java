@@ -7,6 +7,7 @@ import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.io.Backing;
 import java.util.Map;
 
 /**
@@ -22,7 +23,7 @@ import java.util.Map;
  * @param members the bytes of each volume that has any on the disk
  * @param accessMicros the recent time that the disk has needed for one access; 0 if it is unknown
  * @param diskClass the class that the disk remembers, which counts only at its first registration and in a restore
- * @param drive equal for the disks of the node that are parts of one drive; empty if it is unknown
+ * @param backing tells which disks of the node fail together
  */
 public record DiskStatus(
         DiskId disk,
@@ -38,7 +39,7 @@ public record DiskStatus(
         Map<VolumeId, MemberBytes> members,
         long accessMicros,
         DiskClass diskClass,
-        String drive) {
+        Backing backing) {
     public DiskStatus {
         members = Map.copyOf(members);
     }
@@ -68,31 +69,35 @@ public record DiskStatus(
                 Map.of(),
                 0,
                 DiskClass.DEFAULT,
-                "");
+                Backing.UNKNOWN);
     }
 
     public DiskStatus withRepair(RepairReport report) {
-        return with(report, members, accessMicros, diskClass, drive);
+        return with(report, members, accessMicros, diskClass, backing);
     }
 
     public DiskStatus withMembers(Map<VolumeId, MemberBytes> bytes) {
-        return with(repair, bytes, accessMicros, diskClass, drive);
+        return with(repair, bytes, accessMicros, diskClass, backing);
     }
 
     public DiskStatus withAccessMicros(long micros) {
-        return with(repair, members, micros, diskClass, drive);
+        return with(repair, members, micros, diskClass, backing);
     }
 
     public DiskStatus withClass(DiskClass other) {
-        return with(repair, members, accessMicros, other, drive);
+        return with(repair, members, accessMicros, other, backing);
     }
 
-    public DiskStatus withDrive(String other) {
+    public DiskStatus withBacking(Backing other) {
         return with(repair, members, accessMicros, diskClass, other);
     }
 
     private DiskStatus with(
-            RepairReport report, Map<VolumeId, MemberBytes> bytes, long micros, DiskClass newClass, String newDrive) {
+            RepairReport report,
+            Map<VolumeId, MemberBytes> bytes,
+            long micros,
+            DiskClass newClass,
+            Backing newBacking) {
         return new DiskStatus(
                 disk,
                 path,
@@ -107,13 +112,17 @@ public record DiskStatus(
                 bytes,
                 micros,
                 newClass,
-                newDrive);
+                newBacking);
+    }
+
+    public String drive() {
+        return backing.drive();
     }
 
     /** The disk as its node registers it. */
     public Disk toDisk(NodeId node) {
         return new Disk(disk, node, path, state, totalBytes, freeBytes)
                 .withClass(diskClass)
-                .withDrive(drive);
+                .withDrive(drive());
     }
 }

@@ -97,9 +97,9 @@ public interface FileSystem {
 
     Space space() throws IOException;
 
-    /** A text that the file systems of one drive have in common; empty if the drive is unknown. It never waits for the drive. */
-    default String drive() {
-        return "";
+    /** The hardware under the files. It never waits for the drive. */
+    default Backing backing() {
+        return Backing.UNKNOWN;
     }
 
     /** This file system seen from one of its directories; nothing is created. */

@@ -57,11 +57,15 @@ public final class RealFileSystem implements FileSystem {
     /** How many users of this disk count its space, each a part. */
     private final IntSupplier sharers;
 
-    private final Supplier<String> drive;
+    private final Supplier<Backing> backing;
 
     private RealFileSystem(
-            Path root, Optional<Libc> libc, LongUnaryOperator keptBytes, IntSupplier sharers, Supplier<String> drive) {
-        this.drive = drive;
+            Path root,
+            Optional<Libc> libc,
+            LongUnaryOperator keptBytes,
+            IntSupplier sharers,
+            Supplier<Backing> backing) {
+        this.backing = backing;
         this.sharers = sharers;
         this.root = root;
         this.libc = libc;
@@ -75,7 +79,7 @@ public final class RealFileSystem implements FileSystem {
 
     public static RealFileSystem at(Path directory) {
         return new RealFileSystem(
-                directory.toAbsolutePath().normalize(), Libc.instance(), total -> 0, () -> 1, () -> "");
+                directory.toAbsolutePath().normalize(), Libc.instance(), total -> 0, () -> 1, () -> Backing.UNKNOWN);
     }
 
     /**
@@ -84,22 +88,22 @@ public final class RealFileSystem implements FileSystem {
      * @param bytes computes the space from the size of the disk, which may not be mounted yet
      */
     public RealFileSystem keeping(LongUnaryOperator bytes) {
-        return new RealFileSystem(root, libc, bytes, sharers, drive);
+        return new RealFileSystem(root, libc, bytes, sharers, backing);
     }
 
     /** The same tree to one of so many who use this disk alike, which is asked each time: {@link #space} tells its part. */
     public RealFileSystem sharedBy(IntSupplier users) {
-        return new RealFileSystem(root, libc, keptBytes, users, drive);
+        return new RealFileSystem(root, libc, keptBytes, users, backing);
     }
 
-    /** The same tree with a source for {@link #drive}. */
-    public RealFileSystem onDrive(Supplier<String> identity) {
-        return new RealFileSystem(root, libc, keptBytes, sharers, identity);
+    /** The same tree with a source for {@link #backing}. */
+    public RealFileSystem backedBy(Supplier<Backing> hardware) {
+        return new RealFileSystem(root, libc, keptBytes, sharers, hardware);
     }
 
     @Override
-    public String drive() {
-        return drive.get();
+    public Backing backing() {
+        return backing.get();
     }
 
     /** Equal for trees that are on one device, or will be, where they aren't there yet; empty where devices can't be told apart. */
@@ -123,7 +127,7 @@ public final class RealFileSystem implements FileSystem {
 
     static RealFileSystem portable(Path directory) {
         return new RealFileSystem(
-                directory.toAbsolutePath().normalize(), Optional.empty(), total -> 0, () -> 1, () -> "");
+                directory.toAbsolutePath().normalize(), Optional.empty(), total -> 0, () -> 1, () -> Backing.UNKNOWN);
     }
 
     /**
@@ -424,7 +428,7 @@ public final class RealFileSystem implements FileSystem {
 
     @Override
     public FileSystem subdirectory(String path) {
-        return new RealFileSystem(resolve(path), libc, keptBytes, sharers, drive);
+        return new RealFileSystem(resolve(path), libc, keptBytes, sharers, backing);
     }
 
     @Override

@@ -71,8 +71,8 @@ public final class WatchedFileSystem implements FileSystem {
     }
 
     @Override
-    public String drive() {
-        return files.drive();
+    public Backing backing() {
+        return files.backing();
     }
 
     @Override

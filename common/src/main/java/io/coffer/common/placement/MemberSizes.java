@@ -58,6 +58,10 @@ public final class MemberSizes {
         return Optional.ofNullable(statuses.get(disk));
     }
 
+    public Collection<DiskStatus> statuses() {
+        return List.copyOf(statuses.values());
+    }
+
     /** The bandwidth of each node that reports one, under the disk that carries its report. That disk may have failed. */
     public Map<DiskId, Long> repairBandwidths() {
         return Map.copyOf(repairBandwidths);

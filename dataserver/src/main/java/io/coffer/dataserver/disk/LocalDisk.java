@@ -417,7 +417,7 @@ public final class LocalDisk implements AutoCloseable {
                         health.reason(),
                         directory.obeyedRevision())
                 .withClass(directory.label().diskClass())
-                .withDrive(directory.files().drive())
+                .withBacking(directory.files().backing())
                 .withAccessMicros(speed.timer().accessMicros());
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.deploy.role;
 
+import io.coffer.common.io.Backing;
 import io.coffer.common.io.MountPoints;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.dataserver.DiskConfig;
@@ -70,7 +71,7 @@ final class SharedFileSystems {
         if (known != null && !known.equals(device(path))) {
             devices.remove(path);
         }
-        return RealFileSystem.at(path).onDrive(() -> drive(path)).sharedBy(() -> users(path));
+        return RealFileSystem.at(path).backedBy(() -> backing(path)).sharedBy(() -> users(path));
     }
 
     /** Looks at nobody else's directory, as that may hang. */
@@ -81,10 +82,13 @@ final class SharedFileSystems {
         return with(path).size();
     }
 
-    /** Directories on one file system stand for separate drives, as in a trial. */
-    private String drive(String path) {
+    private Backing backing(String path) {
         Device device = devices.get(path);
-        return device == null || with(path).size() > 1 ? "" : device.drive;
+        return device == null
+                ? Backing.UNKNOWN
+                : new Backing(
+                        with(path).size() > 1 ? "" : device.drive,
+                        device.drive.isEmpty() ? "file system " + device.number : device.drive);
     }
 
     private List<String> with(String path) {

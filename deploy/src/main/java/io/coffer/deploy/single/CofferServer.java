@@ -171,7 +171,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             LOG.info(
                     "{}",
                     StoreProtection.describe(
-                            protection.scheme(), usable, ready.map().volumes().values()));
+                            protection.scheme(), usable, ready.map().volumes().values(), data.disks()));
 
             // Existing stores have their audit log inside the metadata directory.
             FileSystem home = directories.first().existing(StoreDirectory.META);

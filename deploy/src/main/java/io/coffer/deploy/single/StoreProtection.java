@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 
@@ -109,7 +110,16 @@ final class StoreProtection {
     }
 
     /** The line that tells an operator what the store has. Volumes from before, or of other policies, may bear fewer losses than the scheme. */
-    static String describe(ProtectionScheme scheme, int directories, Collection<Volume> volumes) {
+    static String describe(
+            ProtectionScheme scheme, int directories, Collection<Volume> volumes, List<DiskStatus> disks) {
+        List<String> devices = disks.stream()
+                .map(disk -> disk.backing().device())
+                .filter(device -> !device.isEmpty())
+                .toList();
+        if (Set.copyOf(devices).size() < devices.size()) {
+            return "protection: %s on %d directories; those that share a drive or a file system fail together"
+                    .formatted(scheme, directories);
+        }
         String bears = switch (scheme.losses()) {
             case 0 -> "the loss of a disk loses data";
             case 1 -> "it survives the loss of any one disk";

@@ -30,6 +30,10 @@ final class SharedFileSystemsTest {
         one.createDirectories("");
         assertThat(one.space().totalBytes()).isEqualTo(total / 3);
         assertThat(one.space().usableBytes()).isLessThanOrEqualTo(total / 3);
+        assertThat(one.backing().drive()).as("the drive for placement").isEmpty();
+        assertThat(one.backing().device())
+                .isNotEmpty()
+                .isEqualTo(files.at(path("b")).backing().device());
     }
 
     @Test

@@ -78,13 +78,13 @@ final class SharedDriveTest {
     }
 
     @Test
-    void disksThatWereRegisteredWithoutTheirDrivesOnlyRaiseTheAlarm() throws Exception {
+    void disksThatWereRegisteredWithoutTheirDrivesCountByThemAndRaiseTheAlarm() throws Exception {
         serve("", 4, 2, status -> assertThat(status.toString()).doesNotContain(ALARM));
         describeDrives();
         serve(
                 "",
-                4,
                 2,
+                1,
                 status -> assertThat(status.path("causes").toString())
                         .contains(ALARM, "drive SERIAL-0", "drive SERIAL-1", "Drain all but one")
                         .doesNotContain("VOLUMES_CROWDED"));

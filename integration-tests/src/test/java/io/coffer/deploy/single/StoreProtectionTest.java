@@ -49,9 +49,9 @@ final class StoreProtectionTest {
         ProtectionScheme code = ProtectionScheme.parse("ec-4+2");
         String promise = "protection: ec-4+2 on 6 directories; it survives the loss of any 2 disks";
 
-        assertThat(StoreProtection.describe(code, 6, volumes("ec-4+2", "replica-3")))
+        assertThat(StoreProtection.describe(code, 6, volumes("ec-4+2", "replica-3"), List.of()))
                 .isEqualTo(promise);
-        assertThat(StoreProtection.describe(code, 6, volumes("replica-1", "ec-4+2", "ec-4+1", "replica-1")))
+        assertThat(StoreProtection.describe(code, 6, volumes("replica-1", "ec-4+2", "ec-4+1", "replica-1"), List.of()))
                 .isEqualTo(promise + ", except in the volumes of ec-4+1, replica-1");
     }
 

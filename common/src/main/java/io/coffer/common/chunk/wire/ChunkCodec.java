@@ -18,6 +18,7 @@ import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.io.Backing;
 import io.coffer.proto.rpc.ChunkMessages;
 import io.coffer.proto.rpc.ChunkMessages.ChunkErrorCode;
 import java.util.List;
@@ -117,6 +118,7 @@ public final class ChunkCodec {
                     .setAccessMicros(status.accessMicros())
                     .setDiskClass(status.diskClass().stored())
                     .setDrive(status.drive())
+                    .setDevice(status.backing().device())
                     .setMembers(MemberBytes.toMessage(status.members()))
                     .setRepair(status.repair().toMessage());
         }
@@ -139,7 +141,7 @@ public final class ChunkCodec {
                         MemberBytes.fromMessage(status.getMembers()),
                         status.getAccessMicros(),
                         DiskClass.fromStored(status.getDiskClass()),
-                        status.getDrive()))
+                        new Backing(status.getDrive(), status.getDevice())))
                 .toList();
     }
 

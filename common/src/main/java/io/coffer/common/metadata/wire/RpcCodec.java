@@ -10,6 +10,7 @@ import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.Backing;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -106,7 +107,7 @@ public final class RpcCodec {
                                 MemberBytes.fromMessage(disk.getMembers()),
                                 disk.getAccessMicros(),
                                 DiskClass.fromStored(disk.getDiskClass()),
-                                disk.getDrive())),
+                                new Backing(disk.getDrive(), ""))),
                 m.getMillis(),
                 new KnownVersions(
                         Math.max(KnownVersions.FIRST, m.getOldestVersion()),

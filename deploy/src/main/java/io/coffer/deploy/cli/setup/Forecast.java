@@ -11,6 +11,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.role.DefaultPolicy;
@@ -57,7 +58,7 @@ record Forecast(
                                 disk.bytes(),
                                 disk.bytes())
                         .withClass(disk.classOrDefault())
-                        .withDrive(disk.drive()));
+                        .withDrive(driveOf(disk)));
             }
             if (host < GroupSize.FOR_TWO_LOSSES) {
                 nodes.add(new Node(
@@ -95,6 +96,15 @@ record Forecast(
                 Overflow.room(domains, policy).total(),
                 Stream.concat(unused.stream(), SmallClassNotes.warnings(map, policy, scheme.toString()).stream())
                         .toList());
+    }
+
+    /** Directories that share a file system fail together. */
+    private static String driveOf(DiskSurvey.Verdict disk) {
+        return disk.directory()
+                .filter(_ -> disk.device().isEmpty())
+                .flatMap(directory -> RealFileSystem.at(directory).device())
+                .map(device -> "file system " + device)
+                .orElse(disk.drive());
     }
 
     private static int reads(ProtectionPlan.Outlook outlook, String domain) {

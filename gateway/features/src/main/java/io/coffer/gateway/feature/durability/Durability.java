@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.durability;
 
+import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.VolumeKind;
@@ -7,6 +8,7 @@ import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.repair.RepairCapacity;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -59,6 +61,16 @@ record Durability(Duration rebuild, double annualLoss, String weakest, double an
         parts.put(
                 Losses.METADATA,
                 annualLoss(members, layout.isOneProcess() ? members - 1 : (members - 1) / 2, OPERATOR));
+        for (VolumeKind kind : List.of(large, first)) {
+            // The chunks on one device do not fail independently.
+            int borne = layout.tolerated(kind, FailureDomain.DISK);
+            if (borne < kind.scheme().losses() && layout.hasSharedDevices()) {
+                parts.merge(
+                        kind.equals(large) ? Losses.LARGE : Losses.SMALL,
+                        annualLoss(borne + 1, borne, exposed),
+                        Math::max);
+            }
+        }
         Map.Entry<String, Double> weakest =
                 parts.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow();
         return new Durability(rebuild, weakest.getValue(), weakest.getKey(), chunks);

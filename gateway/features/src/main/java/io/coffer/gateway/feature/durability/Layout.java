@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.durability;
 
+import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomain;
@@ -14,6 +15,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.placement.VolumePlan;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +34,15 @@ final class Layout {
 
     private final ClusterMap map;
     private final FailureDomains domains;
+
+    /** The domains that really fail together, which placement may not know. */
+    private final FailureDomains failing;
+
     private final List<Disk> disks;
     private final Map<VolumeKind, List<Volume>> volumes = new HashMap<>();
     private final List<List<Node>> groups;
 
-    Layout(ClusterMap now, ProtectionPolicy policy, String configured) {
+    Layout(ClusterMap now, Collection<DiskStatus> reports, ProtectionPolicy policy, String configured) {
         Map<String, ProtectionPolicy> policies = new HashMap<>(now.policies());
         policies.put(policy.name(), policy);
         this.map = ClusterMap.of(
@@ -49,6 +55,7 @@ final class Layout {
                         List.copyOf(now.groups().values()))
                 .withPolicies(List.copyOf(policies.values()));
         this.domains = new FailureDomains(map);
+        this.failing = new FailureDomains(SharedDevices.asDrives(map, reports));
         this.disks = policy.kinds().stream()
                 .map(VolumeKind::filter)
                 .distinct()
@@ -89,6 +96,14 @@ final class Layout {
 
     FailureDomains domains() {
         return domains;
+    }
+
+    boolean hasSharedDevices() {
+        return disks.stream().map(Disk::node).anyMatch(failing::hasSharedDrive);
+    }
+
+    FailureDomains failing() {
+        return failing;
     }
 
     /** The serving disks in the sites and classes of the policy. */
@@ -145,7 +160,7 @@ final class Layout {
                 if (!writes || !kind.scheme().isAsync(slots.getFirst())) {
                     parts.add(Quorum.Part.of(
                             slots.stream()
-                                    .map(slot -> domains.domain(
+                                    .map(slot -> failing.domain(
                                             level, volume.members().get(slot).disk()))
                                     .toList(),
                             scheme.width() - (writes ? scheme.writeQuorum() : scheme.readQuorum())));
@@ -174,11 +189,7 @@ final class Layout {
     /** The metadata groups, each of which needs a majority. A metaserver counts as one disk. */
     List<Quorum> metadata(FailureDomain level) {
         if (isOneProcess()) {
-            return List.of(Quorum.of(
-                    domains.serving().stream()
-                            .map(disk -> domains.domain(level, disk.id()))
-                            .toList(),
-                    1));
+            return List.of(Quorum.ofCopies(domains.serving(), disk -> failing.domain(level, disk), 0));
         }
         return groups.stream()
                 .map(group -> Quorum.of(

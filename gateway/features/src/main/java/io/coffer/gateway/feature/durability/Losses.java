@@ -66,7 +66,7 @@ public record Losses(
         List<DiskId> disks = layout.disks().stream().map(Disk::id).toList();
         return new Losses(
                 level.toString(),
-                split(layout.domains(), level, disks).size(),
+                split(layout.failing(), level, disks).size(),
                 writes,
                 asCopies,
                 reads,

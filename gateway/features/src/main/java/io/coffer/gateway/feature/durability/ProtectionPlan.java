@@ -55,7 +55,7 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
      * @param configured the name of the policy that the store is configured with
      */
     public static ProtectionPlan of(ClusterMap map, MemberSizes reports, ProtectionPolicy policy, String configured) {
-        Layout layout = new Layout(map, policy, configured);
+        Layout layout = new Layout(map, reports.statuses(), policy, configured);
         FailureDomains domains = layout.domains();
         List<String> lacks = policy.kinds().stream()
                 .flatMap(kind -> domains.lacks(kind).stream())

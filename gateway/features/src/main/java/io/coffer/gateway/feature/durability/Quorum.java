@@ -1,7 +1,9 @@
 package io.coffer.gateway.feature.durability;
 
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskId;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -61,6 +64,19 @@ record Quorum(List<Part> parts, boolean needsAll) {
     /** @param domains one for each member */
     static Quorum of(List<?> domains, int needed) {
         return new Quorum(List.of(Part.of(domains, domains.size() - needed)), true);
+    }
+
+    /**
+     * The copies of the metadata in a store without metadata groups. A single node stops if it loses more than half of them at once.
+     *
+     * @param incomplete how many of the disks have no complete copy
+     */
+    static Quorum ofCopies(List<Disk> disks, Function<DiskId, Integer> domain, int incomplete) {
+        int complete = disks.size() - incomplete;
+        boolean single = disks.stream().map(Disk::node).distinct().count() == 1;
+        return of(
+                disks.stream().map(Disk::id).map(domain).toList(),
+                incomplete + (single ? Math.ceilDiv(complete, 2) : 1));
     }
 
     /** The slots of each part of a volume. */

@@ -52,7 +52,7 @@ public final class SmallClassNotes {
         return policy.overflowFor(policy.kindFor(0)).isEmpty()
                         || Protections.lacks(map, policy).isPresent()
                 ? List.of()
-                : warnings(new Layout(map, policy, configured), policy);
+                : warnings(new Layout(map, List.of(), policy, configured), policy);
     }
 
     private static List<String> warnings(Layout layout, ProtectionPolicy policy) {

@@ -95,10 +95,10 @@ public record Tolerance(FailureDomain level, int present, int failures, boolean 
     /** Missing copies of the metadata are attributed to the disks that are not healthy, or to any one disk if all are healthy. */
     private static Quorum ofCopies(
             ClusterMap map, List<Disk> working, Function<DiskId, Integer> domain, boolean copied) {
-        List<Integer> copies = working.stream()
+        List<Disk> copies = working.stream()
                 .filter(disk -> copied || disk.state() == Disk.State.HEALTHY)
-                .map(disk -> domain.apply(disk.id()))
                 .toList();
-        return Quorum.of(copies, !copied && copies.size() == map.disks().size() ? 2 : 1);
+        return Quorum.ofCopies(
+                copies, domain, !copied && copies.size() == map.disks().size() ? 1 : 0);
     }
 }

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.repair.RepairOutlook;
 import io.coffer.gateway.access.safeguard.Approvals;
 import io.coffer.gateway.access.safeguard.Weakenings;
+import io.coffer.gateway.feature.durability.SharedDevices;
 import io.coffer.gateway.feature.durability.Tolerance;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
 import io.coffer.gateway.feature.health.window.Incidents;
@@ -108,7 +109,7 @@ public record Findings(
 
     /** A dataserver that does not answer counts as down, although its heartbeats may still arrive. */
     List<Tolerance> tolerance() {
-        ClusterMap answering = map;
+        ClusterMap answering = SharedDevices.asDrives(map, dataservers.disks());
         for (Node node : dataservers.silent()) {
             answering = answering.with(node.withState(Node.State.DOWN));
         }

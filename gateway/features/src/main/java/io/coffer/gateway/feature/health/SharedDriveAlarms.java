@@ -47,7 +47,7 @@ final class SharedDriveAlarms {
                                 + " are parts of one drive, whose failure takes several chunks of an object.",
                         isRecorded
                                 ? "Add drives until each member of a volume can have its own."
-                                : "Placement and the tolerated failures count them as separate drives. Drain all but one of them.")
+                                : "Placement counts them as separate drives. Drain all but one of them.")
                 .at(node);
     }
 }

@@ -62,7 +62,8 @@ final class DurabilityPageTest {
 
     private static Durability durability(String scheme, int metaservers) {
         ProtectionPolicy policy = ProtectionPolicy.of(ProtectionScheme.parse(scheme));
-        return Durability.of(new Layout(cluster(metaservers), policy, scheme), MemberSizes.UNKNOWN, policy, true);
+        return Durability.of(
+                new Layout(cluster(metaservers), List.of(), policy, scheme), MemberSizes.UNKNOWN, policy, true);
     }
 
     private static ClusterMap cluster(int metaservers) {

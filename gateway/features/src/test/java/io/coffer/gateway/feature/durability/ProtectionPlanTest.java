@@ -157,7 +157,8 @@ final class ProtectionPlanTest {
         ProtectionPlan.Outlook outlook = outlook("ec-2+2");
         assertThat(outlook.space().total()).isEqualTo(2 * TIB);
         assertThat(outlook.metadataMembers()).isEqualTo(4);
-        assertThat(outlook.losses().getFirst().weakest()).isEqualTo("large objects; small objects");
+        assertThat(outlook.losses().getFirst().weakest())
+                .isEqualTo("large objects; small objects; metadata and inlined objects");
         assertThat(outlook.losses().get(1).reads()).isZero();
     }
 

@@ -9,6 +9,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.cluster.Volume;
@@ -17,6 +18,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.io.Backing;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.HeldOrphans;
@@ -26,6 +28,9 @@ import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.placement.MemberSizes;
+import io.coffer.gateway.feature.durability.Losses;
+import io.coffer.gateway.feature.durability.ProtectionPlan;
 import io.coffer.gateway.feature.durability.Tolerance;
 import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
@@ -47,6 +52,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Each kind of alarm, and the fault tolerance, in a cluster of three hosts with one volume of three copies. */
@@ -243,6 +250,30 @@ final class AlarmsTest extends AdminFixture {
         members.set(2, new Member(node(0), disk(3)));
         expect(AlarmKind.VOLUMES_CROWDED);
         assertThat(tolerance()).isEqualTo("2 disk, 1 host");
+    }
+
+    /** The devices are those of the three directories of a single node, whose map knows no drives. */
+    @ParameterizedTest
+    @CsvSource({"a a a, 1, 0", "a a b, 2, 0", "a b c, 3, 1"})
+    void directoriesOnOneDeviceCountOnce(String devices, int present, int failures) {
+        disks.clear();
+        for (int i = 0; i < 3; i++) {
+            disks.add(new Disk(disk(i), node(0), "/mnt/" + i, Disk.State.HEALTHY, 1000, 900));
+            members.set(i, new Member(node(0), disk(i)));
+            diskStatuses.add(status(i, Disk.State.HEALTHY, "").withBacking(new Backing("", devices.split(" ", -1)[i])));
+        }
+        JsonNode report = report();
+        assertThat(report.at("/tolerance/0/present").asInt()).isEqualTo(present);
+        assertThat(report.at("/tolerance/0/failures").asInt()).isEqualTo(failures);
+
+        ProtectionPlan plan = ProtectionPlan.of(
+                group.map(),
+                new MemberSizes(diskStatuses),
+                ProtectionPolicy.of(ProtectionScheme.parse("replica-3")),
+                "replica-3");
+        assertThat(plan.outlook().orElseThrow().losses().getFirst())
+                .extracting(Losses::present, Losses::reads)
+                .containsExactly(present, failures);
     }
 
     @Test
