@@ -1,5 +1,6 @@
 package io.coffer.deploy.single;
 
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.IsolatedCalls;
 import io.coffer.deploy.role.AuditDestinations;
@@ -7,6 +8,7 @@ import io.coffer.gateway.core.audit.AuditMirror;
 import io.coffer.metaserver.MetaServerIdentity;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -62,6 +64,6 @@ final class AuditLogCopies implements AutoCloseable {
 
     @Override
     public void close() {
-        calls.keySet().forEach(this::update);
+        Parallel.forEach("audit-close", Math.max(1, calls.size()), List.copyOf(calls.keySet()), this::update);
     }
 }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -30,17 +31,23 @@ public final class AuditMirror {
 
     private AuditMirror() {}
 
-    /** Copies the log of the other directory to the one in use, and all remaining logs to the other. Both directories exist. */
+    /** Gives each of two directories the logs of the other. The copies in the one in use replace those in the other. Both directories exist. */
     public static void exchange(FileSystem inUse, FileSystem other) throws IOException {
         UUID own = idOf(inUse, Optional.empty());
         UUID theirs = idOf(other, Optional.of(own));
         copy(inUse, other, own);
-        for (Map.Entry<UUID, FileSystem> log : copiesIn(inUse).entrySet()) {
+        Map<UUID, FileSystem> known = copiesIn(inUse);
+        for (Map.Entry<UUID, FileSystem> log : known.entrySet()) {
             if (!log.getKey().equals(theirs)) {
                 copy(log.getValue(), other, log.getKey());
             }
         }
         copy(other, inUse, theirs);
+        for (Map.Entry<UUID, FileSystem> log : copiesIn(other).entrySet()) {
+            if (!Set.of(own, theirs).contains(log.getKey()) && !known.containsKey(log.getKey())) {
+                copy(log.getValue(), inUse, log.getKey());
+            }
+        }
     }
 
     /** The copies of other directories' logs, by the ids of these logs. */
@@ -67,16 +74,22 @@ public final class AuditMirror {
         return made;
     }
 
+    /** A first copy gets its name only when it is complete, so that it never replaces a longer one. */
     private static void copy(FileSystem log, FileSystem holder, UUID id) throws IOException {
-        List<String> names = filesOf(log);
         String path = COPIES + "/" + id;
-        if (!holder.exists(path)) {
-            if (names.isEmpty()) {
-                return;
-            }
-            holder.createDirectories(path);
+        if (holder.exists(path)) {
+            update(log, holder.subdirectory(path));
+        } else if (!filesOf(log).isEmpty()) {
+            String temporary = path + FileSystem.TEMPORARY_SUFFIX;
+            holder.createDirectories(temporary);
+            update(log, holder.subdirectory(temporary));
+            holder.rename(temporary, path);
+            holder.syncDirectory(COPIES);
         }
-        FileSystem copy = holder.subdirectory(path);
+    }
+
+    private static void update(FileSystem log, FileSystem copy) throws IOException {
+        List<String> names = filesOf(log);
         List<String> before = filesOf(copy);
         for (String name : names) {
             if (!name.startsWith(Series.CHANGES.label()) && FileSink.isNearlyFull(copy)) {

@@ -48,6 +48,19 @@ final class AuditMirrorTest {
                 .isEqualTo(content(other));
     }
 
+    @Test
+    void aNewDirectoryGetsTheLogOfALostOne() throws IOException {
+        FileSystem lost = new CrashableFileSystem();
+        lost.replace("changes.log", bytes("one\n"));
+        AuditMirror.exchange(lost, other);
+
+        AuditMirror.exchange(inUse, other);
+
+        assertThat(AuditMirror.copiesIn(inUse).values())
+                .map(AuditMirrorTest::content)
+                .containsExactly(content(lost));
+    }
+
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
