@@ -228,7 +228,7 @@ final class StoreDirectories {
         if (!accepted) {
             throw new StartException(
                     found + ", and the others may have later changes. Nothing is served until more"
-                            + " than half of them are present: mount and name the missing drives. If they are lost for good,"
+                            + " than half of them are present: mount and name the missing drives. If they are permanently lost,"
                             + " run the command once with --accept-older-metadata, which gives up any changes that only they have");
         }
         LOG.warn("{}, which is accepted: any changes that only the others have are lost", found);

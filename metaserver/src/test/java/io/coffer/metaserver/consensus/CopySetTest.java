@@ -3,22 +3,18 @@ package io.coffer.metaserver.consensus;
 import static io.coffer.metaserver.consensus.Groups.CLUSTER;
 import static io.coffer.metaserver.consensus.Groups.DATA;
 import static io.coffer.metaserver.consensus.Groups.PATIENCE;
-import static io.coffer.metaserver.consensus.Groups.SELF;
 import static io.coffer.metaserver.consensus.Groups.SETTINGS;
 import static io.coffer.metaserver.consensus.Groups.get;
-import static io.coffer.metaserver.consensus.Groups.leading;
 import static io.coffer.metaserver.consensus.Groups.propose;
 import static io.coffer.metaserver.consensus.Groups.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.coffer.common.id.GroupId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.Fault;
-import io.coffer.common.io.fault.FaultyFileSystem;
 import io.coffer.common.suite.Seeds;
 import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.command.Outcome;
@@ -31,99 +27,29 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Metadata in several directories survive the loss of any one of them, whatever the others are started with. */
 @Tag(Suite.CLUSTER)
-final class CopySetTest {
-    @TempDir
-    private Path temp;
-
-    private final Map<String, FaultyFileSystem> directories = new TreeMap<>();
-
+final class CopySetTest extends CopySetFixture {
     /** The way in which a directory is lost. */
     private enum Loss {
         REMOVED,
         EMPTIED,
         OLD_COPY,
         FAILING
-    }
-
-    /** A server that is open, with its set. */
-    private record Running(CopySet copies, RaftNode node) implements AutoCloseable {
-        ConsensusGroup group() {
-            return leading(node, DATA);
-        }
-
-        List<CopySet.Role> roles() {
-            return copies.status().stream().map(CopySet.Status::role).toList();
-        }
-
-        void awaitCopies(int count) {
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(Collections.frequency(roles(), CopySet.Role.COPY))
-                            .as("copies in %s", copies.status())
-                            .isEqualTo(count));
-        }
-
-        @Override
-        public void close() throws IOException {
-            node.close();
-            copies.close();
-        }
-    }
-
-    private FaultyFileSystem directory(String name) {
-        return directories.computeIfAbsent(
-                name, missing -> new FaultyFileSystem(RealFileSystem.at(temp.resolve(missing))));
-    }
-
-    /** Opens the metadata in the directories that have any, and keeps copies in the others. */
-    private Running start(List<String> names) throws IOException {
-        return start(names, SETTINGS);
-    }
-
-    private Running start(List<String> names, RaftSettings settings) throws IOException {
-        List<FileSystem> used = new ArrayList<>();
-        for (String name : names) {
-            if (Files.exists(temp.resolve(name).resolve(RaftNode.DIRECTORY))) {
-                used.add(directory(name));
-            }
-        }
-        CopyChoice choice = CopyChoice.among(used.isEmpty() ? List.of(directory(names.getFirst())) : used, CLUSTER);
-        CopySet copies = CopySet.open(choice, settings);
-        RaftNode node = RaftNode.start(
-                copies,
-                CLUSTER,
-                SELF,
-                settings,
-                TextState::open,
-                List.of(GroupSpec.alone(GroupId.SYSTEM, SELF), GroupSpec.alone(DATA, SELF)));
-        for (String name : names) {
-            try {
-                copies.keepIn(directory(name), claimed -> {});
-            } catch (IOException e) {
-                // This one fails; a server tries again later.
-            }
-        }
-        return new Running(copies, node);
     }
 
     @Test
@@ -261,73 +187,6 @@ final class CopySetTest {
             assertThat(get(store.group(), "a")).isEqualTo("one");
             assertThat(get(store.group(), "b")).isEqualTo("two");
         }
-    }
-
-    @Test
-    @Tag(Suite.CI)
-    void nothingIsAcknowledgedWithoutCopiesThatCouldStartAlone() throws Exception {
-        try (Running store = start(List.of("a", "b", "c"))) {
-            store.awaitCopies(2);
-            ConsensusGroup group = store.group();
-            failAtOnce(store, _ -> true, new Fault.InputOutputError(), "b", "c");
-            assertThat(propose(group, "a", "one")).failsWithin(PATIENCE).withThrowableOfType(ExecutionException.class);
-            assertThat(store.copies().complete().allowsContinuing(quorum("a"))).isFalse();
-        }
-        directories.values().forEach(FaultyFileSystem::clear);
-        assertThat(quorum("b", "c").allowsStart()).isTrue();
-        assertThat(quorum("a").allowsStart()).isFalse();
-    }
-
-    @Test
-    void copiesThatFailOneAfterTheOtherCannotStartAlone() throws Exception {
-        try (Running store = start(List.of("a", "b", "c"))) {
-            store.awaitCopies(2);
-            for (String name : List.of("b", "c")) {
-                failAtOnce(store, _ -> true, new Fault.InputOutputError(), name);
-                put(store.group(), name, "gone");
-            }
-        }
-        directories.values().forEach(FaultyFileSystem::clear);
-        assertThat(quorum("b", "c").allowsStart()).isFalse();
-        assertThat(quorum("a").allowsStart()).isTrue();
-    }
-
-    @Test
-    void copiesThatFillUpAtOnceAreToldAndHoldUpNobody() throws Exception {
-        try (Running store = start(List.of("a", "b", "c"))) {
-            store.awaitCopies(2);
-            Predicate<Attempt> allocating = attempt ->
-                    attempt.is(Attempt.Operation.WRITE) && !attempt.path().equals(CopyRecord.FILE);
-            failAtOnce(store, allocating, new Fault.NoSpace(), "b", "c");
-            put(store.group(), "a", "one");
-            assertThat(quorum("b", "c").allowsStart()).isFalse();
-        }
-    }
-
-    @Test
-    void releasedDirectoriesAreNeitherNeededNorEnoughForAStart() throws Exception {
-        try (Running store = start(List.of("a", "b", "c"))) {
-            store.awaitCopies(2);
-            store.copies().releaseAtClose(Set.of(CopyChoice.pathOf(directory("a")), CopyChoice.pathOf(directory("b"))));
-            put(store.group(), "a", "one");
-        }
-        assertThat(quorum("a", "b").allowsStart()).isFalse();
-        assertThat(quorum("c").allowsStart()).isTrue();
-        try (Running store = start(List.of("c"))) {
-            assertThat(get(store.group(), "a")).isEqualTo("one");
-        }
-    }
-
-    /** The set writes its records under its own lock, so it finds all these directories failing or none. */
-    private void failAtOnce(Running store, Predicate<Attempt> attempts, Fault fault, String... names) {
-        synchronized (store.copies()) {
-            Stream.of(names).forEach(name -> directory(name).inject(attempts, fault));
-        }
-    }
-
-    private CopyQuorum quorum(String... names) {
-        return CopyQuorum.among(
-                Stream.of(names).<FileSystem>map(this::directory).toList(), CLUSTER);
     }
 
     @Test

@@ -1,0 +1,92 @@
+package io.coffer.metaserver.consensus;
+
+import static io.coffer.metaserver.consensus.Groups.CLUSTER;
+import static io.coffer.metaserver.consensus.Groups.PATIENCE;
+import static io.coffer.metaserver.consensus.Groups.get;
+import static io.coffer.metaserver.consensus.Groups.propose;
+import static io.coffer.metaserver.consensus.Groups.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.fault.Attempt;
+import io.coffer.common.io.fault.Fault;
+import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.common.suite.Suite;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Directories that lack an acknowledged change are never enough for a start. */
+@Tag(Suite.CLUSTER)
+final class CopyQuorumTest extends CopySetFixture {
+    @Test
+    @Tag(Suite.CI)
+    void nothingIsAcknowledgedWithoutCopiesThatCouldStartAlone() throws Exception {
+        try (Running store = start(List.of("a", "b", "c"))) {
+            store.awaitCopies(2);
+            ConsensusGroup group = store.group();
+            failAtOnce(store, _ -> true, new Fault.InputOutputError(), "b", "c");
+            assertThat(propose(group, "a", "one")).failsWithin(PATIENCE).withThrowableOfType(ExecutionException.class);
+            assertThat(store.copies().complete().allowsContinuing(quorum("a"))).isFalse();
+        }
+        directories.values().forEach(FaultyFileSystem::clear);
+        assertThat(quorum("b", "c").allowsStart()).isTrue();
+        assertThat(quorum("a").allowsStart()).isFalse();
+    }
+
+    @Test
+    void copiesThatFailOneAfterTheOtherCannotStartAlone() throws Exception {
+        try (Running store = start(List.of("a", "b", "c"))) {
+            store.awaitCopies(2);
+            for (String name : List.of("b", "c")) {
+                failAtOnce(store, _ -> true, new Fault.InputOutputError(), name);
+                put(store.group(), name, "gone");
+            }
+        }
+        directories.values().forEach(FaultyFileSystem::clear);
+        assertThat(quorum("b", "c").allowsStart()).isFalse();
+        assertThat(quorum("a").allowsStart()).isTrue();
+    }
+
+    @Test
+    void copiesThatFillUpAtOnceAreToldAndHoldUpNobody() throws Exception {
+        try (Running store = start(List.of("a", "b", "c"))) {
+            store.awaitCopies(2);
+            Predicate<Attempt> allocating = attempt ->
+                    attempt.is(Attempt.Operation.WRITE) && !attempt.path().equals(CopyRecord.FILE);
+            failAtOnce(store, allocating, new Fault.NoSpace(), "b", "c");
+            put(store.group(), "a", "one");
+            assertThat(quorum("b", "c").allowsStart()).isFalse();
+        }
+    }
+
+    @Test
+    void releasedDirectoriesAreNeitherNeededNorEnoughForAStart() throws Exception {
+        try (Running store = start(List.of("a", "b", "c"))) {
+            store.awaitCopies(2);
+            store.copies().releaseAtClose(Set.of(CopyChoice.pathOf(directory("a")), CopyChoice.pathOf(directory("b"))));
+            put(store.group(), "a", "one");
+        }
+        assertThat(quorum("a", "b").allowsStart()).isFalse();
+        assertThat(quorum("c").allowsStart()).isTrue();
+        try (Running store = start(List.of("c"))) {
+            assertThat(get(store.group(), "a")).isEqualTo("one");
+        }
+    }
+
+    /** The set writes its records under its own lock, so it finds all these directories failing or none. */
+    private void failAtOnce(Running store, Predicate<Attempt> attempts, Fault fault, String... names) {
+        synchronized (store.copies()) {
+            Stream.of(names).forEach(name -> directory(name).inject(attempts, fault));
+        }
+    }
+
+    private CopyQuorum quorum(String... names) {
+        return CopyQuorum.among(
+                Stream.of(names).<FileSystem>map(this::directory).toList(), CLUSTER);
+    }
+}
