@@ -6,8 +6,11 @@ import io.coffer.common.suite.Suite;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
+import java.io.ByteArrayInputStream;
+import java.io.SequenceInputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
@@ -15,9 +18,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 
 /** The most parts an object can have, and nearly the most bytes: by sharing, so that the disk holds them once. */
@@ -76,13 +82,16 @@ class HugeObjectIT {
         assertThat(source.body()).isEqualTo(Arrays.copyOf(piece, 100));
     }
 
+    /** A single PUT stores the MD5 of the source, so that the copies need not read it. */
     private void putSource(byte[] piece) {
-        String upload = Multipart.create(store, bucket, "source");
-        List<CompletedPart> parts = new ArrayList<>();
-        for (int number = 1; number <= PART / PIECE; number++) {
-            parts.add(Multipart.part(store, bucket, "source", upload, number, piece));
-        }
-        Multipart.complete(store, bucket, "source", upload, parts);
+        ContentStreamProvider bytes = () ->
+                new SequenceInputStream(Collections.enumeration(Stream.generate(() -> new ByteArrayInputStream(piece))
+                        .limit(PART / PIECE)
+                        .toList()));
+        store.s3()
+                .putObject(
+                        put -> put.bucket(bucket).key("source"),
+                        RequestBody.fromContentProvider(bytes, PART, "application/octet-stream"));
     }
 
     private List<CompletedPart> copies(String upload) throws Exception {
