@@ -258,6 +258,7 @@ final class ArchitectureTest {
                         "ClusterLayout", // It and the next ones read their own stored data.
                         "Allowance",
                         "Author",
+                        "Issuer",
                         "StoredInventories",
                         "Incidents",
                         "KnownTarget",

@@ -1,6 +1,5 @@
 package io.coffer.common.text;
 
-import io.coffer.common.io.Buffers;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -35,7 +34,8 @@ public final class SavedText {
 
     /** Refuses invalid bytes. */
     public static String decode(ByteBuffer buffer) throws IOException {
-        byte[] bytes = Buffers.bytes(buffer);
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.duplicate().get(bytes);
         try {
             return reader(new ByteArrayInputStream(bytes), CodingErrorAction.REPORT)
                     .readAllAsString();
