@@ -89,7 +89,7 @@ final class Contents {
 
     Handle open(Inode file, boolean writes) throws IOException {
         // No read of an empty file reaches the store, and listings show some of Swift's large objects as empty.
-        if (!(file.attributes.size() == 0 ? tree.verify(file) : tree.isCurrent(file))) {
+        if (!(file.attributes.size() == 0 ? tree.verify(file, true) : tree.isCurrent(file))) {
             throw Inode.stale();
         }
         if (writes) {
@@ -334,7 +334,7 @@ final class Contents {
             if (!(e instanceof FileException refused && isConflict(refused))) {
                 throw e;
             }
-            FileEntry present = file.export.folders().find(file.path()).orElse(null);
+            FileEntry present = file.export.folders().findName(file.path()).orElse(null);
             if (file.isStored() ? file.matches(present) : present == null) {
                 throw new FileException(
                         Reason.FAILED,

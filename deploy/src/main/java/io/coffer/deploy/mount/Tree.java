@@ -6,6 +6,7 @@ import io.coffer.common.time.Ticker;
 import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
+import io.coffer.gateway.api.files.Folders;
 import io.coffer.gateway.core.header.Keys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -156,7 +157,7 @@ final class Tree {
             Listing listing = fresh(folder);
             FileEntry entry = listing != null
                     ? listing.get(name)
-                    : folder.export.folders().find(path).orElse(null);
+                    : folder.export.folders().findName(path).orElse(null);
             if (entry == null) {
                 throw new FileException(Reason.NOT_FOUND, "There is no such file or folder.");
             }
@@ -212,11 +213,17 @@ final class Tree {
 
     /** Asks the bucket, and gives up a node that it no longer has. A folder stays, because it returns with the next file in it. */
     boolean verify(Inode node) throws IOException {
+        return verify(node, false);
+    }
+
+    /** @param readable whether a large object of Swift is refused */
+    boolean verify(Inode node, boolean readable) throws IOException {
         try (Held _ = node.isFolder() ? Held.paths(node) : Held.node(node)) {
             if (node.gone || node.draft != null) {
                 return !node.gone;
             }
-            FileEntry entry = node.export.folders().find(node.path()).orElse(null);
+            Folders folders = node.export.folders();
+            FileEntry entry = (readable ? folders.find(node.path()) : folders.findName(node.path())).orElse(null);
             if (node.matches(entry)) {
                 list(node.place, entry);
                 confirm(node);

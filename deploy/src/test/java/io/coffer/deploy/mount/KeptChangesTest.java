@@ -125,6 +125,19 @@ final class KeptChangesTest {
         refused(Reason.DENIED, () -> m.contents.open(file, false));
     }
 
+    @Test
+    void aLargeObjectOfSwiftIsRenamedAndDeletedButNotOpened() throws IOException {
+        m.put("large", "");
+        m.segmented = true;
+
+        refused(Reason.DENIED, () -> m.contents.open(m.find("large"), false));
+        m.names.rename(m.top, "large", m.top, "moved", false);
+        assertThat(m.keys()).containsExactly("moved");
+        m.names.removeFile(m.top, "moved");
+
+        assertThat(m.keys()).doesNotContain("moved");
+    }
+
     /** Leaves the files "changed", "new" and "replaced" waiting, and the store down. */
     private void failCloses() throws IOException {
         m.put("changed", "old text");

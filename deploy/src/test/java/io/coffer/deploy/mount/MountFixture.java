@@ -13,6 +13,7 @@ import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
 import io.coffer.gateway.api.files.Folders;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.outbound.S3Clients;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
@@ -33,13 +34,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.s3.DelegatingS3Client;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.HeadObjectRequest;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Request;
 
 /** The mount without the kernel, over a bucket of a real store. It records the S3 calls, can fail them, and has a clock that the test moves. */
@@ -55,6 +60,10 @@ final class MountFixture implements AutoCloseable {
 
     final List<S3Request> calls = new CopyOnWriteArrayList<>();
     volatile Predicate<S3Request> failing = _ -> false;
+
+    /** Whether HEAD refuses every object as a large object of Swift. */
+    volatile boolean segmented;
+
     Tree tree;
     Contents contents;
     Names names;
@@ -101,7 +110,19 @@ final class MountFixture implements AutoCloseable {
                 if (failing.test(request)) {
                     throw SdkClientException.create("the store is down");
                 }
-                return operation.apply(request);
+                R response = operation.apply(request);
+                if (segmented && request instanceof HeadObjectRequest) {
+                    SdkHttpResponse refusal = SdkHttpResponse.builder()
+                            .putHeader(ContentHeaders.SEGMENTED, "true")
+                            .build();
+                    throw S3Exception.builder()
+                            .statusCode(403)
+                            .awsErrorDetails(AwsErrorDetails.builder()
+                                    .sdkHttpResponse(refusal)
+                                    .build())
+                            .build();
+                }
+                return response;
             }
         };
         export = new Export("files", "first", new Folders(watched, bucket), "top", false, Export.EVERYBODY);

@@ -21,6 +21,12 @@ public final class ContentHeaders {
     /** The stored name that marks the manifest of one of Swift's large objects. S3 clients can neither see nor send it. */
     public static final String SWIFT_MANIFEST = "swift-manifest";
 
+    /** The response header that marks the refusal of a manifest, because the response to HEAD has no error code. */
+    public static final String SEGMENTED = "x-coffer-segmented";
+
+    public static final String IS_SEGMENTED =
+            "The object was uploaded in segments through Swift. Use it through Swift's API, or join the segments there with a COPY.";
+
     /** Begins the mark of a replica, whose sender has not shown that it may read the segments here. */
     public static final String REPLICATED_MANIFEST = "replica ";
 
@@ -132,9 +138,7 @@ public final class ContentHeaders {
      */
     public static void refuseManifest(ObjectAttributes attributes) throws RequestException {
         if (attributes.headers().containsKey(SWIFT_MANIFEST)) {
-            throw new RequestException(
-                    RequestError.INVALID_OBJECT_STATE,
-                    "The object was uploaded in segments through Swift. Use it through Swift's API, or join the segments there with a COPY.");
+            throw new RequestException(RequestError.INVALID_OBJECT_STATE, IS_SEGMENTED).withHeader(SEGMENTED, "true");
         }
     }
 

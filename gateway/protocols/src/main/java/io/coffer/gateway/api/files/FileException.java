@@ -1,9 +1,11 @@
 package io.coffer.gateway.api.files;
 
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.http.ResponseHead;
 import java.io.IOException;
 import java.util.function.Supplier;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A failed operation on a file or folder, with a reason that file protocols can express and a message for the user. */
@@ -37,6 +39,17 @@ public final class FileException extends IOException {
         return reason;
     }
 
+    /** Whether the file is a large object of Swift, which cannot be read. */
+    boolean isOfSegmentedFile() {
+        return getCause() instanceof S3Exception refused && isSegmented(refused);
+    }
+
+    private static boolean isSegmented(S3Exception refused) {
+        SdkHttpResponse response = refused.awsErrorDetails().sdkHttpResponse();
+        return response != null
+                && response.firstMatchingHeader(ContentHeaders.SEGMENTED).isPresent();
+    }
+
     /** Makes an S3 call, and translates its failure. */
     public static <T> T translate(Supplier<T> call) throws FileException {
         try {
@@ -68,7 +81,9 @@ public final class FileException extends IOException {
                     default -> Reason.FAILED;
                 };
         };
-        String message = refused.awsErrorDetails().errorMessage();
+        String message = isSegmented(refused)
+                ? ContentHeaders.IS_SEGMENTED
+                : refused.awsErrorDetails().errorMessage();
         return new FileException(reason, message != null ? message : ResponseHead.reason(refused.statusCode()));
     }
 }

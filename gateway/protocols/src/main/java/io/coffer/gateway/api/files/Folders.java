@@ -62,8 +62,24 @@ public record Folders(S3Client s3, String bucket) {
         return findFile(path);
     }
 
+    /** Also finds a large object of Swift, as listings show it. That can be renamed, replaced and deleted, but must not be opened. */
+    public Optional<FileEntry> findName(String path) throws FileException {
+        try {
+            return find(path);
+        } catch (FileException e) {
+            if (!e.isOfSegmentedFile()) {
+                throw e;
+            }
+            return list(under("").prefix(path).maxKeys(1)).contents().stream()
+                    .filter(file -> file.key().equals(path))
+                    .findFirst()
+                    .map(file -> new FileEntry(nameOf(path), false, file.size(), file.lastModified(), file.eTag()));
+        }
+    }
+
     public FileEntry require(String path) throws FileException {
-        return find(path).orElseThrow(() -> new FileException(Reason.NOT_FOUND, "There is no such file or folder."));
+        return findName(path)
+                .orElseThrow(() -> new FileException(Reason.NOT_FOUND, "There is no such file or folder."));
     }
 
     private Optional<FileEntry> findFile(String path) throws FileException {
@@ -162,7 +178,7 @@ public record Folders(S3Client s3, String bucket) {
         if (from.equals(to)) {
             return;
         }
-        FileEntry target = find(to).orElse(null);
+        FileEntry target = findName(to).orElse(null);
         if (target != null && !replace) {
             throw exists();
         }

@@ -94,7 +94,7 @@ final class OpenFile {
 
     private Target target() throws FileException {
         if (target == null) {
-            target = Target.findForWriting(login, path);
+            target = Target.findForWriting(login, path, false);
         }
         return target;
     }

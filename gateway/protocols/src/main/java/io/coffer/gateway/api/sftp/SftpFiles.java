@@ -82,7 +82,7 @@ final class SftpFiles implements AutoCloseable {
         OpenFile file = handles.changedAt(path);
         boolean wasChanged = file != null;
         if (file == null) {
-            Target target = Target.findForWriting(login, path);
+            Target target = Target.findForWriting(login, path, mode.truncate());
             FileEntry existing = target.stored();
             if (existing == null && !mode.create()) {
                 throw noSuchFile();
@@ -154,7 +154,7 @@ final class SftpFiles implements AutoCloseable {
             return;
         }
         requireInBucket(path);
-        Target target = Target.findForWriting(login, path);
+        Target target = Target.findForWriting(login, path, false);
         FileEntry existing = target.stored();
         if (existing == null && (change.size() != null || !target.isHidden())) {
             throw noSuchFile();
@@ -214,7 +214,7 @@ final class SftpFiles implements AutoCloseable {
     void removeFile(SftpPath path) throws FileException {
         requireInBucket(path);
         requireClosed(path);
-        Target target = Target.find(login, path);
+        Target target = Target.findName(login, path);
         folders(path).removeFile(path.key(), target.shown());
         target.end();
         lost.forget(path);
@@ -275,7 +275,7 @@ final class SftpFiles implements AutoCloseable {
         for (OpenFile written : handles.writtenWithin(from).toList()) {
             store(written);
         }
-        Target source = Target.find(login, from);
+        Target source = Target.findName(login, from);
         lost.requireNone(from, source.shown());
         folders(from).rename(from.key(), source.shown(), to.key(), replace);
         if (!from.equals(to)) {

@@ -46,9 +46,9 @@ final class Target {
     }
 
     /** Somebody who may only write cannot tell whether the file exists, and sees nothing. */
-    static Target findForWriting(Login login, SftpPath path) throws FileException {
+    static Target findForWriting(Login login, SftpPath path, boolean truncates) throws FileException {
         try {
-            return find(login, path);
+            return find(login, path, !truncates);
         } catch (FileException e) {
             if (e.reason() != Reason.DENIED) {
                 throw e;
@@ -58,6 +58,15 @@ final class Target {
     }
 
     static Target find(Login login, SftpPath path) throws FileException {
+        return find(login, path, true);
+    }
+
+    /** For an operation that needs none of the file's bytes. */
+    static Target findName(Login login, SftpPath path) throws FileException {
+        return find(login, path, false);
+    }
+
+    private static Target find(Login login, SftpPath path, boolean readable) throws FileException {
         AtomicReference<@Nullable Found> found = new AtomicReference<>();
         Variation noting = new Variation("", "", (request, operation) -> {
             S3Response response = operation.run();
@@ -67,9 +76,8 @@ final class Target {
             }
             return response;
         });
-        FileEntry stored = new Folders(login.clients().apply(noting), path.bucket())
-                .find(path.key())
-                .orElse(null);
+        Folders folders = new Folders(login.clients().apply(noting), path.bucket());
+        FileEntry stored = (readable ? folders.find(path.key()) : folders.findName(path.key())).orElse(null);
         Found file = found.get();
         Target target = new Target(
                 login, stored == null || file == null ? stored : stored.at(FileTimes.of(file.version())), file, false);
