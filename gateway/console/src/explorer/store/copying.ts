@@ -46,7 +46,7 @@ export function keptHeaders({ headers }: Head, sameBucket: boolean): Record<stri
 /** Copies on the server. It fails if the source is no longer the one that `source` describes. */
 export async function copyFile(from: Place, source: Head, to: Place, options: Options) {
   const origin = { "x-amz-copy-source": copySource(from), "x-amz-copy-source-if-match": source.etag };
-  const kept = keptHeaders(source, from.bucket === to.bucket && !options.replaces);
+  const kept = keptHeaders(source, from.bucket === to.bucket);
   const replaced = options.attributes && { ...options.attributes, "x-amz-metadata-directive": "REPLACE" };
   const headers = { ...origin, ...kept, ...replaced, ...targetCondition(options) };
   try {

@@ -157,7 +157,7 @@ public final class OperationCatalog {
         CopySources sources = new CopySources(metadata, objects, buckets, parts.access(), parts.switches());
         ObjectEncryption encryption = parts.encryption();
         NewObjectClasses classes = new NewObjectClasses(parts.classes(), parts.documents());
-        NewObjects described = new NewObjects(lists, encryption, classes, objects.lookup());
+        NewObjects described = new NewObjects(lists, encryption, classes, objects.lookup(), parts.access());
         ExpiryHeaders expiry = new ExpiryHeaders(parts.documents());
 
         offer(new ListBuckets(parts.buckets(), parts.access()), "");

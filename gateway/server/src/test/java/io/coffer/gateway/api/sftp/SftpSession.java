@@ -19,14 +19,17 @@ public final class SftpSession {
     private final String bucket;
 
     public SftpSession(Gateway gateway, Account account, String bucket) {
-        Identity identity = new Identity.Signed(account, "key");
+        this(gateway, new Identity.Signed(account, "key"), bucket);
+    }
+
+    public SftpSession(Gateway gateway, Identity.Signed identity, String bucket) {
         ClientInfo peer = new ClientInfo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), null);
         S3Bridge.Sender sender = new S3Bridge.Sender(AuditEvent.Api.SFTP, peer, () -> identity);
         this.bucket = bucket;
         this.files = new SftpFiles(
                 gateway.bridge().client(sender),
                 new Login(gateway.sftp(), variation -> gateway.bridge().client(sender, variation), "ann"),
-                new SessionMemory(SessionMemory.Pools.of(512L << 20), Party.of(account)));
+                new SessionMemory(SessionMemory.Pools.of(512L << 20), Party.of(identity.account())));
     }
 
     public void open(String key) throws FileException {
@@ -46,6 +49,10 @@ public final class SftpSession {
 
     public void touch(String key) throws FileException {
         files.change(new SftpPath(bucket, key), new OpenFile.Change(null, Instant.EPOCH));
+    }
+
+    public void remove(String key) throws FileException {
+        files.removeFile(new SftpPath(bucket, key));
     }
 
     public void rename(String from, String to) throws FileException {

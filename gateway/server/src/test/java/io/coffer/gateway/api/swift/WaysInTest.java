@@ -8,6 +8,8 @@ import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.sftp.SftpSession;
 import io.coffer.gateway.core.http.FakeExchange;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.policy.IdentityPolicy;
+import io.coffer.gateway.core.sender.Identity;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -85,6 +87,25 @@ class WaysInTest extends SwiftFixture {
         assertThat(s3.ok("GET", object, "").text()).isEqualTo("abcdef");
     }
 
+    @Test
+    void sftpRenamesReplacesAndDeletesALargeObject() throws Exception {
+        team.put("/box/parts/1", "abc");
+        for (String key : List.of("one", "two")) {
+            team.put("/box/" + key, "", "X-Object-Manifest", "box/parts/", "X-Object-Meta-Case", "4711");
+        }
+
+        sftp.rename("one", "moved");
+        assertThat(team.get("/box/moved")).isEqualTo("abc");
+        assertThatThrownBy(() -> sftp.open("moved")).hasMessageContaining("segments");
+        sftp.remove("moved");
+        sftp.write("two", true, false);
+
+        assertThat(s3.send("HEAD", "/box/moved", "").status()).isEqualTo(404);
+        FakeExchange replaced = s3.ok("GET", "/box/two", "");
+        assertThat(replaced.text()).isEqualTo("A");
+        assertThat(replaced.headers().first("x-amz-meta-case")).isEqualTo("4711");
+    }
+
     private String etag(String key) {
         return s3.ok("GET", "/box?list-type=2&max-keys=1&prefix=" + key, "")
                 .text()
@@ -130,12 +151,12 @@ class WaysInTest extends SwiftFixture {
                 "id=" + store.newAccount("reader-" + key).account.canonicalId());
     }
 
-    private void denyTagsAndAcls() {
+    private void deny(String members) {
         s3.ok(
                 "PUT",
                 "/box?policy",
                 MemoryGateways.policy(
-                        "{'Effect':'Deny','Principal':'*','Action':['s3:*ObjectTagging','s3:*ObjectAcl'],'Resource':'arn:aws:s3:::box/*'}"));
+                        "{'Effect':'Deny','Principal':'*','Resource':'arn:aws:s3:::box/*'," + members + "}"));
     }
 
     private List<String> attributesOf(String key) {
@@ -201,13 +222,81 @@ class WaysInTest extends SwiftFixture {
             String key = change.getKey();
             putProtected(key);
             List<String> before = attributesOf(key);
-            denyTagsAndAcls();
+            deny("'Action':['s3:GetObjectTagging','s3:GetObjectAcl']");
 
             change.getValue().of(key);
 
             s3.ok("DELETE", "/box?policy", "");
             assertThat(attributesOf(key)).as(key).doesNotContainNull().isEqualTo(before);
         }
+    }
+
+    /** A scanner's tag, a public ACL or a retired key must not pass to new bytes against a policy. */
+    @Test
+    void aDenialBindsTheKeptAttributesOfNewBytes() throws Exception {
+        s3.ok("DELETE", "/box?publicAccessBlock", "");
+        putProtected("file");
+        s3.ok("PUT", "/box/file?acl", "", "x-amz-acl", "public-read");
+        s3.ok("PUT", "/box/other", "new");
+        String put = "'Action':'s3:PutObject','Condition':{'StringEquals':{%s}}";
+        for (String denial : List.of(
+                "'Action':'s3:PutObjectTagging'",
+                "'Action':'s3:PutObjectAcl'",
+                put.formatted("'s3:RequestObjectTag/class':'secret'"),
+                put.formatted("'s3:x-amz-acl':'public-read'"),
+                put.formatted("'s3:x-amz-server-side-encryption':'aws:kms'"),
+                put.formatted("'s3:x-amz-storage-class':'STANDARD_IA'"))) {
+            deny(denial);
+
+            assertThat(List.of(
+                            s3.send("PUT", "/box/file", "new", KEEP, "all"),
+                            s3.send("PUT", "/box/file", "", KEEP, "all", COPY, "/box/other"),
+                            s3.send("POST", "/box/file?uploads", "", KEEP, "all")))
+                    .as(denial)
+                    .allMatch(answer -> answer.status() == 403);
+            assertThatThrownBy(() -> sftp.write("file", true, false)).hasMessageContaining("policy denies");
+            s3.ok("PUT", "/box/file", "", KEEP, "all", COPY, "/box/file", "x-amz-metadata-directive", "REPLACE");
+        }
+        s3.ok("DELETE", "/box?policy", "");
+        s3.ok(
+                "PUT",
+                "/box?publicAccessBlock",
+                "<PublicAccessBlockConfiguration><BlockPublicAcls>true</BlockPublicAcls></PublicAccessBlockConfiguration>");
+        assertThat(s3.send("PUT", "/box/file", "new", KEEP, "all").status()).isEqualTo(403);
+        assertThat(s3.ok("GET", "/box/file", "").text()).isEqualTo("a text");
+    }
+
+    @Test
+    void keepingNeedsNoGrantForTagsAndMayNameTheKeptEncryptionForAPolicy() throws Exception {
+        putProtected("file");
+        List<String> before = attributesOf("file");
+        deny("'Action':'s3:PutObject','Condition':{'Null':{'s3:x-amz-server-side-encryption':'true'}}");
+        MemoryGateways.Client writer = s3.limitedTo(MemoryGateways.policy(
+                "{'Effect':'Allow','Action':['s3:PutObject','s3:GetObject','kms:*'],'Resource':'*'}"));
+        String keyId = SSE + "-aws-kms-key-id";
+
+        assertThat(writer.send("PUT", "/box/file", "new", KEEP, "all", SSE, "AES256")
+                        .status())
+                .isEqualTo(400);
+        writer.ok("PUT", "/box/file", "new", KEEP, "all", SSE, "aws:kms", keyId, before.get(3));
+
+        assertThat(attributesOf("file")).isEqualTo(before);
+    }
+
+    @Test
+    void aSessionThatDeniesAllItDoesNotNeedKeepsTheAttributes() throws Exception {
+        putProtected("file");
+        List<String> before = attributesOf("file");
+        String limit = MemoryGateways.policy(
+                "{'Effect':'Allow','Action':'*','Resource':'*'},"
+                        + "{'Effect':'Deny','NotAction':['s3:ListBucket','s3:GetObject','s3:PutObject','kms:*'],'Resource':'*'}");
+        Identity.Signed root = new Identity.Signed(s3.account, "key");
+        Identity.Signed session =
+                root.withRights(root.rights().withSessionPolicies(List.of(IdentityPolicy.parse(limit, "limit"))));
+
+        new SftpSession(store.gateway, session, "box").write("file", true, false);
+
+        assertThat(attributesOf("file")).isEqualTo(before);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.ObjectOwnership;
 import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.PublicBlocks;
 import io.coffer.gateway.access.request.Request;
@@ -114,6 +115,26 @@ public final class AccessLists {
             requireForObject(bucket, acl, request);
         }
         return new Written(owner, toStore(acl, canonicalId, request));
+    }
+
+    /**
+     * The grants to others than the owners that a write would pass on from a former version; null if there are none, or if they have no effect.
+     * AccessDenied if they are public, and new public ACLs are blocked.
+     */
+    public @Nullable AccessControlList passedOn(Request request, Bucket bucket, ObjectVersion former)
+            throws RequestException {
+        AccessControlList acl = former.attributes().acl();
+        if (acl == null || !aclsApply(bucket, request)) {
+            return null;
+        }
+        if (blocks.of(bucket).ignorePublicAcls()) {
+            acl = AclRules.withoutPublic(acl);
+        }
+        requireStorable(bucket, acl);
+        Owners owners = new Owners(metadata, request.identity(), Set.copyOf(List.of(former.owner(), bucket.owner())));
+        return AclRules.isOwnersOnly(acl, owners.canonicalId(former.owner()), owners.canonicalId(bucket.owner()))
+                ? null
+                : acl;
     }
 
     private AccessControlList resolve(AclRequest asked, String owner, String bucketOwner) throws RequestException {

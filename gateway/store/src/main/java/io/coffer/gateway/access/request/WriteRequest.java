@@ -116,10 +116,9 @@ public final class WriteRequest {
     /** The attributes that the write takes from the object that it replaces; null for none. */
     public @Nullable Keep keep() throws RequestException {
         Keep keep = Keep.of(headers);
-        if (keep != null && (asksForTags() || asksForEncryption() || !(acl() instanceof AclRequest.Nothing))) {
+        if (keep != null && (asksForTags() || !(acl() instanceof AclRequest.Nothing))) {
             throw new RequestException(
-                    RequestError.INVALID_REQUEST,
-                    "A write with " + Keep.HEADER + " cannot name tags, an ACL or an encryption.");
+                    RequestError.INVALID_REQUEST, "A write with " + Keep.HEADER + " cannot name tags or an ACL.");
         }
         return keep;
     }

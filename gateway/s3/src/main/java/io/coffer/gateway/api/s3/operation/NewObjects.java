@@ -1,5 +1,7 @@
 package io.coffer.gateway.api.s3.operation;
 
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectAttributes;
@@ -10,24 +12,41 @@ import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.acl.AclRequest;
+import io.coffer.gateway.core.acl.AclRules;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.AppendableObjects;
 import io.coffer.gateway.core.header.ContentHeaders;
+import io.coffer.gateway.core.header.EncryptionHeaders.Wish;
 import io.coffer.gateway.core.header.Keep;
+import io.coffer.gateway.core.header.StorageClasses;
+import io.coffer.gateway.core.header.TagSet;
+import io.coffer.gateway.core.header.TaggingHeader;
 import io.coffer.gateway.core.header.UserMetadata;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.object.NewObject;
 import io.coffer.gateway.store.object.ObjectLookup;
 import io.coffer.gateway.store.object.WriteEncryption;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Completes the description of a new object with the owner, the ACL, the storage class and the encryption that its sender may have. Thread-safe. */
 public record NewObjects(
-        AccessLists lists, ObjectEncryption encryption, NewObjectClasses classes, ObjectLookup lookup) {
+        AccessLists lists,
+        ObjectEncryption encryption,
+        NewObjectClasses classes,
+        ObjectLookup lookup,
+        AccessCheck access) {
     /** The user metadata in which clients keep the time and the MD5 of a file. They would be false after a change of its bytes. */
     private static final Set<String> ABOUT_BYTES = Set.of(ObjectAttributes.FILE_TIME, "md5chksum", "s3cmd-attrs");
 
@@ -52,6 +71,17 @@ public record NewObjects(
      */
     public NewObject keeping(Request request, Bucket bucket, ObjectAttributes given, WriteCondition condition)
             throws RequestException {
+        return keeping(request, bucket, given, condition, null);
+    }
+
+    /** @param copied the version of the same key whose bytes the write copies; null for other bytes */
+    public NewObject keeping(
+            Request request,
+            Bucket bucket,
+            ObjectAttributes given,
+            WriteCondition condition,
+            @Nullable VersionId copied)
+            throws RequestException {
         Keep keep = request.write().keep();
         ObjectVersion current = keep == null ? null : lookup.find(bucket, request.key(), VersionSelector.LATEST);
         if (current == null) {
@@ -61,7 +91,7 @@ public record NewObjects(
         ObjectAttributes former = current.attributes();
         ObjectAttributes described =
                 keep == Keep.ALL ? continued(request, bucket, former, given) : classes.assign(request, bucket, given);
-        return new NewObject(
+        NewObject object = new NewObject(
                 bucket,
                 request.key(),
                 current.owner(),
@@ -69,6 +99,64 @@ public record NewObjects(
                 encryption.ofSuccessor(request, bucket, former.encryption()),
                 pinned(condition, current),
                 request.switches());
+        requireNamesNoOther(request, object.encryption().encryption());
+        if (!current.version().equals(copied)) {
+            requireNotDenied(request, object, current);
+        }
+        return object;
+    }
+
+    /** A request may name the encryption that it keeps, because many policies refuse a write that names none. */
+    private static void requireNamesNoOther(Request request, @Nullable Encryption kept) throws RequestException {
+        boolean same = switch (request.write().encryption(true)) {
+            case Wish.Nothing() -> true;
+            case Wish.StoreKey() -> kept != null && kept.method() == Encryption.Method.STORE_KEY;
+            case Wish.ManagedKey named ->
+                kept != null
+                        && kept.method() == Encryption.Method.MANAGED_KEY
+                        && kept.key().equals(named.key());
+            case Wish.CustomersKey _ -> false;
+        };
+        if (!same) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "A write with " + Keep.HEADER
+                            + " can name only the encryption that the object keeps, with its key as HeadObject shows it.");
+        }
+    }
+
+    /** Kept attributes need no grant. But a tag such as a virus scanner's must not pass to new bytes if a policy denies their writer to set it. */
+    private void requireNotDenied(Request request, NewObject object, ObjectVersion former) throws RequestException {
+        ObjectAttributes kept = object.attributes();
+        Headers.Builder named = new Headers.Builder();
+        if (!request.write().asksForEncryption()) {
+            object.encryption().write(named);
+        }
+        if (!kept.tags().isEmpty()) {
+            named.add(TaggingHeader.HEADER, TaggingHeader.format(new TagSet(kept.tags())));
+        }
+        named.addIfPresent(StorageClasses.HEADER, kept.headers().get(StorageClasses.HEADER));
+        AccessControlList acl = lists.passedOn(request, object.bucket(), former);
+        if (acl != null && AclRules.isPublic(acl)) {
+            named.add(AclRequest.ACL, "public-read");
+        }
+        // The session of a share's user denies every action that it does not need, so the limits of a session do not
+        // count.
+        Identity writer = request.identity() instanceof Identity.Signed signed
+                ? signed.withRights(signed.rights().withSessionPolicies(List.of()))
+                : request.identity();
+        Authentication who = new Authentication(
+                writer, request.payload(), named.addAll(request.headers()).build());
+        Request explicit = request.authenticated(request.id(), who, request.peer(), request.nowMillis())
+                .with(request.switches());
+        Set<String> actions = acl == null ? Set.of("s3:PutObject") : Set.of("s3:PutObject", "s3:PutObjectAcl");
+        if (access.askUnlessDenied(new AccessQuestion(explicit, actions, request.target(), object.bucket(), null))
+                == null) {
+            throw new RequestException(
+                    RequestError.ACCESS_DENIED,
+                    "A policy denies you writing an object with the tags, ACL, encryption or storage class that this one has."
+                            + " Write under another name, or delete the object first.");
+        }
     }
 
     /** The headers and the user metadata of the former object, with the request's lock and user metadata. */

@@ -149,7 +149,12 @@ public final class CopyObject implements Operation {
             return new ObjectCopy(
                     source,
                     described.encryption().ofRead(request, source.version(), CustomerKey.Place.SOURCE),
-                    described.keeping(request, bucket, attributes, change.condition()),
+                    described.keeping(
+                            request,
+                            bucket,
+                            attributes,
+                            change.condition(),
+                            ontoItself ? source.version().version() : null),
                     change.algorithm());
         }
         CopyEncryption encrypted = described.encryption().ofCopy(request, bucket, source.version());
