@@ -165,7 +165,11 @@ public enum JobKind {
             Pause.REFUSED,
             "",
             "Follows the shared addresses, and records those that a host holds."),
-    SHARED_CERTIFICATE(Ownership.LEADER, Pause.REFUSED, "", "Issues the certificate of the shared name and addresses."),
+    SHARED_CERTIFICATE(
+            Ownership.LEADER,
+            Pause.REFUSED,
+            "",
+            "Issues the certificate of the shared name and addresses, and the constrained one of the authority."),
     /** Only a full operator can pause it, which is a [protected act](docs/reference/safeguards.md#protected-acts). */
     TIER_LOCKS(
             Ownership.SHARE,

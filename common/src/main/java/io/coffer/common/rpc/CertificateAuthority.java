@@ -4,6 +4,7 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.io.FileSystem;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -16,11 +17,13 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.DEROctetString;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -85,24 +88,57 @@ public final class CertificateAuthority {
     public static CertificateAuthority make(ClusterId cluster, Instant now, SecureRandom random) {
         try {
             KeyPair keys = newKeys(random);
-            X500Name subject = new X500Name("CN=coffer authority " + cluster);
-            JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
-            var builder = new JcaX509v3CertificateBuilder(
-                    subject,
-                    new BigInteger(SERIAL_BITS, random),
+            var builder = root(
+                    new X500Name("CN=coffer authority " + cluster),
+                    keys.getPublic(),
                     Date.from(now.minus(BACKDATED)),
                     Date.from(now.plus(AUTHORITY_LIFE)),
-                    subject,
-                    keys.getPublic());
-            builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
-            builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
-            builder.addExtension(
-                    Extension.subjectKeyIdentifier, false, identifiers.createSubjectKeyIdentifier(keys.getPublic()));
+                    new BigInteger(SERIAL_BITS, random));
             X509Certificate made = sign(builder, keys.getPrivate());
             return new CertificateAuthority(cluster, keys.getPrivate(), made, random);
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("can't make a certificate authority", e);
         }
+    }
+
+    private static JcaX509v3CertificateBuilder root(
+            X500Name subject, PublicKey key, Date from, Date until, BigInteger serial)
+            throws GeneralSecurityException, IOException {
+        var builder = new JcaX509v3CertificateBuilder(subject, serial, from, until, subject, key);
+        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
+        builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+        builder.addExtension(
+                Extension.subjectKeyIdentifier, false, new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key));
+        return builder;
+    }
+
+    /**
+     * Issues a second certificate of this authority, in PEM, for the trust stores of systems and browsers. It has the same key, subject and serial number,
+     * which every issued certificate names. So it verifies those, but only for TLS servers with these hosts.
+     *
+     * @param hosts valid names, wildcards and addresses
+     */
+    public String constrainedTo(List<String> hosts) throws GeneralSecurityException, IOException {
+        var builder = root(
+                X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()),
+                certificate.getPublicKey(),
+                certificate.getNotBefore(),
+                certificate.getNotAfter(),
+                certificate.getSerialNumber());
+        builder.addExtension(Extension.nameConstraints, true, PermittedNames.of(hosts));
+        builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
+        return new String(
+                new Pem(List.of(), List.of(), List.of(sign(builder, key))).encode(), StandardCharsets.US_ASCII);
+    }
+
+    /** Whether a result of {@link #constrainedTo} permits exactly these hosts. */
+    public static boolean isConstrainedTo(String constrained, List<String> hosts) throws IOException {
+        X509Certificate parsed = Pem.decode(constrained.getBytes(StandardCharsets.US_ASCII))
+                .certificates()
+                .getFirst();
+        return Arrays.equals(
+                parsed.getExtensionValue(Extension.nameConstraints.getId()),
+                new DEROctetString(PermittedNames.of(hosts)).getEncoded());
     }
 
     /** Decodes the output of {@link #encode}. */
@@ -221,12 +257,11 @@ public final class CertificateAuthority {
         return new Pem(keys.getPrivate(), List.of(sign(builder, key))).encode();
     }
 
-    /** Whether a result of {@link #issueShared} has all these hosts. */
-    public static boolean covers(byte[] shared, List<String> hosts) throws CertificateException, IOException {
+    /** The hosts in a result of {@link #issueShared}. */
+    public static List<String> hostsOf(byte[] shared) throws CertificateException, IOException {
         return Pem.decode(shared).certificates().getFirst().getSubjectAlternativeNames().stream()
                 .map(name -> String.valueOf(name.get(1)))
-                .toList()
-                .containsAll(hosts);
+                .toList();
     }
 
     private JcaX509v3CertificateBuilder leaf(

@@ -144,7 +144,7 @@ public final class MetaserverProcess implements RoleProcess {
                     stores,
                     new MetaserverRole.Settings(policy, config.lifecycle(), config.backup(), config.scrubPeriod()));
             resources.add(context.scheduler()
-                    .start(new SharedCertificate(metadata, key, meta.clock(), random)
+                    .start(new SharedCertificate(metadata, map, key, meta.clock(), random)
                             .job(() -> meta.status().stream()
                                     .anyMatch(group ->
                                             group.leads() && group.group().equals(GroupId.SYSTEM)))));

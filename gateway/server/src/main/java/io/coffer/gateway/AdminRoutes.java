@@ -44,6 +44,7 @@ import io.coffer.gateway.api.admin.safeguard.HardeningRoutes;
 import io.coffer.gateway.api.admin.safeguard.SafeguardRoutes;
 import io.coffer.gateway.api.admin.search.SearchRoutes;
 import io.coffer.gateway.api.admin.session.SessionRoutes;
+import io.coffer.gateway.api.admin.setup.AuthorityRoutes;
 import io.coffer.gateway.api.admin.setup.BackupTargetRoutes;
 import io.coffer.gateway.api.admin.setup.KnownTargetRoutes;
 import io.coffer.gateway.api.admin.setup.SetupSteps;
@@ -166,6 +167,9 @@ final class AdminRoutes {
                         access.addresses,
                         parts.authority(),
                         settings.locks().longestWindow())
+                .routes());
+        routes.addAll(new AuthorityRoutes(
+                        store.metadata, () -> parts.authority().get().isPresent())
                 .routes());
         routes.addAll(MonitoringRoutes.of(admin, features.alarmDelivery, features.health, features.history));
         routes.addAll(TimelineRoutes.of(admin, reach, features.windowWatch.incidents()));

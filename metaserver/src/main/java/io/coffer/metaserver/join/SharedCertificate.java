@@ -1,6 +1,10 @@
 package io.coffer.metaserver.join;
 
 import io.coffer.common.address.SharedAddresses;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.config.HostPort;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
@@ -9,6 +13,7 @@ import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.rpc.CertificateAuthority;
@@ -22,12 +27,14 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Issues the one certificate that all gateways present for the shared name and addresses. Clients may pin it, so it is replaced only when it lacks one of
- * them. Thread-safe.
+ * them. It also keeps the constrained certificate of the authority in step with the names that gateways present. Thread-safe.
  */
 public final class SharedCertificate {
     private static final Logger LOG = LoggerFactory.getLogger(SharedCertificate.class);
@@ -36,12 +43,15 @@ public final class SharedCertificate {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final TimedCalls<MetadataUnavailableException> calls;
+    private final Supplier<ClusterMap> map;
     private final ClusterKey key;
     private final WallClock clock;
     private final SecureRandom random;
 
-    public SharedCertificate(MetadataClient metadata, ClusterKey key, WallClock clock, SecureRandom random) {
+    public SharedCertificate(
+            MetadataClient metadata, Supplier<ClusterMap> map, ClusterKey key, WallClock clock, SecureRandom random) {
         this.calls = TimedCalls.of(metadata, clock, random, TIMEOUT);
+        this.map = map;
         this.key = key;
         this.clock = clock;
         this.random = random;
@@ -55,23 +65,54 @@ public final class SharedCertificate {
     }
 
     void issue() throws MetadataUnavailableException, RefusedException, GeneralSecurityException, IOException {
+        List<String> shared = issueShared();
+        if (calls.query(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_6) {
+            Stream<String> gateways = map.get().nodes().values().stream()
+                    .filter(node ->
+                            node.role() == Node.Role.GATEWAY && !node.address().isEmpty())
+                    .map(node -> HostPort.parse(node.address()).host());
+            constrain(Stream.concat(shared.stream(), gateways).distinct().toList());
+        }
+    }
+
+    /** Returns all hosts of the certificate, including removed ones, because a client refuses it unless every one is permitted. */
+    private List<String> issueShared()
+            throws MetadataUnavailableException, RefusedException, GeneralSecurityException, IOException {
         List<String> hosts = SharedAddresses.stored(calls).read().value().certificateHosts();
         if (hosts.isEmpty()) {
-            return;
+            return hosts;
         }
         Sealer sealer = key.sealer(random);
         NamedValue<ByteBuffer, MetadataUnavailableException> value =
                 NamedValue.ofBytes(calls, ValueNames.SHARED_CERTIFICATE);
         NamedValue.Stored<ByteBuffer> known = value.read();
-        if (known.revision() > 0
-                && CertificateAuthority.covers(sealer.open(ValueNames.SHARED_CERTIFICATE, known.value()), hosts)) {
-            return;
+        List<String> covered = known.revision() == 0
+                ? List.of()
+                : CertificateAuthority.hostsOf(sealer.open(ValueNames.SHARED_CERTIFICATE, known.value()));
+        if (covered.containsAll(hosts)) {
+            return covered;
         }
-        ByteBuffer authority =
-                NamedValue.ofBytes(calls, ValueNames.AUTHORITY).read().value();
-        byte[] issued = AuthorityDocument.open(authority, key, random).issueShared(hosts, clock.now());
+        byte[] issued = authority().issueShared(hosts, clock.now());
         if (value.replace(known.revision(), sealer.seal(ValueNames.SHARED_CERTIFICATE, issued))) {
             LOG.info("issued the shared certificate for {}", String.join(", ", hosts));
         }
+        return hosts;
+    }
+
+    private void constrain(List<String> hosts)
+            throws MetadataUnavailableException, RefusedException, GeneralSecurityException, IOException {
+        NamedValue<String, MetadataUnavailableException> value =
+                NamedValue.ofText(calls, ValueNames.CONSTRAINED_AUTHORITY);
+        NamedValue.Stored<String> known = value.read();
+        boolean isCurrent =
+                known.revision() == 0 ? hosts.isEmpty() : CertificateAuthority.isConstrainedTo(known.value(), hosts);
+        if (!isCurrent && value.replace(known.revision(), authority().constrainedTo(hosts))) {
+            LOG.info("issued the constrained certificate of the authority for {}", String.join(", ", hosts));
+        }
+    }
+
+    private CertificateAuthority authority() throws MetadataUnavailableException {
+        return AuthorityDocument.open(
+                NamedValue.ofBytes(calls, ValueNames.AUTHORITY).read().value(), key, random);
     }
 }

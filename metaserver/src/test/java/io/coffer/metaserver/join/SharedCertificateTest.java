@@ -3,7 +3,10 @@ package io.coffer.metaserver.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.address.SharedAddresses;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.rpc.CertificateAuthority;
@@ -14,9 +17,11 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class SharedCertificateTest {
@@ -26,18 +31,59 @@ final class SharedCertificateTest {
     @AutoClose
     private final MemoryMetadata metadata = new MemoryMetadata(WallClock.SYSTEM);
 
-    private DocumentReply issueFor(SharedAddresses shared) throws Exception {
-        metadata.given().document(ValueNames.SHARED_ADDRESSES, shared.encode());
-        new SharedCertificate(metadata, key, WallClock.SYSTEM, random).issue();
-        return metadata.document(ValueNames.SHARED_CERTIFICATE).orElseThrow();
-    }
+    private ClusterMap map = ClusterMap.EMPTY;
 
-    @Test
-    void itIsSealedAndIsReplacedOnlyForANewHost() throws Exception {
+    @BeforeEach
+    void storeTheAuthority() throws Exception {
         new AuthorityDocument(metadata, key, WallClock.SYSTEM, random)
                 .store(
                         CertificateAuthority.make(new ClusterId(new UUID(1, 1)), Instant.now(), random),
                         Duration.ofMinutes(1));
+    }
+
+    private void join(Node.Role role, String address) {
+        map = map.with(new Node(
+                new NodeId(UUID.randomUUID()), role, "n" + map.nodes().size(), "", address, "", Node.State.UP, false));
+    }
+
+    private long requireConstrainedTo(String... hosts) throws Exception {
+        DocumentReply stored =
+                metadata.document(ValueNames.CONSTRAINED_AUTHORITY).orElseThrow();
+        String pem =
+                StandardCharsets.US_ASCII.decode(stored.value().duplicate()).toString();
+        assertThat(CertificateAuthority.isConstrainedTo(pem, List.of(hosts))).isTrue();
+        return stored.revision();
+    }
+
+    private DocumentReply issueFor(SharedAddresses shared) throws Exception {
+        metadata.given().document(ValueNames.SHARED_ADDRESSES, shared.encode());
+        new SharedCertificate(metadata, () -> map, key, WallClock.SYSTEM, random).issue();
+        return metadata.document(ValueNames.SHARED_CERTIFICATE).orElseThrow();
+    }
+
+    @Test
+    void theConstrainedAuthorityFollowsThePresentedNamesOnceTheUpgradeIsFinished() throws Exception {
+        SharedAddresses named = SharedAddresses.NONE.named("s3.example.test");
+        join(Node.Role.GATEWAY, "store-1:9000");
+        join(Node.Role.DATASERVER, "disks-1:9100");
+        issueFor(named.with("192.0.2.100", Optional.empty(), 0));
+        assertThat(metadata.document(ValueNames.CONSTRAINED_AUTHORITY)).isEmpty();
+
+        // The shared certificate keeps the removed address.
+        metadata.upgraded();
+        issueFor(named);
+        issueFor(named);
+        assertThat(requireConstrainedTo("store-1", "*.s3.example.test", "192.0.2.100"))
+                .isEqualTo(1);
+
+        join(Node.Role.GATEWAY, "[2001:db8::2]:9000");
+        issueFor(SharedAddresses.NONE.named("new.example.test"));
+        assertThat(requireConstrainedTo("store-1", "2001:db8::2", "*.new.example.test"))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void itIsSealedAndIsReplacedOnlyForANewHost() throws Exception {
         SharedAddresses named = SharedAddresses.NONE.named("s3.example.test");
 
         assertThat(StandardCharsets.ISO_8859_1

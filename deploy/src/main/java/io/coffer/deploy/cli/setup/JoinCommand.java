@@ -281,6 +281,10 @@ public final class JoinCommand extends HostCommand {
             dialogue.say("\nGo on with the next host, or back to 'coffer recover'.");
             return;
         }
+        if (authority.isPresent() && config.process().roles().contains(Node.Role.GATEWAY)) {
+            dialogue.say(
+                    "\nSystems and browsers that already trust the cluster need the new output of 'coffer admin certificate authority' to reach this host at its own address.");
+        }
         dialogue.say(
                 config.process().roles().contains(Node.Role.METASERVER)
                         ? "\n" + MANAGING

@@ -70,15 +70,14 @@ final class AdminCommandTest extends AdminCommandFixture {
     }
 
     @Test
-    void aBackupTargetWarnsOnlyOfTrustForAWholeSystem() {
-        answers.put("POST /v1/backup-targets", "{\"lines\":[\"export RCLONE_CA_CERT=ca.pem\"]}");
-        assertThat(run("backup-target", "b", "--for", "rclone")).isZero();
-        assertThat(err.toString()).isEmpty();
+    void theAuthorityIsPrintedAsAFileAndANewAddressAsksForItAgain() {
+        answers.put("GET /v1/constrained-authority", "{\"certificate\":\"first\\nsecond\\n\"}");
+        assertThat(run("certificate", "authority")).isZero();
+        assertThat(out.toString()).isEqualTo("first\nsecond\n");
 
-        answers.put("POST /v1/backup-targets", "{\"lines\":[\"update-ca-certificates\"]}");
-        assertThat(run("backup-target", "b", "--for", "proxmox")).isZero();
-        assertThat(err.toString()).contains("impersonate", "your own certificate");
-        assertThat(out.toString()).doesNotContain("impersonate");
+        answers.put("PUT /v1/shared-addresses/192.0.2.100", "{}");
+        assertThat(run("address", "add", "192.0.2.100")).isZero();
+        assertThat(err.toString()).contains("'coffer admin certificate authority'");
     }
 
     @Test

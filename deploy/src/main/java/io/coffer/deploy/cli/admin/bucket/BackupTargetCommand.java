@@ -24,9 +24,6 @@ import tools.jackson.databind.node.ObjectNode;
         name = "backup-target",
         description = "Create a protected bucket and a key for a backup program, such as restic or Veeam.")
 public final class BackupTargetCommand extends Noun {
-    /** The lines for Proxmox and Veeam that make a whole system trust the cluster's authority. */
-    private static final String SYSTEM_TRUST = "update-ca-certificates|Trusted root:.*";
-
     @Parameters(paramLabel = "BUCKET")
     private String bucket = "";
 
@@ -93,13 +90,6 @@ public final class BackupTargetCommand extends Noun {
         try (AdminClient client = admin.client()) {
             JsonNode target = client.post(wanted, "backup-targets");
             target.path("warnings").forEach(warning -> admin.warn(warning.asString("")));
-            if (target.path("lines")
-                    .valueStream()
-                    .anyMatch(line -> line.asString("").matches(SYSTEM_TRUST))) {
-                admin.warn(
-                        "this program needs the cluster's authority in the trust store of the backup server. Root on any Coffer host could then impersonate any website to that server."
-                                + " To avoid that, first give the hosts your own certificate, with the setting tls.certificate or tls.acme");
-            }
             if (admin.printsJson()) {
                 admin.print(target);
                 return 0;

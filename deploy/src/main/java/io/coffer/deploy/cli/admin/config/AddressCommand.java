@@ -72,6 +72,11 @@ public final class AddressCommand extends Noun {
             } else {
                 admin.print("The hosts follow within seconds. 'coffer admin address list' shows the result.");
             }
+            if (method.equals("PUT")) {
+                admin.warn(
+                        "after a new shared name or address, systems that trust this cluster, such as those of Veeam and Proxmox, refuse all its shared names and addresses"
+                                + " until you give them the new output of 'coffer admin certificate authority'");
+            }
         }
         return 0;
     }

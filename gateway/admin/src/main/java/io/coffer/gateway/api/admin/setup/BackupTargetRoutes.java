@@ -301,7 +301,7 @@ public record BackupTargetRoutes(
         return changes(request).replace(bucket, null, checksNames ? fresh.checkingNames() : fresh);
     }
 
-    private ProgramLines.Endpoint endpoint(AdminRequest request, String region) {
+    private ProgramLines.Endpoint endpoint(AdminRequest request, String region) throws RequestException {
         Headers headers = request.signed().headers();
         return new ProgramLines.Endpoint(
                 addresses.s3(headers),
@@ -309,7 +309,8 @@ public record BackupTargetRoutes(
                 authority
                         .get()
                         .filter(own -> addresses.isCertifiedBy(own, headers))
-                        .orElse(null));
+                        .orElse(null),
+                AuthorityRoutes.stored(parts.metadata()));
     }
 
     /** A key has no more rights than its holder, and would be of no use without these. */

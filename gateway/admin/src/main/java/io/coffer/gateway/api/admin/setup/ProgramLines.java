@@ -13,8 +13,14 @@ final class ProgramLines {
     /** Proxmox Backup Server accepts no longer names. */
     private static final int MAX_NAME = 32;
 
-    /** @param authority the cluster's, if clients have to trust it at this address */
-    record Endpoint(String address, String region, @Nullable X509Certificate authority) {}
+    private static final String UNCONSTRAINED =
+            "# This certificate is valid for any website. After 'coffer admin upgrade finish', replace it with the output of 'coffer admin certificate authority'.";
+
+    /**
+     * @param authority the cluster's, if clients have to trust it at this address
+     * @param constrained its constrained certificate in PEM; empty until an upgrade is finished
+     */
+    record Endpoint(String address, String region, @Nullable X509Certificate authority, String constrained) {}
 
     private ProgramLines() {}
 
@@ -25,23 +31,43 @@ final class ProgramLines {
         X509Certificate authority = at.authority();
         return authority == null
                 ? own
-                : Stream.concat(trusting(program, authority).stream(), own.stream())
+                : Stream.concat(trusting(program, authority, at.constrained()).stream(), own.stream())
                         .toList();
     }
 
-    private static List<String> trusting(KeyPurpose program, X509Certificate authority) {
+    /**
+     * Programs that use the trust store of the whole system get the constrained certificate. The others get the plain one, which also covers later names.
+     * The name of the file depends only on the cluster, so that a new certificate replaces an earlier one.
+     */
+    private static List<String> trusting(KeyPurpose program, X509Certificate authority, String constrained) {
         String pem = ScrapeRoutes.pem(authority);
-        String print = pem.lines().map(ProgramLines::quoted).collect(Collectors.joining(" ", "printf '%s\\n' ", " > "));
         String name = "coffer-%08x".formatted(pem.hashCode());
         String file = "\"$HOME/." + name + ".pem\"";
+        String forSystem = constrained.isEmpty() ? pem : constrained;
+        Stream<String> warning = constrained.isEmpty() ? Stream.of(UNCONSTRAINED) : Stream.empty();
         return switch (program) {
             // restic reads the first variable only since its version 0.16.
-            case RESTIC -> List.of(print + file, "export RESTIC_CACERT=" + file + " SSL_CERT_FILE=" + file);
-            case RCLONE -> List.of(print + file, "export RCLONE_CA_CERT=" + file);
+            case RESTIC -> List.of(writing(pem, file), "export RESTIC_CACERT=" + file + " SSL_CERT_FILE=" + file);
+            case RCLONE -> List.of(writing(pem, file), "export RCLONE_CA_CERT=" + file);
             case PROXMOX ->
-                List.of(print + "/usr/local/share/ca-certificates/" + name + ".crt", "update-ca-certificates");
-            default -> List.of("Trusted root:  /etc/coffer/ca.pem from any host, imported on the backup server");
+                Stream.concat(
+                                warning,
+                                Stream.of(
+                                        writing(forSystem, "/usr/local/share/ca-certificates/" + name + ".crt"),
+                                        "update-ca-certificates"))
+                        .toList();
+            default ->
+                Stream.concat(
+                                warning,
+                                ("Trusted root:  save this certificate as " + name
+                                                + ".crt, and import it on the backup server\n" + forSystem)
+                                        .lines())
+                        .toList();
         };
+    }
+
+    private static String writing(String text, String file) {
+        return text.lines().map(ProgramLines::quoted).collect(Collectors.joining(" ", "printf '%s\\n' ", " > " + file));
     }
 
     private static List<String> connecting(
