@@ -60,8 +60,19 @@ public final class BackgroundRoom {
 
         /** The bytes of objects that such work may write under a policy; unlimited if no disk has reported its size. */
         public long freeBytes(ClusterMap map, String policy) {
-            UsableSpace space = UsableSpace.of(map, policy, this::leaves);
+            UsableSpace space = UsableSpace.of(withoutReadOnly(map), policy, this::leaves);
             return space.total() == 0 ? Long.MAX_VALUE : space.free();
+        }
+
+        /** Writes go on without a disk that is mounted read-only, as without a failed one, so it must not count as full. */
+        private static ClusterMap withoutReadOnly(ClusterMap map) {
+            ClusterMap writable = map;
+            for (Disk disk : map.disks().values()) {
+                if (disk.state() == Disk.State.READ_ONLY && !disk.isFull()) {
+                    writable = writable.with(disk.withReport(Disk.State.FAILED, disk.totalBytes(), disk.freeBytes()));
+                }
+            }
+            return writable;
         }
 
         private long leaves(Disk disk) {

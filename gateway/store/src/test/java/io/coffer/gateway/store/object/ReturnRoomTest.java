@@ -3,6 +3,7 @@ package io.coffer.gateway.store.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.tier.StorageClass;
@@ -81,6 +82,20 @@ final class ReturnRoomTest extends LockFixture {
         assertThat(progress().problem()).contains("free space");
         assertThat(volumes(head("k"))).containsExactly(ONE_COPY);
         assertHas(bucket, "k", bytes);
+    }
+
+    @Test
+    void aFullDiskMakesWorkWaitAndOneThatIsMountedReadOnlyDoesNot() throws Exception {
+        leave(DISK / 2);
+        ClusterMap map = maps.get();
+        Disk disk = map.disks().values().iterator().next();
+
+        // The scheme needs all six disks, and can write without one.
+        assertThat(Work.GROWING.freeBytes(map.with(disk.withReport(Disk.State.READ_ONLY, DISK, 0)), "ec-4+2"))
+                .isZero();
+        assertThat(Work.GROWING.freeBytes(map.with(disk.withReport(Disk.State.READ_ONLY, DISK, DISK / 2)), "ec-4+2"))
+                .isEqualTo(Work.GROWING.freeBytes(map, "ec-4+2"))
+                .isBetween(DISK, 2 * DISK);
     }
 
     @Test
