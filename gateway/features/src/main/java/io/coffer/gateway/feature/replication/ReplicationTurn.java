@@ -420,7 +420,12 @@ final class ReplicationTurn {
     private ObjectVersion withBytes(ObjectVersion version) throws RequestException {
         ObjectService objects = parts.site().objects();
         if (destination.kind() != ReplicationDestination.Kind.WRITE_BACK) {
-            return objects.lookup().withBytes(bucket, version);
+            if (!version.provenance().absent()) {
+                return version;
+            }
+            try (var _ = objects.claimRoom(bucket, version.size())) {
+                return objects.lookup().withBytes(bucket, version);
+            }
         }
         ObjectVersion older = version.nullVersion() || version.provenance().source() == Provenance.Source.ADOPTION
                 ? null

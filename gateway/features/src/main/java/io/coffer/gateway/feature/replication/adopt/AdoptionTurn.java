@@ -226,7 +226,7 @@ final class AdoptionTurn {
         OldBucket old = OldBucket.of(site, bucket, adoption);
         String cause = Attempts.causeOfFailure(
                 () -> {
-                    new Filling(old, version, pace).run();
+                    new Filling(old, version, pace, false).run();
                     return version;
                 },
                 old::check);

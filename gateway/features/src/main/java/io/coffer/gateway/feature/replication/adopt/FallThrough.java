@@ -262,7 +262,7 @@ public final class FallThrough implements OldStores {
     @Override
     public void fill(Bucket bucket, ObjectVersion version) throws RequestException {
         withBytes(bucket, version, old -> {
-            new Filling(old, version, new Pace(null)).run();
+            new Filling(old, version, new Pace(null), true).run();
             return version;
         });
     }

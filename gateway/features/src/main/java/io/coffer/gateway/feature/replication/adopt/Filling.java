@@ -21,6 +21,7 @@ import io.coffer.gateway.store.object.Replicas;
 import io.coffer.gateway.store.object.WriteEncryption;
 import io.coffer.gateway.store.payload.ExpectedDigests;
 import io.coffer.gateway.store.payload.StreamBody;
+import io.coffer.gateway.store.placement.BackgroundRoom;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -36,8 +37,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies the absent bytes of one version, and proves them before the version gets them: their MD5 is the old store's ETag, or else a second read gives
  * the same bytes. An object in parts continues where an earlier attempt has ended.
+ *
+ * @param forClient whether a request needs the bytes, so that they may take the room that is kept for clients
  */
-record Filling(OldBucket old, ObjectVersion version, Pace pace) {
+record Filling(OldBucket old, ObjectVersion version, Pace pace, boolean forClient) {
     private static final int BUFFER_BYTES = 64 << 10;
     private static final HexFormat HEX = HexFormat.of();
 
@@ -102,7 +105,7 @@ record Filling(OldBucket old, ObjectVersion version, Pace pace) {
 
     private ObjectVersion whole(NewObject object) throws IOException, RequestException {
         Checksummer md5 = Md5.newChecksummer();
-        try (var _ = old.site().objects().claimRoom(old.bucket(), version.size());
+        try (var _ = claimRoom(version.size());
                 InputStream bytes = open(0, version.size(), List.of(md5))) {
             StreamBody body = new StreamBody(bytes, version.size(), () -> {
                 String read = HEX.formatHex(md5.digest());
@@ -161,7 +164,7 @@ record Filling(OldBucket old, ObjectVersion version, Pace pace) {
             throws IOException, RequestException {
         Checksummer md5 = Md5.newChecksummer();
         StringBuilder etag = new StringBuilder();
-        try (var _ = old.site().objects().claimRoom(old.bucket(), piece.size());
+        try (var _ = claimRoom(piece.size());
                 InputStream bytes =
                         open(piece.offset(), piece.size(), ofObject == null ? List.of(md5) : List.of(md5, ofObject))) {
             StreamBody body = new StreamBody(bytes, piece.size(), () -> HEX.formatHex(etag, md5.digest()));
@@ -175,6 +178,10 @@ record Filling(OldBucket old, ObjectVersion version, Pace pace) {
                             etag::toString);
         }
         return etag.toString();
+    }
+
+    private BackgroundRoom.Claim claimRoom(long bytes) throws RequestException {
+        return forClient ? () -> {} : old.site().objects().claimRoom(old.bucket(), bytes);
     }
 
     private void requireAgain(long offset, long length, String md5) throws IOException, RequestException {
