@@ -55,6 +55,10 @@ abstract sealed class CloudStandIn implements AutoCloseable {
         return false;
     }
 
+    String answeredHeader(String line) {
+        return line;
+    }
+
     /**
      * The permissions are those that the S3 API reference names for each operation. By its pages on HeadObject and GetObject, a missing object is 403 without
      * s3:ListBucket.
@@ -189,6 +193,12 @@ abstract sealed class CloudStandIn implements AutoCloseable {
         /** The beginning of the headers that it ignores, and so leaves out of its answers. */
         volatile String ignored = "x-amz-none";
 
+        /** False plays a key that may only write. */
+        volatile boolean readsObjects = true;
+
+        /** True plays a proxy that capitalises the names of headers, as Traefik does. */
+        volatile boolean capitalises;
+
         Plain(Store backend) throws IOException {
             super(backend);
         }
@@ -196,7 +206,15 @@ abstract sealed class CloudStandIn implements AutoCloseable {
         @Override
         @Nullable
         Refusal refusal(Call call) {
+            if (!readsObjects && call.ofObject() && call.reads()) {
+                return Refusal.DENIED;
+            }
             return call.has("coffer-replica") || (!listsVersions && call.has("versions")) ? Refusal.MISSING : null;
+        }
+
+        @Override
+        String answeredHeader(String line) {
+            return capitalises ? line.replace("x-amz-meta-coffer-origin:", "X-Amz-Meta-Coffer-Origin:") : line;
         }
 
         @Override
@@ -271,6 +289,7 @@ abstract sealed class CloudStandIn implements AutoCloseable {
                 return Refusal.DENIED;
             }
             head.removeIf(this::hidesHeader);
+            head.replaceAll(this::answeredHeader);
             write(client, String.join("\r\n", head) + "\r\n\r\n");
             answer.transferTo(client.getOutputStream());
             return null;

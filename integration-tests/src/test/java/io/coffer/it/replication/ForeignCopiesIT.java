@@ -192,6 +192,37 @@ class ForeignCopiesIT {
     }
 
     @Test
+    void aKeyThatMayOnlyWriteMakesOneCopyOfAProtectedVersion() {
+        source = lockable(store);
+        String copy = lockable(store);
+        other.readsObjects = false;
+        replicate(store, source, remote + copy);
+        putEncrypted("encrypted", "AES256");
+        awaitState(store, source, "current");
+
+        store.s3()
+                .putObject(
+                        put -> put.bucket(source).key("held").objectLockLegalHoldStatus("ON"),
+                        RequestBody.fromString("1"));
+        awaitState(store, source, "failing");
+        assertThat(command(store, 0, "replication status " + source)).contains("let the key read locks");
+
+        other.readsObjects = true;
+        awaitState(store, source, "current");
+        assertThat(texts(store, copy)).containsExactly("encrypted 1", "held 1");
+    }
+
+    @Test
+    void aCopyIsRecognisedBehindAProxyThatCapitalisesHeaders() {
+        other.capitalises = true;
+        replicate(store, source, remote + versioned(store));
+        put(store, source, "key", "good");
+        awaitState(store, source, "current");
+
+        assertThat(findings(store, source)).isEmpty();
+    }
+
+    @Test
     void aCopyWithoutItsLockCountsAsFailed() {
         source = lockable(store);
         other.ignored = "x-amz-object-lock";

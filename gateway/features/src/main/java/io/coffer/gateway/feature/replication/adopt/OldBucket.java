@@ -96,7 +96,7 @@ record OldBucket(OwnSite site, Bucket bucket, Adoption adoption, ForeignBucket f
 
     /** The sequence of the version of this bucket that an object names as its origin; 0 for none. */
     long originOf(HeadObjectResponse head) throws RequestException {
-        Matcher origin = ORIGIN.matcher(head.metadata().getOrDefault(ForeignBucket.ORIGIN, ""));
+        Matcher origin = ORIGIN.matcher(ForeignBucket.originOf(head));
         return origin.matches() && origin.group(1).equals(site.identityOf(bucket))
                 ? Long.parseLong(origin.group(2))
                 : 0;

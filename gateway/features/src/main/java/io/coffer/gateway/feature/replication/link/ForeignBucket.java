@@ -60,6 +60,13 @@ public record ForeignBucket(RemoteClient client, String name) {
                 .sum();
     }
 
+    /** The value of {@link #ORIGIN}; empty for none. Proxies such as Traefik capitalise the name, and the SDK's map of metadata keeps that. */
+    public static String originOf(HeadObjectResponse head) {
+        return head.sdkHttpResponse()
+                .firstMatchingHeader(UserMetadata.PREFIX + ORIGIN)
+                .orElse("");
+    }
+
     /** A store that lacks versioning may lack the operation too. */
     public Versioning versioning() throws RemoteException {
         return versioning(_ -> {});

@@ -174,7 +174,7 @@ public final class ForeignLink implements Link {
     }
 
     private boolean namesAsOrigin(HeadObjectResponse head, ObjectVersion version) throws RequestException {
-        return upload(version, new Pace(null)).origin().equals(head.metadata().get(ForeignBucket.ORIGIN));
+        return upload(version, new Pace(null)).origin().equals(ForeignBucket.originOf(head));
     }
 
     private void makeInOrder(ObjectVersion version, Pace pace) throws IOException, RequestException {
@@ -280,7 +280,8 @@ public final class ForeignLink implements Link {
     /** Returns the id of the copy. An earlier attempt may have made it without learning that. */
     private String make(ObjectVersion version, Pace pace) throws IOException, RequestException {
         if (!version.deleteMarker()) {
-            HeadObjectResponse newest = newest(version.key());
+            // A second copy is better than none.
+            HeadObjectResponse newest = headIfAllowed(version.key(), "");
             if (newest != null && namesAsOrigin(newest, version)) {
                 String copy = Objects.requireNonNullElse(newest.versionId(), "");
                 update(version, copy);
@@ -290,10 +291,10 @@ public final class ForeignLink implements Link {
         return write(version, pace);
     }
 
-    /** Amazon denies the HEAD of a missing object to a key that may not list the bucket. A second copy is better than none. */
-    private @Nullable HeadObjectResponse newest(String key) throws RemoteException {
+    /** Null also after a denial. A key may only be allowed to write, and Amazon denies the HEAD of a missing object to one that may not list. */
+    private @Nullable HeadObjectResponse headIfAllowed(String key, String copy) throws RemoteException {
         try {
-            return there.head(key, "");
+            return there.head(key, copy);
         } catch (RemoteException e) {
             if (e.isDenial()) {
                 return null;
@@ -415,7 +416,10 @@ public final class ForeignLink implements Link {
         return shortcoming;
     }
 
-    /** Stores ignore the headers of protections that they lack, so the copy of a protected version is read back. */
+    /**
+     * Stores ignore the headers of protections that they lack, so the copy of a protected version is read back. If the key may not do that, a lock
+     * counts as missing, and the encryption as present, because it was tried before the upload.
+     */
     private @Nullable RemoteException shortcomingOf(ObjectVersion version, String copy) throws RemoteException {
         VersionLock ours = version.attributes().lock();
         long now = site.metadata().dateClock().millis();
@@ -423,7 +427,7 @@ public final class ForeignLink implements Link {
                 && !upload(version, new Pace(null)).needsEncryption()) {
             return null;
         }
-        HeadObjectResponse head = there.head(version.key(), copy);
+        HeadObjectResponse head = headIfAllowed(version.key(), copy);
         return head != null && lacksEncryption(head, version)
                 ? refusal("the version is encrypted, and its copy is not; delete the copy, and resynchronise")
                 : ForeignLocks.dropped(ours, head == null ? VersionLock.NONE : ForeignBucket.lockOf(head), now);
@@ -463,7 +467,7 @@ public final class ForeignLink implements Link {
     /** A copy lacks its origin only if its own metadata leave no room for it. */
     private boolean isOther(HeadObjectResponse head, ObjectVersion version) throws RequestException {
         boolean hasOrigin = !(isWriteBack() && version.provenance().source() == Provenance.Source.ADOPTION)
-                && (head.metadata().containsKey(ForeignBucket.ORIGIN)
+                && (!ForeignBucket.originOf(head).isEmpty()
                         || upload(version, new Pace(null)).metadata().containsKey(ForeignBucket.ORIGIN));
         return head.contentLength() != version.size() || (hasOrigin && !namesAsOrigin(head, version));
     }
