@@ -33,6 +33,7 @@ final class BackgroundThreadsTest {
                         "WriteBuffers",
                         "Environment", // It and the next keep the lease inside a backup repository.
                         "Lease",
+                        "Mount", // It retries failed closes. A file share is an S3 client, and has no scheduler.
                         "AccessLogs", // The rest wait for one task to end.
                         "BenchRun",
                         "ChunkServer",
