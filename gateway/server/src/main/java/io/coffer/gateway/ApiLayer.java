@@ -315,6 +315,7 @@ final class ApiLayer {
                 access.identities,
                 features.pairs.answers(),
                 new PairedReplicas(features.pairs, features.replications.site(), store.buckets),
+                access.shares.documents(),
                 access.audit,
                 parts.clock(),
                 atAdminAddress);

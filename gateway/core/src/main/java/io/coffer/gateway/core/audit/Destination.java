@@ -3,6 +3,7 @@ package io.coffer.gateway.core.audit;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
+import io.coffer.common.unit.MemoryBudget;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,10 +33,13 @@ public final class Destination implements Measured {
     /** The message under which a record appears in the process's log. */
     public static final String UNDELIVERED = "undelivered audit record: {}";
 
-    /** One tenant has room for about 16,000 changes, as many deletions, and 4,000 records of each other series. They take memory only while the sink is behind. */
-    private static final long CHANGES_BYTES = 16 << 20;
+    /**
+     * With the standard budget, one tenant has room for about 16,000 changes, as many deletions, and 4,000 records of each other series. The smallest
+     * queue still takes the 1,000 deletions of one request. Records take memory only while the sink is behind.
+     */
+    private static final long CHANGES_BYTES = Math.max(4 << 20, MemoryBudget.PROCESS.atMost(16 << 20));
 
-    private static final long OTHER_BYTES = 4 << 20;
+    private static final long OTHER_BYTES = MemoryBudget.PROCESS.atMost(4 << 20);
 
     /** How long records are gathered before they are written, which bounds the number of syncs and calls. */
     private static final Duration GATHER = Duration.ofMillis(100);

@@ -9,6 +9,8 @@ import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.share.DocumentMemory;
+import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestError;
@@ -49,6 +51,7 @@ public record PairService(
         Identities identities,
         PairAnswers answers,
         PairedReplicas replicas,
+        DocumentMemory documents,
         AuditLog audit,
         InstantSource clock,
         boolean atAdminAddress)
@@ -135,8 +138,15 @@ public record PairService(
         if (PairedReplicas.takes(label)) {
             return new PairAnswers.Answer(ByteBuffer.wrap(replicas.answer(label, who.accessKey(), body)), null);
         }
-        byte[] all = ShortBodies.read(body::read, MAX_BODY_BYTES, _ -> {})
-                .orElseThrow(() -> new RequestException(RequestError.ENTITY_TOO_LARGE));
+        try (DocumentMemory.Share memory = documents.share(Party.of(who))) {
+            byte[] all = ShortBodies.read(body::read, MAX_BODY_BYTES, memory::take)
+                    .orElseThrow(() -> new RequestException(RequestError.ENTITY_TOO_LARGE));
+            return answerQuestion(label, request, who, all);
+        }
+    }
+
+    private PairAnswers.Answer answerQuestion(String label, Request request, Identity.Signed who, byte[] all)
+            throws PairException, RefusedException, RequestException {
         PairSigner signer = new PairSigner(identities, request, who);
         try {
             return answers.answer(label, signer, RemoteClient.cipher(authenticator.secretOf(request)), all);

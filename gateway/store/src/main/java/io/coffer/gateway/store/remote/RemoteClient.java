@@ -38,7 +38,6 @@ import software.amazon.awssdk.utils.DateUtils;
 
 /** Calls one remote: any S3 store through the AWS SDK, and another Coffer also through the operations that S3 lacks. Thread-safe; blocks. */
 public final class RemoteClient implements AutoCloseable {
-    private static final int MAX_ANSWER_BYTES = 64 << 20;
     private static final AwsV4HttpSigner SIGNER = AwsV4HttpSigner.create();
 
     private static final ScopedValue<UnaryOperator<InputStream>> SENT = ScopedValue.newInstance();
@@ -223,7 +222,13 @@ public final class RemoteClient implements AutoCloseable {
         byte[] answer = {};
         if (response.responseBody().isPresent()) {
             try (InputStream body = response.responseBody().get()) {
-                answer = body.readNBytes(MAX_ANSWER_BYTES);
+                answer = RemoteAnswers.PROCESS.read(
+                        body,
+                        response.httpResponse()
+                                .firstMatchingHeader("Content-Length")
+                                .filter(length -> length.matches("[0-9]{1,18}"))
+                                .map(Long::parseLong)
+                                .orElse(-1L));
             }
         }
         if (response.httpResponse().isSuccessful()) {

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.replication.link;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.store.remote.RemoteClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -29,6 +30,9 @@ public record PairedPeer(RemoteClient client, Bucket bucket) implements Peer {
     public static final String DESCRIBE = "describe";
     public static final String READ = "read";
     public static final int MAX_READ_BYTES = 4 << 20;
+
+    /** Each reader keeps one piece in memory. */
+    private static final long PIECE_BYTES = MemoryBudget.PROCESS.atMost(MAX_READ_BYTES);
 
     @Override
     public byte[] send(String key, long length, Supplier<InputStream> frame) throws IOException {
@@ -58,7 +62,7 @@ public record PairedPeer(RemoteClient client, Bucket bucket) implements Peer {
 
             private InputStream next() throws IOException {
                 if (piece.available() == 0 && fetched < length) {
-                    long count = Math.min(MAX_READ_BYTES, length - fetched);
+                    long count = Math.min(PIECE_BYTES, length - fetched);
                     String range = " " + version.version().sequence() + " " + (offset + fetched) + " " + count;
                     piece = new ByteArrayInputStream(post(READ, version.key(), range, 0, InputStream::nullInputStream));
                     fetched += count;
