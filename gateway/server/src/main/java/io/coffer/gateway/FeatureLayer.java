@@ -284,6 +284,7 @@ final class FeatureLayer implements Measured {
 
         searches = measured(new Searches(
                 metadata,
+                site.objects().lookup(),
                 site.subscriptions(),
                 logs,
                 access.work,

@@ -7,7 +7,6 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.bucket.SnapshotListing;
@@ -113,11 +112,7 @@ final class Report implements AutoCloseable {
             if (abandoned != null && !abandoned.publishing()) {
                 deleteFiles(target, abandoned.seed());
             }
-            if (!parts.objects().lookup().knowsAll(source)) {
-                throw new RequestException(
-                        RequestError.INVALID_BUCKET_STATE,
-                        "The bucket is moving in from another store, and does not know all its objects yet. 'coffer admin adopt status' shows the progress.");
-            }
+            parts.objects().lookup().requireAllKnown(source);
             columns = new ReportRows(parts, source, claimed.configuration());
         }
         if (parts.clock().millis() - renewedMillis > LEASE.toMillis() / 4) {

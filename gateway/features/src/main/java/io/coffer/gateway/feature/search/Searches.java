@@ -23,6 +23,7 @@ import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.WorkAssignment;
+import io.coffer.gateway.store.object.ObjectLookup;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -38,6 +39,7 @@ public final class Searches implements Measured {
 
     private final MetricSet metrics = new MetricSet();
     private final BucketSearch partitions;
+    private final ObjectLookup lookup;
     private final Subscriptions subscriptions;
     private final ChangeLogs logs;
     private final WorkRights rights;
@@ -59,8 +61,14 @@ public final class Searches implements Measured {
     public record Found(List<ObjectVersion> objects, String next, boolean indexed) {}
 
     public Searches(
-            MetadataService metadata, Subscriptions subscriptions, ChangeLogs logs, WorkRights rights, Sealer sealer) {
+            MetadataService metadata,
+            ObjectLookup lookup,
+            Subscriptions subscriptions,
+            ChangeLogs logs,
+            WorkRights rights,
+            Sealer sealer) {
         this.partitions = new BucketSearch(metadata);
+        this.lookup = lookup;
         this.subscriptions = subscriptions;
         this.logs = logs;
         this.rights = rights;
@@ -71,6 +79,7 @@ public final class Searches implements Measured {
     public Found find(Bucket bucket, Search search, String token, int limit, Disclosure disclosure)
             throws RequestException {
         disclosure.requireSearchable(search);
+        lookup.requireAllKnown(bucket);
         String purpose = "search " + bucket.id().value() + " " + search.order();
         SearchPage page =
                 partitions.page(bucket, search, token.isEmpty() ? SearchPosition.START : open(purpose, token), limit);

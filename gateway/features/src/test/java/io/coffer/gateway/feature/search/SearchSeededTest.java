@@ -44,6 +44,7 @@ import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectLookup;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import io.coffer.metaserver.state.search.SearchQueries;
@@ -134,6 +135,7 @@ final class SearchSeededTest {
     private final BucketService buckets = new BucketService(metadata, cache);
     private final Searches searches = new Searches(
             metadata,
+            new ObjectLookup(metadata),
             new Subscriptions(buckets, new BucketDocuments(metadata, cache)),
             new ChangeLogs(metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), buckets),
             (_, _, _) -> {},

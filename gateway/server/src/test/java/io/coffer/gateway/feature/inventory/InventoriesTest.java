@@ -112,7 +112,7 @@ class InventoriesTest {
     }
 
     @Test
-    void anAdoptingBucketGetsNoReportUntilItKnowsAllItsObjects() throws Exception {
+    void anAdoptingBucketGetsNoReportOrSearchUntilItKnowsAllItsObjects() throws Exception {
         Subscriptions subscriptions =
                 Wiring.find(store.gateway, Replications.class).site().subscriptions();
         subscriptions.change(store.metadata.bucket("data"), _ -> List.of(TestAdoptions.running("west", "old")));
@@ -120,8 +120,11 @@ class InventoriesTest {
         work();
         assertThat(stored().failure().message()).contains("does not know all its objects yet");
         assertThat(keys("")).isEmpty();
+        assertThat(owner.send("GET", "/data?coffer-search", "").text())
+                .contains("InvalidBucketState", "does not know all its objects yet");
 
         subscriptions.change(store.metadata.bucket("data"), _ -> List.of());
+        owner.ok("GET", "/data?coffer-search", "");
         order();
         work();
         assertThat(keys("manifest.json")).hasSize(1);

@@ -90,9 +90,13 @@ public final class ObjectLookup {
         return adopted.learn(bucket, List.of(key)) || bucket.isView();
     }
 
-    /** False while a listing of the bucket's own metadata lacks versions of a store that it adopts. */
-    public boolean knowsAll(Bucket bucket) throws RequestException {
-        return adopted.knowsAll(bucket);
+    /** InvalidBucketState while a listing of the bucket's own metadata lacks versions of a store that it adopts. */
+    public void requireAllKnown(Bucket bucket) throws RequestException {
+        if (!adopted.knowsAll(bucket)) {
+            throw new RequestException(
+                    RequestError.INVALID_BUCKET_STATE,
+                    "The bucket is moving in from another store, and does not know all its objects yet. 'coffer admin adopt status' shows the progress.");
+        }
     }
 
     /** Makes the bucket know the versions that an adopted store has of a key. */
