@@ -3,11 +3,15 @@ package io.coffer.gateway.api.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.seal.Hmacs;
+import io.coffer.gateway.api.files.FileException;
+import io.coffer.gateway.api.sftp.SftpSession;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.FakeExchange;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.server.HttpServer;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.feature.delivery.link.SigningKey;
+import io.coffer.gateway.feature.inventory.TestInventories;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +20,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,14 +30,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** Walks the ways to an object's bytes and to their removal, which the user ann has opened before she loses a right. */
+/** Walks the ways to an object's bytes, to its name and to its removal, which the user ann has opened before she loses a right. */
 final class EveryWayTest extends DeliveryFixture {
     private static final String BYTES = "0123456789";
     private static final String SOURCE = "x-amz-copy-source";
     private static final String BUCKET = "'arn:aws:s3:::media'";
     private static final String ONE = "'arn:aws:s3:::media/a/one.txt'";
+    private static final String SEARCH = "/media?coffer-search&prefix=a/";
+    private static final String ADMIN_SEARCH = "GET buckets/media/search?prefix=a/";
 
     private Key ann = ROOT;
+    private SftpSession sftp;
     private String before = "";
     private String swiftToken = "";
     private String swiftPath = "";
@@ -44,10 +52,11 @@ final class EveryWayTest extends DeliveryFixture {
     }
 
     @BeforeEach
-    void signIn() {
+    void signIn() throws RequestException {
         policy("signed");
-        put("a/one.txt", BYTES, "x-amz-tagging", "class=secret");
+        put("a/one.txt", BYTES, "x-amz-tagging", "class=secret", "x-amz-meta-note", BYTES);
         ann = user("ann", "{'Effect':'Allow','Action':['s3:*','admin:*'],'Resource':'*'}");
+        sftp = SftpSession.logIn(first, ann.id(), ann.secret(), "media");
         asRoot("PUT buckets/media/window {'length':'14d'}");
         now += 2000;
         before = Instant.ofEpochMilli(now).toString();
@@ -108,6 +117,39 @@ final class EveryWayTest extends DeliveryFixture {
         ways.put("Swift's copy", works(() -> bySwift("COPY", "/media/a/one.txt", "", "Destination", "/media/copy")));
         ways.put("Swift's manifest", shows(() -> bySwift("GET", "/media/joined", "")));
         ways.put("temporary URL", shows(() -> byTemporaryUrl("GET")));
+        ways.put("SFTP", () -> bySftp(() -> sftp.read("a/one.txt").equals(BYTES)));
+        ways.put(
+                "SFTP's rename",
+                () -> bySftp(() -> {
+                    sftp.rename("a/one.txt", "moved");
+                    sftp.rename("moved", "a/one.txt");
+                    return true;
+                }));
+        ways.put("metadata in a search", shows(() -> attempt(ann, "GET", SEARCH, "")));
+        ways.put("metadata in the console's search", shows(() -> admin(ann, ADMIN_SEARCH)));
+        ways.put("search by metadata", names(() -> attempt(ann, "GET", SEARCH + "&metadata=note%3D" + BYTES, "")));
+        return ways;
+    }
+
+    private Map<String, BooleanSupplier> listings() {
+        group.given().bucket("reports", group.bucket("media").owner());
+        caller = ann;
+        s3("PUT", "/media?inventory&id=all", """
+                <InventoryConfiguration><Id>all</Id><IsEnabled>true</IsEnabled>
+                <IncludedObjectVersions>Current</IncludedObjectVersions><Schedule><Frequency>Daily</Frequency></Schedule>
+                <Destination><S3BucketDestination><Bucket>arn:aws:s3:::reports</Bucket><Format>CSV</Format>
+                </S3BucketDestination></Destination></InventoryConfiguration>""");
+        String folder = link("'prefix':'a/','listing':true");
+        caller = lab;
+
+        Map<String, BooleanSupplier> ways = new LinkedHashMap<>();
+        ways.put("S3", names(() -> attempt(ann, "GET", "/media", "")));
+        ways.put("Swift", names(() -> bySwift("GET", "/media", "")));
+        ways.put("SFTP", () -> bySftp(() -> sftp.list("a").contains("one.txt")));
+        ways.put("link to a folder", names(() -> get(folder)));
+        ways.put("search", names(() -> attempt(ann, "GET", SEARCH, "")));
+        ways.put("console's search", names(() -> admin(ann, ADMIN_SEARCH)));
+        ways.put("inventory", this::getsReport);
         return ways;
     }
 
@@ -124,6 +166,12 @@ final class EveryWayTest extends DeliveryFixture {
         ways.put("Swift", removes(() -> bySwift("DELETE", "/media/a/one.txt", "")));
         ways.put("Swift's bulk deletion", removes(() -> bySwift("POST", "?bulk-delete", "media/a/one.txt")));
         ways.put("temporary URL", removes(() -> byTemporaryUrl("DELETE")));
+        ways.put(
+                "SFTP",
+                removes(() -> bySftp(() -> {
+                    sftp.remove("a/one.txt");
+                    return true;
+                })));
         return ways;
     }
 
@@ -140,11 +188,15 @@ final class EveryWayTest extends DeliveryFixture {
     void nothingOutlivesTheRightsOfItsHolder(String change) {
         Map<String, BooleanSupplier> reads = reads();
         assertThat(open(reads)).isEqualTo(List.copyOf(reads.keySet()));
+        Map<String, BooleanSupplier> listings = listings();
+        assertThat(open(listings)).isEqualTo(List.copyOf(listings.keySet()));
 
         asRoot(change.formatted(ann.id()));
         now += 2000;
 
         assertThat(open(reads)).isEmpty();
+        // An inventory belongs to the user and not to a key, and its reports stay in the account.
+        assertThat(open(listings)).isEqualTo(change.contains("keys/") ? List.of("inventory") : List.of());
         assertThat(open(removals())).isEmpty();
     }
 
@@ -175,6 +227,16 @@ final class EveryWayTest extends DeliveryFixture {
         assertThat(open(reads)).isEmpty();
         put("free", "free");
         has(get("/free"), 200, "free");
+    }
+
+    @Test
+    void aDenialInTheBucketsPolicyBindsEveryListing() {
+        Map<String, BooleanSupplier> listings = listings();
+        assertThat(open(listings)).isEqualTo(List.copyOf(listings.keySet()));
+
+        deny("s3:ListBucket", "'Resource':" + BUCKET);
+
+        assertThat(open(listings)).isEmpty();
     }
 
     @Test
@@ -269,6 +331,31 @@ final class EveryWayTest extends DeliveryFixture {
     /** Archives store their files without compression, so the bytes show in them too. */
     private static BooleanSupplier shows(Supplier<FakeExchange> request) {
         return () -> request.get().text().contains(BYTES);
+    }
+
+    private static BooleanSupplier names(Supplier<FakeExchange> request) {
+        return () -> request.get().text().contains("one.txt");
+    }
+
+    private static boolean bySftp(Callable<Boolean> operation) {
+        try {
+            return operation.call();
+        } catch (FileException e) {
+            return false;
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private boolean getsReport() {
+        String earlier = s3("GET", "/reports", "").text();
+        now += 2000;
+        try {
+            TestInventories.report(first, group.bucket("media"), "all");
+        } catch (RequestException e) {
+            throw new AssertionError(e);
+        }
+        return !s3("GET", "/reports", "").text().equals(earlier);
     }
 
     private static BooleanSupplier works(Supplier<FakeExchange> request) {
