@@ -42,6 +42,7 @@ import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.background.bucket.WindowKeeper;
 import io.coffer.metaserver.background.step.Calls;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.LedGroups;
@@ -444,6 +445,24 @@ final class LifecycleEngineTest {
         metadata.given().object(bucket, "dated ahead", 1);
         runFor(2);
         assertThat(objects()).as("only the first jump has passed its trial").isOne();
+    }
+
+    @Test
+    void aQuietStoreThatRestartsDailyExpiresOnTime() throws Exception {
+        store(rules(3));
+        put(1);
+        for (int day = 0; day < 4; day++) {
+            assertThat(objects()).isOne();
+            WindowKeeper keeper = new WindowKeeper(
+                    new Calls(metadata, time, new Random(-time.millis())),
+                    new LedGroups(List.of(GroupId.SYSTEM), group -> true));
+            for (int i = 0; i < 48; i++) {
+                time.advance(Duration.ofMinutes(30));
+                keeper.run();
+            }
+            restart(Duration.ZERO);
+        }
+        assertThat(objects()).isZero();
     }
 
     private void bucketWithRule(String name, int objects, int days) {
